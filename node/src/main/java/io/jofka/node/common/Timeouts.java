@@ -5,6 +5,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,16 @@ public final class Timeouts {
      */
     public static Future<?> after(long nanos, Runnable task) {
         return TIMER.schedule(task, nanos, TimeUnit.NANOSECONDS);
+    }
+
+    /** Like {@link Future#get(long, TimeUnit)}: a timeout leaves the future as it is. */
+    public static <T extends @Nullable Object> T get(CompletableFuture<T> future, long timeoutMs)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        await(future, TimeUnit.MILLISECONDS.toNanos(timeoutMs));
+        if (!future.isDone()) {
+            throw new TimeoutException();
+        }
+        return future.get();
     }
 
     /** Waits until the future has completed, normally or not, or the time is over. */

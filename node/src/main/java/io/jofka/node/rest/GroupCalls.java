@@ -1,6 +1,7 @@
 package io.jofka.node.rest;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Timeouts;
 import io.jofka.node.coordinator.ConsumerGroups;
 import io.jofka.node.coordinator.ConsumerGroups.Coordinator;
 import io.jofka.node.group.GroupAnswer;
@@ -90,7 +91,7 @@ public final class GroupCalls {
     /** Waits for the outcome of {@link #begin}; pass the same {@code waitMs}. */
     public static <A> Outcome<A> await(CompletableFuture<Outcome<A>> answer, int waitMs) {
         try {
-            return answer.get((long) waitMs + PATIENCE_MS + SLACK_MS, TimeUnit.MILLISECONDS);
+            return Timeouts.get(answer, (long) waitMs + PATIENCE_MS + SLACK_MS);
         } catch (TimeoutException late) {
             return new Outcome.Refused<>(Fault.OUTCOME_UNKNOWN, "The coordinator did not respond in time.");
         } catch (InterruptedException stopping) {

@@ -5,9 +5,13 @@ import static org.hamcrest.Matchers.greaterThanOrEqualTo;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -35,6 +39,34 @@ class TimeoutsTest {
         timeout.cancel(false);
         var _ = Timeouts.after(2 * SHORT, () -> next.complete(cancelled.isDone()));
         assertThat(next.get(), is(false));
+    }
+
+    @Test
+    void getReportsEveryOutcomeAsTheFutureDoes() throws Exception {
+        assertThat(Timeouts.get(later(future -> future.complete(7)), Long.MAX_VALUE), is(7));
+        IllegalStateException cause = new IllegalStateException("broken");
+        CompletableFuture<Integer> failing = later(future -> future.completeExceptionally(cause));
+        assertThat(
+                assertThrows(ExecutionException.class, () -> Timeouts.get(failing, Long.MAX_VALUE))
+                        .getCause(),
+                is(cause));
+        CompletableFuture<Integer> cancelled = later(future -> future.cancel(false));
+        assertThrows(CancellationException.class, () -> Timeouts.get(cancelled, Long.MAX_VALUE));
+    }
+
+    @Test
+    void aFutureCanCompleteAfterGetHasTimedOut() throws Exception {
+        CompletableFuture<Integer> late = new CompletableFuture<>();
+        assertThrows(TimeoutException.class, () -> Timeouts.get(late, 20));
+        assertThrows(TimeoutException.class, () -> Timeouts.get(late, 0));
+        late.complete(7);
+        assertThat(Timeouts.get(late, 0), is(7));
+    }
+
+    private static CompletableFuture<Integer> later(Consumer<CompletableFuture<Integer>> completion) {
+        CompletableFuture<Integer> future = new CompletableFuture<>();
+        var _ = Timeouts.after(SHORT, () -> completion.accept(future));
+        return future;
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.jofka.node.broker.forward.proto.ForwardedFetchResponse;
 import io.jofka.node.broker.forward.proto.Position;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.ProtoIds;
+import io.jofka.node.common.Timeouts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -134,7 +134,7 @@ final class ForwardingFetch implements FetchService {
     private static List<FetchOutcome> await(
             CompletableFuture<List<FetchOutcome>> pending, int leader, int count, int waitMs) {
         try {
-            return pending.get(waitMs + 2L * GRACE_MS, TimeUnit.MILLISECONDS);
+            return Timeouts.get(pending, waitMs + 2L * GRACE_MS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             var _ = pending.thenAccept(ForwardingFetch::close);

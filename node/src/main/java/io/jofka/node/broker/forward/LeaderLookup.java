@@ -2,6 +2,7 @@ package io.jofka.node.broker.forward;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.Timeouts;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.PartitionImage;
@@ -128,11 +129,11 @@ final class LeaderLookup {
             throws InterruptedException, ExecutionException, TimeoutException {
         while (of(partition) == leader && !isIsolated()) {
             try {
-                return answer.get(CHECK_MS, TimeUnit.MILLISECONDS);
+                return Timeouts.get(answer, CHECK_MS);
             } catch (TimeoutException e) {
                 // checks again which node leads
             }
         }
-        return answer.get(graceMs, TimeUnit.MILLISECONDS);
+        return Timeouts.get(answer, graceMs);
     }
 }

@@ -12,6 +12,7 @@ import io.jofka.node.broker.idempotency.IdempotencyMachine.Decision;
 import io.jofka.node.broker.idempotency.KeyEntry.PartitionResult;
 import io.jofka.node.broker.idempotency.KeyedRequest.Ticket;
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.Timeouts;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.TopicAdmin;
@@ -74,8 +75,7 @@ public final class IdempotencyService implements AutoCloseable {
             TopicPartition shard = shardOf(found.get(), key);
             int epoch = found.get().partitions().get(shard.partition()).leaderEpoch();
             KeyShard keys = shards.computeIfAbsent(shard, this::open);
-            KeyShard.Answer answer =
-                    keys.decide(key, digest, clock.wallMs(), epoch).get(config.timeoutMs(), TimeUnit.MILLISECONDS);
+            KeyShard.Answer answer = Timeouts.get(keys.decide(key, digest, clock.wallMs(), epoch), config.timeoutMs());
             return switch (answer) {
                 case KeyShard.Answer.Decided(Decision.Start()) ->
                     start(key, shard, KeyEntry.started(digest, -1, partitions, timeMs));
@@ -153,9 +153,8 @@ public final class IdempotencyService implements AutoCloseable {
             if (offset.isEmpty()) {
                 return unavailable("The start of the request could not be recorded.");
             }
-            KeyShard.Answer confirmed = keysOf(shard)
-                    .confirm(key, entry.digest(), id, offset.getAsLong())
-                    .get(config.timeoutMs(), TimeUnit.MILLISECONDS);
+            KeyShard.Answer confirmed = Timeouts.get(
+                    keysOf(shard).confirm(key, entry.digest(), id, offset.getAsLong()), config.timeoutMs());
             KeyedRequest begun = switch (confirmed) {
                 case KeyShard.Answer.Decided(Decision.Start()) ->
                     new KeyedRequest.Fresh(new Ticket(key, shard.partition(), entry));

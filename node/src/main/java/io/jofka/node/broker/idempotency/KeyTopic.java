@@ -9,6 +9,7 @@ import io.jofka.node.broker.ProduceService;
 import io.jofka.node.broker.ProduceService.Acks;
 import io.jofka.node.broker.ProduceService.ProduceOptions;
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.Timeouts;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.TopicAdmin;
@@ -97,8 +98,9 @@ final class KeyTopic {
         ByteBuffer copy =
                 ByteBuffer.allocate(entry.remaining()).put(entry.duplicate()).flip();
         try {
-            return log.produce(shard, copy, new ProduceOptions(Acks.ALL, timeoutMs, true))
-                    .get(timeoutMs + GRACE_MS, TimeUnit.MILLISECONDS);
+            return Timeouts.get(
+                    log.produce(shard, copy, new ProduceOptions(Acks.ALL, timeoutMs, true)),
+                    (long) timeoutMs + GRACE_MS);
         } catch (TimeoutException late) {
             return new ProduceOutcome.Unknown(Fault.OUTCOME_UNKNOWN, "The write was not acknowledged in time.");
         } catch (ExecutionException bug) {

@@ -5,6 +5,7 @@ import io.jofka.node.access.QuotaKey;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceService;
 import io.jofka.node.broker.ProduceService.ProduceOptions;
+import io.jofka.node.common.Timeouts;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.data.exchange.DataMetrics;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Appends the batches of a request to the log, all partitions in parallel, and waits for the outcomes. Thread-safe. */
@@ -74,7 +74,7 @@ public final class BatchAppends {
     /** Waits for the outcome; {@code Unknown} if it does not arrive in time. Blocks; call on a virtual thread. */
     static ProduceOutcome await(CompletableFuture<ProduceOutcome> outcome, ProduceOptions options) {
         try {
-            return outcome.get((long) options.timeoutMs() + GRACE_MS, TimeUnit.MILLISECONDS);
+            return Timeouts.get(outcome, (long) options.timeoutMs() + GRACE_MS);
         } catch (TimeoutException late) {
             return new ProduceOutcome.Unknown(
                     Fault.OUTCOME_UNKNOWN, "No acknowledgement was received within " + options.timeoutMs() + " ms.");
