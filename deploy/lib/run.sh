@@ -108,19 +108,23 @@ native_options() {
   printf '%s\n' "$@"
 }
 
-# JIT compilation takes half of the CPU time of a start. A higher CompileThresholdScaling saves it, but costs a quarter of
-# the throughput of the first million records. With large pages, nodes with little load use a tenth less CPU time; if the
-# system does not have them, the option makes the JVM print a warning.
+# docs/decisions/0016-jvm-options.md has the reasons for these options.
 jvm_options() {
   case ${JOFKA_HEAP:-1g} in
     *%) heap=-XX:MaxRAMPercentage=${JOFKA_HEAP%?} ;;
     *) heap=-Xmx${JOFKA_HEAP:-1g} ;;
   esac
+  # the JVM does not start if its initial heap exceeds the maximum
+  case "${JOFKA_OPTS:-} ${_JAVA_OPTIONS:-}" in
+    *-Xmx* | *MaxHeapSize=*) initial=32m ;;
+    *) case ${JOFKA_HEAP:-1g} in *[gG%] | [1-9]??*[mM]) initial=96m ;; *) initial=32m ;; esac ;;
+  esac
+  # the JVM prints a warning if it is asked for large pages that the system does not have
   case $(cat /sys/kernel/mm/transparent_hugepage/enabled 2>/dev/null) in
     *'[always]'* | *'[madvise]'*) pages=-XX:+UseTransparentHugePages ;;
     *) pages='' ;;
   esac
-  set -- -Xms32m "$heap" -XX:+UseSerialGC ${pages:+"$pages"} -XX:+ExitOnOutOfMemoryError \
+  set -- "-Xms$initial" "$heap" -XX:+UseSerialGC ${pages:+"$pages"} -XX:InlineSmallCode=1000 -XX:+ExitOnOutOfMemoryError \
       -XX:+UnlockDiagnosticVMOptions -XX:TrimNativeHeapInterval=10000 \
       --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true
   printf '%s\n' "$@"

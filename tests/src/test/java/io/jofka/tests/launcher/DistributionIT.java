@@ -22,6 +22,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The archive of a release, made from the jars of this build and unpacked where nobody can write. */
 class DistributionIT {
@@ -91,6 +93,33 @@ class DistributionIT {
             }
         }
         assertThat("nothing is written beside the program", files(), is(before));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1g,'',96",
+        "256M,'',96",
+        "100m,'',96",
+        "40%,'',96",
+        "64m,'',32",
+        "65536k,'',32",
+        "67108864,'',32",
+        "1g,-Xmx64m,32",
+        "1g,-XX:MaxHeapSize=64m,32"
+    })
+    void theInitialHeapFitsIntoTheMaximum(String heap, String option, long initialMiB) {
+        String javaHome = System.getProperty("java.home");
+        Map<String, String> environment = Map.of(
+                "JOFKA_CACHE_DIR",
+                "",
+                "JAVA_HOME",
+                javaHome,
+                "JOFKA_HEAP",
+                heap,
+                "JOFKA_OPTS",
+                option + " -XX:+PrintCommandLineFlags --dry-run");
+        String flags = run(environment, home.resolve("bin/jofka").toString(), "up");
+        assertThat(flags, containsString("-XX:InitialHeapSize=" + (initialMiB << 20) + " "));
     }
 
     /** The JVM would go on running the classes of its cache: it only compares the date and the size of a jar. */
