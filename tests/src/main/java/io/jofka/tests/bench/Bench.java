@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +20,8 @@ import java.util.function.Consumer;
  * Benchmarks this node and, optionally, Apache Kafka on the same machine, with alternating runs. See tests/README.md.
  *
  * <p>usage: Bench [kafka] [nonode] [noforced] [secure] [earlier=JAR] [runs=5] [warm=3] [scale=1] [seconds=8] [sizes=1024,100] [parts=1,12]
- * [out=FILE] WHAT..., where WHAT is produce, consume, latency, transactions, rest, live, sdk, streams, groups or startup. With
- * {@code secure}, clients log in over TLS.
+ * [out=FILE] WHAT..., where WHAT is produce, consume, latency, transactions, memory, rest, live, sdk, streams, groups or
+ * startup. With {@code secure}, clients log in over TLS.
  */
 public final class Bench {
     private static final int HEAP_MIB = 1024;
@@ -55,9 +54,10 @@ public final class Bench {
     }
 
     private void startServers(List<Server> servers) {
-        boolean load =
-                List.of("produce", "consume", "latency", "transactions", "rest", "live", "sdk", "streams").stream()
-                        .anyMatch(options::has);
+        boolean load = List.of(
+                        "produce", "consume", "latency", "transactions", "memory", "rest", "live", "sdk", "streams")
+                .stream()
+                .anyMatch(options::has);
         if (options.has("kafka") && load) {
             KafkaNode kafka = KafkaNode.start(
                     HEAP_MIB, secure.map(SecureListeners::ofKafka).orElse(Map.of()));
@@ -75,7 +75,7 @@ public final class Bench {
 
     private void startNode(List<Server> servers, String name, Path jar) {
         NodeOptions fresh = NodeOptions.fresh("bench").withHeap(HEAP_MIB).withAllCompilers();
-        for (String argument : options.text("jvm", "-Xms1024m -XX:+UseSerialGC").split(" ", -1)) {
+        for (String argument : LauncherOptions.of(options, Map.of("JOFKA_HEAP", HEAP_MIB + "m"))) {
             fresh = fresh.withJvm(argument);
         }
         NodeProcess node = NodeProcess.start(secure.isPresent() ? secure.get().of(fresh) : fresh, jar);
@@ -90,12 +90,6 @@ public final class Bench {
 
     private Map<String, String> login() {
         return secure.map(SecureListeners::client).orElse(Map.of());
-    }
-
-    private List<Integer> numbers(String name, String otherwise) {
-        return Arrays.stream(options.text(name, otherwise).split(",", -1))
-                .map(Integer::valueOf)
-                .toList();
     }
 
     private void each(Consumer<BenchTarget> work) {
@@ -117,8 +111,8 @@ public final class Bench {
         KafkaLoad kafka = new KafkaLoad(figures, scratch, Double.parseDouble(options.text("scale", "1")));
         warmUp(kafka);
         if (options.has("produce")) {
-            for (int size : numbers("sizes", "1024,100")) {
-                for (int partitions : numbers("parts", "1,12")) {
+            for (int size : options.numbers("sizes", "1024,100")) {
+                for (int partitions : options.numbers("parts", "1,12")) {
                     for (int run = 0; run < runs; run++) {
                         each(target -> kafka.produce(target, size, partitions));
                     }
@@ -142,6 +136,9 @@ public final class Bench {
                 }
             }
         }
+        if (options.has("memory")) {
+            memory();
+        }
         if (options.has("rest")) {
             rest(kafka, runs);
         }
@@ -159,13 +156,27 @@ public final class Bench {
                     .run(options.number("groups", 1_000), options.number("members", 10), options.number("seconds", 30));
         }
         if (options.has("startup")) {
-            for (int run = 0; run < options.number("starts", 10); run++) {
-                Startup startup = new Startup(figures);
-                startup.run();
-                if (options.has("kafka")) {
-                    startup.kafka(HEAP_MIB);
-                }
+            startup();
+        }
+    }
+
+    /** Resident memory after the loads that all servers have had, which are those over the Kafka protocol. */
+    private void memory() {
+        for (BenchTarget target : targets) {
+            if (!target.name().endsWith("-forced")) {
+                figures.add(target.name(), "memory", "one node after the load", target.residentMiB(), "MiB");
             }
+        }
+    }
+
+    private void startup() {
+        Startup startup = new Startup(figures);
+        for (int run = 0; run < options.number("starts", 10); run++) {
+            if (options.has("kafka")) {
+                startup.kafka(HEAP_MIB);
+            }
+            startup.run();
+            startup.cluster();
         }
     }
 
@@ -180,8 +191,8 @@ public final class Bench {
     }
 
     private void consume(KafkaLoad kafka, int runs) {
-        for (int size : numbers("sizes", "1024,100")) {
-            for (int partitions : numbers("parts", "1,12")) {
+        for (int size : options.numbers("sizes", "1024,100")) {
+            for (int partitions : options.numbers("parts", "1,12")) {
                 Map<BenchTarget, String> topics = new HashMap<>();
                 List<BenchTarget> once = targets.stream()
                         .filter(target -> !target.name().endsWith("-forced"))
@@ -200,8 +211,8 @@ public final class Bench {
     /** Compares the SDK and kafka-clients on the same node, with alternating runs. */
     private void sdk(KafkaLoad kafka, int runs) {
         SdkComparison sdk = new SdkComparison(figures, scratch, Double.parseDouble(options.text("scale", "1")));
-        for (int size : numbers("sizes", "1024,100")) {
-            for (int partitions : numbers("parts", "1,12")) {
+        for (int size : options.numbers("sizes", "1024,100")) {
+            for (int partitions : options.numbers("parts", "1,12")) {
                 for (int run = -1; run < runs; run++) {
                     figures.recording(run >= 0);
                     each(target -> {
@@ -248,7 +259,7 @@ public final class Bench {
             }
         }
         BenchTarget target = served.getFirst();
-        for (int size : numbers("sizes", "1024,100")) {
+        for (int size : options.numbers("sizes", "1024,100")) {
             String topic = kafka.fill(target, size, 1);
             for (int run = -1; run < runs; run++) {
                 figures.recording(run >= 0);

@@ -2,9 +2,11 @@ package io.jofka.tests.bench;
 
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The arguments of a benchmark: words that select what to measure, and settings as {@code name=value}. */
 final class BenchOptions {
@@ -32,6 +34,13 @@ final class BenchOptions {
 
     int number(String name, int otherwise) {
         return Integer.parseInt(text(name, Integer.toString(otherwise)));
+    }
+
+    /** Numbers that are separated by commas. */
+    List<Integer> numbers(String name, String otherwise) {
+        return Stream.of(text(name, otherwise).split(",", -1))
+                .map(Integer::valueOf)
+                .toList();
     }
 
     /** The file for the results. */

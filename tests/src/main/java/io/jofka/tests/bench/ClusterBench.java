@@ -1,7 +1,6 @@
 package io.jofka.tests.bench;
 
 import io.jofka.tests.harness.Cluster;
-import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.KafkaCluster;
 import io.jofka.tests.harness.KafkaNode;
@@ -9,7 +8,6 @@ import io.jofka.tests.harness.NodeProcess;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +67,6 @@ public final class ClusterBench {
         return KafkaCluster.start(NODES, KafkaNode.DEFAULT_HEAP, settings);
     }
 
-    /** The nodes get the options of the launcher, followed by those of {@code jvm=}. */
     private JofkaCluster jofka() {
         return jofka(NodeProcess.jar());
     }
@@ -80,14 +77,7 @@ public final class ClusterBench {
     }
 
     private List<String> launcherOptions() {
-        String launcher = Folders.root().resolve("jofka").toString();
-        String printed = Commands.run(Duration.ofSeconds(20), List.of(launcher, "options"))
-                .orFail();
-        // a startup cache belongs to one build: two are compared without it
-        boolean comparesBuilds = !options.text("earlier", "").isEmpty();
-        return Stream.concat(printed.lines(), Stream.of(options.text("jvm", "").split(" ", -1)))
-                .filter(option -> !option.isEmpty() && !(comparesBuilds && option.startsWith("-XX:AOTCache=")))
-                .toList();
+        return LauncherOptions.of(options, Map.of());
     }
 
     private BenchTarget target(String name, Cluster cluster, Map<String, String> configs) {
@@ -125,9 +115,7 @@ public final class ClusterBench {
 
     /** Sizes of the record values, in bytes. */
     private List<Integer> sizes() {
-        return Stream.of(options.text("sizes", "1024,100").split(",", -1))
-                .map(Integer::valueOf)
-                .toList();
+        return options.numbers("sizes", "1024,100");
     }
 
     private void measure(List<BenchTarget> targets) {
@@ -150,12 +138,8 @@ public final class ClusterBench {
         if (options.has("sdk")) {
             sdk(targets, load);
         }
-        OpenLoop loop = new OpenLoop(figures);
-        for (int run = 0; options.has("latency") && run < options.number("runs", 5); run++) {
-            for (BenchTarget target : targets) {
-                Bench.sync();
-                loop.run(target, options.number("rate", 5_000), 100, options.number("latency-seconds", 15));
-            }
+        if (options.has("latency")) {
+            options.numbers("rate", "5000").forEach(rate -> latency(targets, rate));
         }
         if (options.has("transactions")) {
             transactions(targets);
@@ -166,6 +150,16 @@ public final class ClusterBench {
         for (BenchTarget target : targets) {
             if (!target.name().equals("jofka-forced")) {
                 figures.add(target.name(), "memory", "three nodes after the load", target.residentMiB(), "MiB");
+            }
+        }
+    }
+
+    private void latency(List<BenchTarget> targets, int rate) {
+        OpenLoop loop = new OpenLoop(figures);
+        for (int run = 0; run < options.number("runs", 5); run++) {
+            for (BenchTarget target : targets) {
+                Bench.sync();
+                loop.run(target, rate, 100, options.number("latency-seconds", 15));
             }
         }
     }

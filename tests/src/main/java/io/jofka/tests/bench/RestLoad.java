@@ -67,6 +67,14 @@ final class RestLoad {
         figures.add(
                 target.name(), "rest_read_" + what + "_errors", config, seen.getOrDefault("errors", 0.0), "requests");
         figures.add(target.name(), "rest_read_" + what + "_cpu", config, cpu / seconds * 100, "% of a core");
+        addCpu(target, "rest_read_" + what, config, cpu, seen.getOrDefault("records_per_s", 0.0) * seconds, size);
+    }
+
+    /** Adds the processor time of the server in the units of {@link KafkaLoad}; megabytes are those of the values. */
+    private void addCpu(BenchTarget target, String metric, String config, double cpuSeconds, double records, int size) {
+        double msPerRecord = cpuSeconds * 1000 / records;
+        figures.add(target.name(), metric + "_cpu_per_mb", config, msPerRecord * MIB / size, "ms/MB");
+        figures.add(target.name(), metric + "_cpu_per_100k", config, msPerRecord * 100_000, "ms/100,000 rec");
     }
 
     /** Reads the whole topic as one NDJSON stream. */
@@ -119,6 +127,7 @@ final class RestLoad {
         figures.add(target.name(), metric + "_p99", config, seen.getOrDefault("p99_ms", 0.0), "ms");
         figures.add(target.name(), metric + "_errors", config, seen.getOrDefault("errors", 0.0), "requests");
         figures.add(target.name(), metric + "_cpu", config, cpu / seconds * 100, "% of a core");
+        addCpu(target, metric, config, cpu, perSecond * seconds * load.records(), load.size());
     }
 
     private Map<String, Double> wrk(URI url, int connections, Map<String, String> environment, String script) {

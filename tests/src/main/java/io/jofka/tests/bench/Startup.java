@@ -1,6 +1,7 @@
 package io.jofka.tests.bench;
 
 import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.KafkaNode;
 import io.jofka.tests.harness.Ports;
@@ -12,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
@@ -40,12 +42,42 @@ final class Startup {
         }
     }
 
-    /** Starts Apache Kafka with an empty folder, for comparison. */
+    /** Starts Apache Kafka with an empty folder and again with the same folder, for comparison. */
     void kafka(int heapMiB) {
         try (KafkaNode node = KafkaNode.start(heapMiB, Map.of())) {
             figures.add(
                     "kafka", "start_to_ready", "fresh folder", node.readyAfter().toNanos() / 1e6, "ms");
+            node.restart();
+            figures.add(
+                    "kafka", "start_to_ready", "second start", node.readyAfter().toNanos() / 1e6, "ms");
         }
+    }
+
+    /** Runs {@code ./jofka up --nodes 3} with an empty folder; the command ends when all nodes are ready. */
+    void cluster() {
+        Path scratch = Folders.temporary("startup");
+        // the launcher adds 10 to the ports for each further node
+        int first = Ports.range(30);
+        try {
+            long started = System.nanoTime();
+            launcher(
+                            scratch,
+                            "up --nodes 3 --rest-port %s --kafka-port %s --peer-port %s"
+                                    .formatted(first, first + 1, first + 2))
+                    .orFail();
+            figures.add("jofka", "start_to_ready", "three nodes", (System.nanoTime() - started) / 1e6, "ms");
+        } finally {
+            var _ = launcher(scratch, "down");
+            Folders.delete(scratch);
+        }
+    }
+
+    private static Commands.Result launcher(Path scratch, String arguments) {
+        List<String> command =
+                new ArrayList<>(List.of(Folders.root().resolve("jofka").toString()));
+        command.addAll(List.of(arguments.split(" ", -1)));
+        command.addAll(List.of("--dir", scratch.resolve("cluster").toString()));
+        return Commands.run(Duration.ofMinutes(2), command);
     }
 
     private void one(Path data, String config) {

@@ -149,6 +149,12 @@ public final class KafkaNode implements Server {
         return server.readyAfter();
     }
 
+    /** Stops the node gracefully, then starts it again with the same data. */
+    public void restart() {
+        var _ = server.terminate(Duration.ofSeconds(60));
+        server = launch();
+    }
+
     /** Sends SIGKILL, then starts the node again with the same data. */
     public void killAndRestart() {
         server.kill();

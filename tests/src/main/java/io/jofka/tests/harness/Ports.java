@@ -45,15 +45,16 @@ public final class Ports {
 
     /** Returns a port that is free at the time of the call. */
     public static int free() {
-        return run(1);
+        return range(1);
     }
 
     /** Returns the first of two consecutive ports that are free at the time of the call. */
     public static int pair() {
-        return run(2);
+        return range(2);
     }
 
-    private static synchronized int run(int length) {
+    /** Returns the first of so many consecutive ports that are free at the time of the call. */
+    public static synchronized int range(int length) {
         for (int i = 0; i < TRIES; i++) {
             int first = RANDOM.nextInt(FIRST, END);
             boolean free = true;
