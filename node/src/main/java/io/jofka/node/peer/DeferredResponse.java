@@ -29,8 +29,7 @@ final class DeferredResponse implements StreamObserver<PeerResponse> {
     /** Blocks until there is a response; the timeout of {@link ServedCall} limits the wait. */
     void sendTo(StreamObserver<PeerResponse> caller) {
         try {
-            caller.onNext(response.get());
-            caller.onCompleted();
+            ServedCall.send(caller, response.get().toBuilder());
         } catch (ExecutionException e) {
             caller.onError(e.getCause());
         } catch (InterruptedException e) {
