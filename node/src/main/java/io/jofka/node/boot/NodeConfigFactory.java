@@ -125,6 +125,7 @@ final class NodeConfigFactory {
                 settings.number("jofka.log.producer-expiry"),
                 base.maxFetchWaiters(),
                 base.maxWaitMs(),
+                base.highWatermarkWaitMs(),
                 base.openers(),
                 base.tickMs(),
                 settings.number("jofka.log.retention-interval"),

@@ -16,6 +16,8 @@ package io.jofka.node.broker;
  * @param maxFetchWaiters maximum fetches that wait at the same time, 1 to 1,000,000; further ones are answered
  *     immediately
  * @param maxWaitMs maximum wait of a fetch, 1 to 600,000 ms
+ * @param highWatermarkWaitMs how long after a leader's start fetches wait for it to learn the high watermark, 0 to
+ *     600,000 ms
  * @param openers threads that open and close logs, 1 to 64
  * @param tickMs interval between checks of append deadlines, 1 to 1,000 ms
  * @param retentionMs interval at which retention and producer expiry are applied, 100 ms or more
@@ -35,6 +37,7 @@ public record BrokerConfig(
         long producerExpiryMs,
         int maxFetchWaiters,
         int maxWaitMs,
+        int highWatermarkWaitMs,
         int openers,
         int tickMs,
         long retentionMs,
@@ -52,6 +55,7 @@ public record BrokerConfig(
         within("producerExpiryMs", producerExpiryMs, 1_000, Long.MAX_VALUE);
         within("maxFetchWaiters", maxFetchWaiters, 1, 1_000_000);
         within("maxWaitMs", maxWaitMs, 1, 600_000);
+        within("highWatermarkWaitMs", highWatermarkWaitMs, 0, 600_000);
         within("openers", openers, 1, 64);
         within("tickMs", tickMs, 1, 1_000);
         within("retentionMs", retentionMs, 100, Long.MAX_VALUE);
@@ -72,6 +76,7 @@ public record BrokerConfig(
                 86_400_000L,
                 20_000,
                 60_000,
+                3_000,
                 4,
                 100,
                 60_000,

@@ -13,6 +13,9 @@ public interface FetchService {
      * Reads all positions in order. Waits up to {@code maxWaitMs} until {@code minBytes} are available, a position is
      * rejected, or the caller is interrupted. Returns one outcome per position, in the same order. The caller must
      * close every slice.
+     *
+     * <p>A position is rejected with {@code NOT_ENOUGH_REPLICAS} if no records can be returned and the leader does not
+     * know where the partition ends. The fetch then waits as it does at the end of a partition.
      */
     List<FetchOutcome> fetch(FetchRequest request);
 

@@ -84,6 +84,9 @@ public final class LeaderReplica {
     /** Log end offset when this node became leader. */
     private final long inheritedEnd;
 
+    private final Clock clock;
+    private final long startNanos;
+
     private volatile @Nullable Offline offline;
     private volatile List<OrphanedAppend> orphaned = List.of();
     private volatile UndecidedIsr undecidedIsr = UndecidedIsr.NONE;
@@ -103,6 +106,8 @@ public final class LeaderReplica {
         this.owner = new LeaderExecutor(this, context, log, machine, snapshotOffset);
         this.offsets = owner.positions();
         this.inheritedEnd = offsets.logEndOffset();
+        this.clock = context.clock();
+        this.startNanos = clock.nanos();
         this.commands = new FlatCombiner<>(context.limits(), owner::run);
     }
 
@@ -121,6 +126,32 @@ public final class LeaderReplica {
      */
     boolean isSettled(PartitionOffsets at) {
         return at.highWatermark() >= inheritedEnd;
+    }
+
+    /** Waits until this leader {@linkplain #isSettled is settled} or offline, the deadline, or an interrupt. */
+    void awaitSettled(long deadlineNanos) {
+        while (isSettling()
+                && deadlineNanos - clock.nanos() > 0
+                && !Thread.currentThread().isInterrupted()) {
+            FetchWaiter waiter = new FetchWaiter();
+            register(waiter);
+            try {
+                if (isSettling()) {
+                    waiter.await(deadlineNanos - clock.nanos());
+                }
+            } finally {
+                unregister(waiter);
+            }
+        }
+    }
+
+    private boolean isSettling() {
+        return offline == null && !isSettled(offsets);
+    }
+
+    /** When this node became leader. */
+    long startNanos() {
+        return startNanos;
     }
 
     public PartitionSettings settings() {

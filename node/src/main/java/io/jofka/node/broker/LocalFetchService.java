@@ -157,6 +157,10 @@ final class LocalFetchService implements FetchService {
             return true;
         }
         LeaderReplica leader = here.leader();
+        if (isWaitingForFollowers(leader, leader.offsets())) {
+            long untilNanos = waitEndNanos(leader);
+            leader.awaitSettled(untilNanos - deadlineNanos < 0 ? untilNanos : deadlineNanos);
+        }
         PartitionOffsets offsets = leader.offsets();
         reading.leader = leader;
         reading.seen = offsets;
@@ -181,6 +185,15 @@ final class LocalFetchService implements FetchService {
         }
     }
 
+    /** See {@link UnsettledLeader}. */
+    private boolean isWaitingForFollowers(LeaderReplica leader, PartitionOffsets offsets) {
+        return !leader.isSettled(offsets) && waitEndNanos(leader) - clock.nanos() > 0;
+    }
+
+    private long waitEndNanos(LeaderReplica leader) {
+        return leader.startNanos() + context.config().highWatermarkWaitMs() * NANOS_PER_MS;
+    }
+
     private PartitionLookup.Found opened(PartitionLookup.Found.Opening opening, long deadlineNanos) {
         try {
             return opening.opened().get(Math.max(0, deadlineNanos - clock.nanos()), TimeUnit.NANOSECONDS);
@@ -201,6 +214,9 @@ final class LocalFetchService implements FetchService {
         if (fence.isPresent()) {
             String detail = EpochFence.detail(position.currentLeaderEpoch(), offsets.leaderEpoch());
             return Optional.of(new FetchOutcome.Refused(fence.get(), detail, offsets));
+        }
+        if (isWaitingForFollowers(leader, offsets)) {
+            return Optional.of(UnsettledLeader.fetchRejected(offsets));
         }
         if (position.lastFetchedEpoch() >= 0) {
             EpochEnd end = leader.log().endOffsetFor(position.lastFetchedEpoch());
@@ -243,6 +259,13 @@ final class LocalFetchService implements FetchService {
             Isolation isolation) {
         FetchPosition position = reading.position;
         long end = isolation == Isolation.READ_COMMITTED ? offsets.lastStableOffset() : offsets.highWatermark();
+        if (!leader.isSettled(offsets)) {
+            end = position.offset() < end ? UnsettledLeader.readableEnd(leader.log(), end) : end;
+            if (position.offset() >= end) {
+                reading.outcome = UnsettledLeader.endUnknown(offsets);
+                return false;
+            }
+        }
         int bytes = Math.min(position.maxBytes(), bytesLeft);
         if (position.offset() >= end || (bytes == 0 && !nothingYet)) {
             reading.outcome = new FetchOutcome.Data(LogSlice.empty(position.offset()), offsets, List.of());

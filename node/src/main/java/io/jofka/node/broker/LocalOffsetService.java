@@ -27,17 +27,19 @@ final class LocalOffsetService implements OffsetService {
 
     @Override
     public Result<PartitionOffsets> offsets(TopicPartition partition, int currentLeaderEpoch) {
-        return with(partition, currentLeaderEpoch, (leader, offsets) -> offsets);
+        return with(
+                partition,
+                currentLeaderEpoch,
+                (leader, offsets) ->
+                        leader.isSettled(offsets) ? new Result.Ok<>(offsets) : UnsettledLeader.lookupRejected());
     }
 
     @Override
     public Result<TimestampedOffset> find(
             TopicPartition partition, Query query, Isolation isolation, int currentLeaderEpoch) {
-        boolean[] settled = new boolean[1];
-        Result<TimestampedOffset> found = with(partition, currentLeaderEpoch, (leader, offsets) -> {
-            settled[0] = leader.isSettled(offsets);
+        return with(partition, currentLeaderEpoch, (leader, offsets) -> {
             long end = isolation == Isolation.READ_COMMITTED ? offsets.lastStableOffset() : offsets.highWatermark();
-            return switch (query) {
+            TimestampedOffset found = switch (query) {
                 case Query.Earliest q ->
                     new TimestampedOffset(
                             offsets.logStartOffset(), -1, epochAt(leader.log(), offsets.logStartOffset()));
@@ -46,19 +48,16 @@ final class LocalOffsetService implements OffsetService {
                 case Query.AtTime q ->
                     leader.log().findByTimestamp(q.timestampMs(), end).orElse(NONE);
             };
+            boolean dependsOnEnd = switch (query) {
+                case Query.Earliest q -> false;
+                case Query.Latest q -> true;
+                case Query.MaxTimestamp q -> true;
+                case Query.AtTime q -> found.offset() < 0;
+            };
+            return dependsOnEnd && !leader.isSettled(offsets)
+                    ? UnsettledLeader.lookupRejected()
+                    : new Result.Ok<>(found);
         });
-        boolean mayGoBack = !settled[0]
-                && found instanceof Result.Ok<TimestampedOffset>(TimestampedOffset offset)
-                && switch (query) {
-                    case Query.Earliest q -> false;
-                    case Query.Latest q -> true;
-                    case Query.MaxTimestamp q -> true;
-                    case Query.AtTime q -> offset.offset() < 0;
-                };
-        return mayGoBack
-                ? new Result.Refused<>(
-                        Fault.LEADER_NOT_AVAILABLE, "The new leader does not know the partition's high watermark yet.")
-                : found;
     }
 
     /** Leader epoch of the batch that contains the offset, or -1 at the end of the log. */
@@ -74,7 +73,9 @@ final class LocalOffsetService implements OffsetService {
     @Override
     public Result<EpochEnd> endOffsetFor(TopicPartition partition, int leaderEpoch, int currentLeaderEpoch) {
         return with(
-                partition, currentLeaderEpoch, (leader, offsets) -> leader.log().endOffsetFor(leaderEpoch));
+                partition,
+                currentLeaderEpoch,
+                (leader, offsets) -> new Result.Ok<>(leader.log().endOffsetFor(leaderEpoch)));
     }
 
     @Override
@@ -96,6 +97,10 @@ final class LocalOffsetService implements OffsetService {
                 if (beforeOffset < -1) {
                     yield refused(Fault.OFFSET_OUT_OF_RANGE, "Records before " + beforeOffset + " cannot be deleted.");
                 }
+                PartitionOffsets offsets = h.leader().offsets();
+                if (!h.leader().isSettled(offsets) && (beforeOffset == -1 || beforeOffset > offsets.highWatermark())) {
+                    yield CompletableFuture.completedFuture(UnsettledLeader.lookupRejected());
+                }
                 yield h.leader().deleteRecords(beforeOffset);
             }
         };
@@ -106,7 +111,9 @@ final class LocalOffsetService implements OffsetService {
     }
 
     private <T> Result<T> with(
-            TopicPartition partition, int currentLeaderEpoch, BiFunction<LeaderReplica, PartitionOffsets, T> look) {
+            TopicPartition partition,
+            int currentLeaderEpoch,
+            BiFunction<LeaderReplica, PartitionOffsets, Result<T>> look) {
         return switch (partitions.find(partition)) {
             case PartitionLookup.Found.Opening o ->
                 new Result.Refused<>(Fault.LEADER_NOT_AVAILABLE, "The partition is being opened.");
@@ -116,7 +123,7 @@ final class LocalOffsetService implements OffsetService {
     }
 
     private <T> Result<T> look(
-            LeaderReplica leader, int currentLeaderEpoch, BiFunction<LeaderReplica, PartitionOffsets, T> look) {
+            LeaderReplica leader, int currentLeaderEpoch, BiFunction<LeaderReplica, PartitionOffsets, Result<T>> look) {
         LeaderReplica.@Nullable Offline why = leader.offline();
         if (why != null) {
             return new Result.Refused<>(why.fault(), why.detail());
@@ -127,7 +134,7 @@ final class LocalOffsetService implements OffsetService {
             return new Result.Refused<>(fence.get(), EpochFence.detail(currentLeaderEpoch, offsets.leaderEpoch()));
         }
         try {
-            return new Result.Ok<>(look.apply(leader, offsets));
+            return look.apply(leader, offsets);
         } catch (StorageFailure e) {
             if (e.scope() == StorageFailure.Scope.FULL) {
                 return new Result.Refused<>(Fault.OVERLOADED, String.valueOf(e.getMessage()));

@@ -9,7 +9,10 @@ import java.util.concurrent.CompletableFuture;
 
 /** Looks up offsets and deletes records. Thread-safe. */
 public interface OffsetService {
-    /** {@code currentLeaderEpoch} is -1 if not specified. */
+    /**
+     * Rejected while a new leader does not know the high watermark; {@link Query.Earliest} is answered even then. {@code
+     * currentLeaderEpoch} is -1 if not specified.
+     */
     Result<PartitionOffsets> offsets(TopicPartition partition, int currentLeaderEpoch);
 
     /** The returned offset is -1 if no record matches. */

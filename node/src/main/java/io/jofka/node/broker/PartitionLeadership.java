@@ -28,11 +28,12 @@ public final class PartitionLeadership {
     }
 
     /**
-     * Whether everything acknowledged before this leadership is committed. A new leader learns that from its followers
-     * shortly after its election.
+     * Waits until everything acknowledged before this leadership is committed, the leadership is over, or the thread is
+     * interrupted. A new leader learns the high watermark from its followers shortly after its election.
      */
-    public boolean isSettled(PartitionOffsets at) {
-        return leader.isSettled(at);
+    public void awaitSettled() {
+        // the latest deadline that nanosecond arithmetic can express
+        leader.awaitSettled(leader.startNanos() + Long.MAX_VALUE);
     }
 
     /** Like {@link ProduceService#produce}, for batches that this node built; acknowledged by all in-sync replicas. */

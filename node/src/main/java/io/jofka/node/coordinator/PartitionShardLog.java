@@ -3,7 +3,6 @@ package io.jofka.node.coordinator;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.node.broker.Broker;
 import io.jofka.node.broker.PartitionLeadership;
-import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.RecordReplay;
 import io.jofka.node.broker.RecordReplay.Read;
@@ -64,14 +63,14 @@ final class PartitionShardLog<R> implements ShardLog<R> {
 
     @Override
     public boolean replay(Consumer<R> into, Runnable heldUp) {
+        leadership.awaitSettled();
         long end = leadership.offsets().logEndOffset();
         long offset = 0;
         while (offset < end && !leadership.isOver() && !Thread.currentThread().isInterrupted()) {
             switch (reader.read(partition, offset, WAIT_MS, stored -> into.accept(parse(stored)))) {
                 case Read.All(long next) -> {
                     offset = next;
-                    PartitionOffsets now = leadership.offsets();
-                    if (offset < end && offset >= now.highWatermark() && leadership.isSettled(now)) {
+                    if (offset < end && offset >= leadership.offsets().highWatermark()) {
                         heldUp.run();
                     }
                 }

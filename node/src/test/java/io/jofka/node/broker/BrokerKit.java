@@ -93,6 +93,29 @@ final class BrokerKit implements AutoCloseable {
         broker.start().orTimeout(20, TimeUnit.SECONDS).join();
     }
 
+    /** The default configuration, except for how long fetches wait for a new leader's high watermark. */
+    static BrokerConfig withHighWatermarkWait(int ms) {
+        BrokerConfig d = BrokerConfig.defaults();
+        return new BrokerConfig(
+                d.queuedCommands(),
+                d.queuedBytes(),
+                d.drainBytes(),
+                d.drainRounds(),
+                d.maxInflatedBytes(),
+                d.maxInflationRatio(),
+                d.maxProducers(),
+                d.producerExpiryMs(),
+                d.maxFetchWaiters(),
+                d.maxWaitMs(),
+                ms,
+                d.openers(),
+                d.tickMs(),
+                d.retentionMs(),
+                d.compactionMs(),
+                d.checkpointMs(),
+                d.replicaLagMs());
+    }
+
     /** Wall time stands still for stored timestamps; waits take real time. */
     private Clock clock() {
         return new Clock() {

@@ -46,6 +46,7 @@ class FetchTest {
                         d.producerExpiryMs(),
                         maxFetchWaiters,
                         d.maxWaitMs(),
+                        d.highWatermarkWaitMs(),
                         d.openers(),
                         d.tickMs(),
                         d.retentionMs(),

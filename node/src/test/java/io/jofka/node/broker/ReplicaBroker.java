@@ -41,6 +41,8 @@ import org.jspecify.annotations.Nullable;
 
 /** One incarnation of a broker: the production classes with simulated time, network and threads. */
 final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
+    static final int HIGH_WATERMARK_WAIT_MS = 60;
+
     private static final long MS = ReplicaWorld.MS;
     private static final long LAG = 250 * MS;
     /** Maximum pause between fetches after a response with records, and after one without. */
@@ -92,7 +94,7 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
         store = new ReplicaStore(new DirectoryStore(directory), this::forceSoon);
         context = new BrokerContext(
                 identity,
-                BrokerConfig.defaults(),
+                BrokerKit.withHighWatermarkWait(HIGH_WATERMARK_WAIT_MS),
                 store,
                 controller,
                 task -> schedule(0, task),
@@ -440,6 +442,10 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
 
     FetchService fetch() {
         return reads;
+    }
+
+    OffsetService offsets() {
+        return new LocalOffsetService(partitions, context);
     }
 
     TransactionMarkers markers() {

@@ -1,5 +1,7 @@
 package io.jofka.node.broker;
 
+import io.jofka.node.broker.FetchService.FetchOutcome;
+import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.ReplicaWorld.Mark;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.storage.Log;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The invariants of replication. After every step: an epoch has one leader; epochs and high watermarks never decrease;
  * every electable replica has all records that were acknowledged, read, or below a leader's high watermark. A new
- * leader also has their values. At the end, the replicas are identical byte by byte, without gaps, duplicates or
+ * leader also has their values, and reports no end of the partition before them. At the end, the replicas are identical byte by byte, without gaps, duplicates or
  * records out of order.
  */
 final class ReplicaChecks {
@@ -35,12 +37,16 @@ final class ReplicaChecks {
         final TreeMap<Long, String> values = new TreeMap<>();
         /** All offsets below are committed. */
         long committed;
+        /** The highest last stable offset of any leader. */
+        long stable;
         /** Records below may be deleted. */
         long start;
         /** Latest offsets of leaders, and log end offsets of all replicas, by node. */
         final Map<Integer, PartitionOffsets> served = new HashMap<>();
 
         final Map<Integer, Long> ends = new HashMap<>();
+        /** When each node last began to lead. */
+        final Map<Integer, Long> ledSinceNanos = new HashMap<>();
     }
 
     ReplicaChecks(ReplicaWorld world, int count) {
@@ -98,6 +104,10 @@ final class ReplicaChecks {
             int p, History history, ReplicaNode node, @Nullable PartitionOffsets before, PartitionOffsets current) {
         int epoch = current.leaderEpoch();
         hash = hash * 1_000_003 + node.id * 31L + current.highWatermark() * 7 + current.logEndOffset();
+        history.stable = Math.max(history.stable, current.lastStableOffset());
+        if (before == null) {
+            history.ledSinceNanos.put(node.id, world.now);
+        }
         if (before == null || before.leaderEpoch() != epoch) {
             Integer other = leaders.putIfAbsent(((long) p << 32) + epoch, node.id);
             if (other != null && other != node.id) {
@@ -187,6 +197,44 @@ final class ReplicaChecks {
             history.committed = offset + 1;
             world.nodes.keySet().forEach(id -> checkElectable(partition, id));
         }
+    }
+
+    /**
+     * Called for each answer to a fetch. An end below an earlier one is permitted only if the reader does not reach it,
+     * and only from a leader that has waited for its followers.
+     */
+    void fetched(int partition, int node, Isolation isolation, FetchOutcome.Data data) {
+        PartitionOffsets offsets = data.offsets();
+        if (!wentBack(partition, offsets)) {
+            return;
+        }
+        long end = isolation == Isolation.READ_COMMITTED ? offsets.lastStableOffset() : offsets.highWatermark();
+        long ledMs = (world.now - partitions[partition].ledSinceNanos.getOrDefault(node, world.now)) / ReplicaWorld.MS;
+        // the node's clock may be fast
+        if (data.slice().nextOffset() >= end || ledMs < ReplicaBroker.HIGH_WATERMARK_WAIT_MS / 2) {
+            throw tooLow("a fetch up to " + data.slice().nextOffset(), partition, offsets);
+        }
+        world.mark(Mark.READ_BELOW_LOWER_HIGH_WATERMARK);
+    }
+
+    /** Called for each answer to a lookup of a partition's offsets. */
+    void lookedUp(int partition, PartitionOffsets offsets) {
+        if (wentBack(partition, offsets)) {
+            throw tooLow("a lookup", partition, offsets);
+        }
+    }
+
+    /** A leader that was replaced without knowing it cannot help reporting old offsets. */
+    private boolean wentBack(int partition, PartitionOffsets offsets) {
+        History history = partitions[partition];
+        return offsets.leaderEpoch() == world.controller.partition(partition).leaderEpoch()
+                && (offsets.highWatermark() < history.committed || offsets.lastStableOffset() < history.stable);
+    }
+
+    private AssertionError tooLow(String request, int partition, PartitionOffsets offsets) {
+        History history = partitions[partition];
+        return violation("A12 " + request + " in partition " + partition + " reported " + offsets + ", but "
+                + history.committed + " was committed and " + history.stable + " stable");
     }
 
     /** Called when a node has stopped or crashed. */

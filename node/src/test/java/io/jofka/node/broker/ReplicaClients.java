@@ -69,6 +69,7 @@ final class ReplicaClients {
             ReplicaBroker broker = broker(id);
             if (broker != null) {
                 read(broker, partition, from, state.leaderEpoch());
+                lookUp(broker, partition);
             }
         });
         world.after((5 + world.random.nextInt(70)) * MS, this::read);
@@ -80,6 +81,7 @@ final class ReplicaClients {
                 .fetch(new FetchRequest(List.of(position), 0, 1 << 20, 0, Isolation.READ_UNCOMMITTED))
                 .getFirst();
         if (outcome instanceof FetchOutcome.Data data) {
+            world.checks.fetched(partition, broker.node().id, Isolation.READ_UNCOMMITTED, data);
             try (LogSlice slice = data.slice()) {
                 ReplicaStore.records(slice.toBuffer())
                         .forEach((at, value) -> world.checks.observed(partition, at, value));
@@ -87,6 +89,13 @@ final class ReplicaClients {
         } else if (outcome instanceof FetchOutcome.Refused rejection
                 && rejection.fault() == Fault.OFFSET_OUT_OF_RANGE) {
             world.checks.outOfRange(partition, from);
+        }
+    }
+
+    private void lookUp(ReplicaBroker broker, int partition) {
+        if (broker.offsets().offsets(ReplicaController.id(partition), -1)
+                instanceof OffsetService.Result.Ok<PartitionOffsets>(PartitionOffsets offsets)) {
+            world.checks.lookedUp(partition, offsets);
         }
     }
 

@@ -197,6 +197,7 @@ final class ReplicaTransactions {
                     .fetch(new FetchRequest(List.of(from), 0, 1 << 20, 0, Isolation.READ_COMMITTED))
                     .getFirst();
             if (outcome instanceof FetchOutcome.Data data) {
+                world.checks.fetched(partition, broker.node().id, Isolation.READ_COMMITTED, data);
                 try (LogSlice slice = data.slice()) {
                     int before = seen.size();
                     visible(slice.toBuffer(), position, data.aborted(), seen);

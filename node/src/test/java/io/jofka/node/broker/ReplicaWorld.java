@@ -66,6 +66,7 @@ final class ReplicaWorld {
         READ_FAILED,
         STOPPED_PERMANENTLY,
         RECONFIGURED,
+        READ_BELOW_LOWER_HIGH_WATERMARK,
         /** From here on only with a quorum of controllers. */
         CONTROLLER_CHANGED,
         CONTROLLER_CHANGED_DURING_PROPOSAL,

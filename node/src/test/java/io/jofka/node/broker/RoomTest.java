@@ -29,6 +29,7 @@ final class RoomTest {
                 d.producerExpiryMs(),
                 d.maxFetchWaiters(),
                 d.maxWaitMs(),
+                d.highWatermarkWaitMs(),
                 d.openers(),
                 d.tickMs(),
                 d.retentionMs(),

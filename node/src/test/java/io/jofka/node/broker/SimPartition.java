@@ -79,6 +79,7 @@ final class SimPartition implements LeaderReplica.Context {
                 d.producerExpiryMs(),
                 d.maxFetchWaiters(),
                 d.maxWaitMs(),
+                d.highWatermarkWaitMs(),
                 1,
                 d.tickMs(),
                 d.retentionMs(),

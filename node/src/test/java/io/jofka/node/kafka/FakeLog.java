@@ -43,6 +43,9 @@ final class FakeLog implements ProduceService, FetchService, OffsetService, Auto
     /** Those that are not to be sent on to leaders. */
     final AtomicInteger fetchesOfReplicas = new AtomicInteger();
 
+    /** While set, the leader does not know where its partitions end. */
+    volatile boolean unsettled;
+
     /** While set, fetches throw. */
     volatile boolean broken;
 
@@ -164,6 +167,9 @@ final class FakeLog implements ProduceService, FetchService, OffsetService, Auto
     private FetchOutcome read(FetchPosition position) {
         Partition log = of(position.partition());
         synchronized (log) {
+            if (unsettled) {
+                return new FetchOutcome.Refused(Fault.NOT_ENOUGH_REPLICAS, "the end is unknown", offsets(log));
+            }
             if (position.offset() > log.end || position.offset() < 0) {
                 return new FetchOutcome.Refused(Fault.OFFSET_OUT_OF_RANGE, "no such offset", offsets(log));
             }

@@ -180,6 +180,26 @@ final class HandlersTest {
         assertThat(fetchError(negative), is(Errors.UNKNOWN_TOPIC_OR_PARTITION));
     }
 
+    @Test
+    void aFetchFromALeaderThatLacksReplicasIsEmptyAsInKafka() throws IOException {
+        node.log.unsettled = true;
+        try {
+            FetchResponseData answer =
+                    wire.call(FetchResponseData.class, ApiKeys.FETCH, 12, PlainData.fetch(node.cluster, "t", 1, 0, 0));
+            assertThat(fetchError(answer), is(Errors.NONE));
+            assertThat(
+                    answer.responses()
+                            .getFirst()
+                            .partitions()
+                            .getFirst()
+                            .records()
+                            .sizeInBytes(),
+                    is(0));
+        } finally {
+            node.log.unsettled = false;
+        }
+    }
+
     private static Errors fetchError(FetchResponseData answer) {
         return Errors.forCode(
                 answer.responses().getFirst().partitions().getFirst().errorCode());

@@ -134,6 +134,9 @@ final class FetchResponseBuilder {
                             .setEndOffset(diverged.end().endOffset()));
                 }
             }
+            // As in Kafka. This can last long, and an error keeps some consumers from reading their other partitions.
+            case FetchOutcome.Refused refused
+            when refused.fault() == Fault.NOT_ENOUGH_REPLICAS -> positions(answer, refused.offsets());
             case FetchOutcome.Refused refused -> {
                 Errors error = KafkaErrors.forFetch(refused.fault());
                 positions(answer, refused.offsets()).setErrorCode(error.code());

@@ -224,7 +224,7 @@ public final class MemoryLog implements ProduceService, FetchService, OffsetServ
         Partition log = of(position.partition());
         PartitionOffsets now = offsetsOf(log);
         if (log.offline) {
-            return new FetchOutcome.Refused(Fault.LEADER_NOT_AVAILABLE, "No leader.", PartitionOffsets.UNKNOWN);
+            return new FetchOutcome.Refused(Fault.LEADER_NOT_AVAILABLE, "No leader.", now);
         }
         if (position.offset() < log.start || position.offset() > log.end) {
             return new FetchOutcome.Refused(Fault.OFFSET_OUT_OF_RANGE, "Offset is not in the log.", now);

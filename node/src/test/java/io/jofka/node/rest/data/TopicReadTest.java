@@ -72,6 +72,14 @@ class TopicReadTest {
     }
 
     @Test
+    void aPageIsNotAtTheEndWhileAPartitionIsUnavailable() {
+        server.topic("unsure", 2);
+        put("unsure", 0, "a");
+        server.log.offline(server.partition("unsure", 1), true);
+        assertThat(server.get("/topics/unsure/records").body(), containsString("\"atEnd\":false"));
+    }
+
+    @Test
     void aCursorThatWasChangedIsRefused() {
         server.topic("tamper", 1);
         String cursor = cursor(server.get("/topics/tamper/records").body());

@@ -125,11 +125,11 @@ public final class ClusterBackup {
         return offsets;
     }
 
-    /** Copies the batches of one partition up to the end that it had at the beginning. */
+    /** Copies the batches of one partition up to the last stable offset that it had at the beginning. */
     private final class Copy implements BackupFolder.Content {
         private final String topic;
         private final int partition;
-        private long end;
+        private final long end;
         private long start;
         private long next;
         private long count;
@@ -146,8 +146,6 @@ public final class ClusterBackup {
         public void write(OutputStream out) throws IOException, InterruptedException {
             while (next < end) {
                 FetchedPartition part = read();
-                // records of open transactions are not committed yet
-                end = Math.min(end, part.lastStable());
                 if (part.nextOffset() <= next && next < end) {
                     throw new IOException("Partition " + topic + "-" + partition + " has no records at offset " + next
                             + ", although it ends at " + end + ".");

@@ -4,13 +4,11 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.OffsetService;
 import io.jofka.node.broker.OffsetService.Query;
-import io.jofka.node.broker.OffsetService.Result;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.rest.NumberParser;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
-import io.jofka.node.storage.Log.TimestampedOffset;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Collection;
@@ -116,18 +114,18 @@ public sealed interface OffsetSpec {
     default long resolve(OffsetService offsets, TopicPartition partition, Isolation isolation) {
         return switch (this) {
             case At at -> at.offset();
-            case Earliest earliest -> now(offsets, partition).logStartOffset();
+            case Earliest earliest ->
+                Lookups.value(offsets.find(partition, new Query.Earliest(), isolation, -1))
+                        .offset();
             case FromEnd back -> {
                 PartitionOffsets now = now(offsets, partition);
                 yield Math.max(now.logStartOffset(), Position.end(now, isolation) - back.count());
             }
-            case AtTime at ->
-                switch (offsets.find(partition, new Query.AtTime(at.timestampMs()), isolation, -1)) {
-                    case Result.Ok<TimestampedOffset>(TimestampedOffset found) ->
-                        found.offset() >= 0 ? found.offset() : Position.end(now(offsets, partition), isolation);
-                    case Result.Refused<TimestampedOffset>(Fault fault, String detail) ->
-                        throw new ProblemException(fault, detail);
-                };
+            case AtTime at -> {
+                long found = Lookups.value(offsets.find(partition, new Query.AtTime(at.timestampMs()), isolation, -1))
+                        .offset();
+                yield found >= 0 ? found : Position.end(now(offsets, partition), isolation);
+            }
         };
     }
 
@@ -170,10 +168,6 @@ public sealed interface OffsetSpec {
     }
 
     private static PartitionOffsets now(OffsetService offsets, TopicPartition partition) {
-        return switch (offsets.offsets(partition, -1)) {
-            case Result.Ok<PartitionOffsets>(PartitionOffsets value) -> value;
-            case Result.Refused<PartitionOffsets>(Fault fault, String detail) ->
-                throw new ProblemException(fault, detail);
-        };
+        return Lookups.value(offsets.offsets(partition, -1));
     }
 }

@@ -72,9 +72,10 @@ public final class Position {
                 && next < refused.offsets().logStartOffset();
     }
 
-    /** Whether all visible records have been returned. */
+    /** Whether all visible records have been returned. Never while the partition is unavailable: it may have more. */
     public boolean isAtEnd(Isolation isolation) {
-        return offsets.logEndOffset() >= 0 && next >= end(offsets, isolation);
+        boolean available = refused == null || refused.fault() == Fault.OFFSET_OUT_OF_RANGE;
+        return available && offsets.logEndOffset() >= 0 && next >= end(offsets, isolation);
     }
 
     /** Exclusive end of the records that a reader can see. */

@@ -53,7 +53,7 @@ final class RecordDeletion {
         if (beforeOffset < -1) {
             throw BodyFields.invalid("/beforeOffset", "The value must be 0 or more, or -1 for the high watermark.");
         }
-        PartitionOffsets now = value(offsets.offsets(partition, -1));
+        PartitionOffsets now = Lookups.value(offsets.offsets(partition, -1));
         if (beforeOffset > now.highWatermark()) {
             throw new ProblemException(Problem.of(
                             Fault.OFFSET_OUT_OF_RANGE,
@@ -64,7 +64,7 @@ final class RecordDeletion {
         long wanted = beforeOffset < 0 ? now.highWatermark() : beforeOffset;
         long start = dryRun
                 ? Math.max(now.logStartOffset(), wanted)
-                : value(await(offsets.deleteRecords(partition, beforeOffset)));
+                : Lookups.value(await(offsets.deleteRecords(partition, beforeOffset)));
         JsonOut out = new JsonOut(160);
         out.ascii("{\"partition\":").number(partition.partition());
         out.ascii(",\"logStartOffset\":").number(start);
@@ -72,13 +72,6 @@ final class RecordDeletion {
         out.ascii(",\"highWatermark\":").number(now.highWatermark());
         out.ascii(dryRun ? ",\"dryRun\":true}" : ",\"dryRun\":false}");
         answers.json(response, out);
-    }
-
-    private static <T> T value(Result<T> result) {
-        return switch (result) {
-            case Result.Ok<T>(T value) -> value;
-            case Result.Refused<T>(Fault fault, String detail) -> throw new ProblemException(fault, detail);
-        };
     }
 
     private static Result<Long> await(CompletableFuture<Result<Long>> deleted) {
