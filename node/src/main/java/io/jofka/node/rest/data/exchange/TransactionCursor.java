@@ -10,6 +10,7 @@ import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +40,8 @@ public record TransactionCursor(
     private static final int MAX_TEXT = 12 << 10;
 
     public TransactionCursor {
-        sequences = Map.copyOf(sequences);
+        // not Map.copyOf, whose linear probing takes quadratic time for the consecutive hash codes of partitions
+        sequences = Collections.unmodifiableMap(new HashMap<>(sequences));
     }
 
     /** A cursor without records: the owner has not begun a transaction. */
