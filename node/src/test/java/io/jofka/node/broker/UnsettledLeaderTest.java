@@ -14,6 +14,7 @@ import io.jofka.node.broker.OffsetService.Result;
 import io.jofka.node.broker.ProduceService.Acks;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.sim.LocalNet;
 import io.jofka.node.sim.SimulatedDisk;
 import java.util.List;
 import java.util.Map;
@@ -26,38 +27,48 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A leader whose log ends above the high watermark that it knows, and whose follower never fetches. */
+/** A leader whose log ends above the high watermark that it knows, and whose in-sync follower, node 3, never fetches. */
 final class UnsettledLeaderTest {
     private static final UUID TOPIC = new UUID(7, 7);
     private static final TopicPartition P = new TopicPartition(TOPIC, 0);
     private static final int LONG_MS = 60_000;
 
     private final TestImages images = new TestImages();
+    private final LocalNet net = new LocalNet();
     private int partitionEpoch;
 
     @SuppressWarnings("NullAway.Init")
     private BrokerKit kit;
 
-    /** The batches [a, b], [c] and [d, e] are committed; [f] is not known to be. */
+    @SuppressWarnings("NullAway.Init")
+    private BrokerKit former;
+
+    /** Node 1 takes over from node 2. It knows that the batches [a, b], [c] and [d, e] are committed, but not [f]. */
     private void lead(int highWatermarkWaitMs) {
-        kit = new BrokerKit(new SimulatedDisk(), images, BrokerKit.withHighWatermarkWait(highWatermarkWaitMs));
-        assign(1, 1, List.of(1));
-        kit.produce(P, "a", "b");
-        kit.produce(P, "c");
-        kit.produce(P, "d", "e");
-        assign(1, 1, List.of(1, 2));
-        kit.send(P, Batches.of(kit.now(), "f"), Acks.LEADER).join();
-        assign(2, 2, List.of(1, 2));
-        assign(1, 3, List.of(1, 2));
+        kit = start(1, BrokerKit.withHighWatermarkWait(highWatermarkWaitMs));
+        former = start(2, BrokerConfig.defaults());
+        assign(2, 1, List.of(1, 2));
+        former.produce(P, "a", "b");
+        former.produce(P, "c");
+        former.produce(P, "d", "e");
+        assign(2, 1, List.of(1, 2, 3));
+        former.send(P, Batches.of(kit.now(), "f"), Acks.LEADER).join();
+        await(() ->
+                kit.broker.replicas().replica(P).orElseThrow().offsets().equals(new PartitionOffsets(0, 5, 5, 6, 1)));
+        assign(1, 3, List.of(1, 3));
         await(() ->
                 kit.broker.offsets().find(P, new Query.Earliest(), Isolation.READ_UNCOMMITTED, 3) instanceof Result.Ok);
+    }
+
+    private BrokerKit start(int node, BrokerConfig config) {
+        return new BrokerKit(node, new SimulatedDisk(), images, config, net.of(node), (_, _, _, _, _, _) -> {});
     }
 
     private void assign(int leader, int epoch, List<Integer> isr) {
         images.put(
                 "t",
                 TOPIC,
-                new PartitionImage(0, List.of(1, 2), isr, List.of(), leader, epoch, ++partitionEpoch),
+                new PartitionImage(0, List.of(1, 2, 3), isr, List.of(), leader, epoch, ++partitionEpoch),
                 Map.of("min.insync.replicas", "1"));
     }
 
@@ -67,8 +78,10 @@ final class UnsettledLeaderTest {
 
     @AfterEach
     void close() {
-        assertThat(kit.bugs, empty());
-        kit.close();
+        for (BrokerKit one : List.of(kit, former)) {
+            assertThat(one.bugs, empty());
+            one.close();
+        }
     }
 
     private static void await(BooleanSupplier condition) {
