@@ -36,6 +36,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <unit.forks>1</unit.forks>
+    <!-- large pages for the JVMs of tests; the other two options keep systems without them quiet -->
+    <jvm.pages>-XX:+UseTransparentHugePages -XX:+IgnoreUnrecognizedVMOptions -Xlog:pagesize=off</jvm.pages>
     <!-- true: work on Java alone; the last build of the console is packaged if there is one -->
     <console.skip>false</console.skip>
 
@@ -177,8 +179,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.3</version>
           <configuration>
-            <!-- also for simulations, the C2 compiler costs more than it saves -->
-            <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+            <!-- also for simulations, the C2 compiler costs as much as it saves; without it, the code cache would have only 48 MB -->
+            <argLine>-Xms512m -Xmx1g -XX:+UseSerialGC ${jvm.pages} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
             <trimStackTrace>false</trimStackTrace>
             <useModulePath>false</useModulePath>
             <forkCount>${unit.forks}</forkCount>
@@ -190,7 +192,7 @@
           <version>3.5.3</version>
           <configuration>
             <!-- clients run for seconds: the C2 compiler would cost more than it saves -->
-            <argLine>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+            <argLine>-Xms256m -Xmx512m -XX:+UseSerialGC ${jvm.pages} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
           <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
@@ -212,6 +214,12 @@
               <!-- with the C1 compiler alone, javac needs two thirds of the processor time also for a thousand files -->
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
+              <!-- room for Error Prone's code and garbage, and large pages as in jvm.pages -->
+              <arg>-J-XX:ReservedCodeCacheSize=200m</arg>
+              <arg>-J-Xms1g</arg>
+              <arg>-J-XX:+UseTransparentHugePages</arg>
+              <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+              <arg>-J-Xlog:pagesize=off</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>

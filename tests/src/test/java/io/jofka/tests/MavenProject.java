@@ -26,6 +26,8 @@ public record MavenProject(Path folder, Map<String, String> environment) {
                 Map.of(
                         "JAVA_HOME",
                         java,
+                        "MAVEN_OPTS",
+                        "-XX:+UseSerialGC -XX:TieredStopAtLevel=1",
                         "PATH",
                         java + "/bin:" + System.getenv().getOrDefault("PATH", "")));
     }

@@ -9,6 +9,7 @@ import io.jofka.api.batch.LogRecord;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.Log.AbortedTransaction;
 import io.jofka.node.storage.LogSlice;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -223,9 +224,10 @@ final class SimHistory {
     }
 
     private static String text(LogRecord record) {
-        return StandardCharsets.UTF_8
-                .decode(Objects.requireNonNull(record.value()).duplicate())
-                .toString();
+        ByteBuffer value = Objects.requireNonNull(record.value());
+        byte[] bytes = new byte[value.remaining()];
+        value.get(value.position(), bytes);
+        return new String(bytes, StandardCharsets.UTF_8);
     }
 
     @FormatMethod

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** The invariants of a {@link GroupWorld}, which hold at any time. */
 final class GroupChecks {
@@ -38,8 +39,13 @@ final class GroupChecks {
     }
 
     static void check(boolean holds, String what) {
+        check(holds, () -> what);
+    }
+
+    /** For checks after every step, whose messages would cost more than the checks. */
+    private static void check(boolean holds, Supplier<String> what) {
         if (!holds) {
-            throw new AssertionError(what);
+            throw new AssertionError(what.get());
         }
     }
 
@@ -71,12 +77,14 @@ final class GroupChecks {
         for (GroupRecord one : records) {
             switch (one) {
                 case Current current -> {
-                    current.assigned().forEach(p -> check(owned.add(p), p + " is assigned twice"));
-                    current.revoking().forEach(p -> check(owned.add(p), p + " is assigned before it was revoked"));
+                    current.assigned().forEach(p -> check(owned.add(p), () -> p + " is assigned twice"));
+                    current.revoking()
+                            .forEach(p -> check(owned.add(p), () -> p + " is assigned before it was revoked"));
                 }
                 case Target target ->
                     target.partitions()
-                            .forEach(p -> check(targeted.add(p), p + " is in the target assignment of two members"));
+                            .forEach(p ->
+                                    check(targeted.add(p), () -> p + " is in the target assignment of two members"));
                 case Member member ->
                     subscriptions.of(member, topics).values().forEach(topic -> {
                         for (int i = 0; i < topic.partitions(); i++) {
@@ -86,7 +94,7 @@ final class GroupChecks {
                 default -> {}
             }
         }
-        check(targeted.equals(subscribed), "target assignment: " + targeted + ", subscribed: " + subscribed);
+        check(targeted.equals(subscribed), () -> "target assignment: " + targeted + ", subscribed: " + subscribed);
     }
 
     /** No task has two owners in one role, and no process has a task in two roles. */
@@ -104,10 +112,10 @@ final class GroupChecks {
         for (GroupRecord one : records) {
             if (one instanceof Current current) {
                 for (TopicPartition task : current.assigned().plus(current.revoking())) {
-                    check(owned.add(task), task + " is assigned twice");
+                    check(owned.add(task), () -> task + " is assigned twice");
                     check(
                             places.add(processes.get(current.member()) + Task.active(task)),
-                            task + " is twice in the process of " + current.member());
+                            () -> task + " is twice in the process of " + current.member());
                 }
             }
         }

@@ -9,11 +9,17 @@ import io.jofka.node.controller.UserAdmin;
 import io.jofka.node.metadata.MetadataCommand.UserChange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Users without a cluster: changes are made immediately. */
 public final class MemoryUsers implements UserAdmin, Supplier<UserTable> {
+    /** By password, since deriving them is slow by design. */
+    private static final Map<String, List<ScramCredential>> CREDENTIALS = new ConcurrentHashMap<>();
+
     private volatile UserTable table = UserTable.empty().withSeed("c2VlZA==");
 
     @Override
@@ -40,10 +46,11 @@ public final class MemoryUsers implements UserAdmin, Supplier<UserTable> {
 
     /** Sets a password for all mechanisms. */
     public void set(String user, String password) {
-        List<ScramCredential> credentials = new ArrayList<>();
-        for (ScramMechanism mechanism : ScramMechanism.values()) {
-            credentials.add(ScramCredential.of(mechanism, password, new byte[] {1, 2}, 4_096));
-        }
+        List<ScramCredential> credentials = CREDENTIALS.computeIfAbsent(
+                password,
+                _ -> Stream.of(ScramMechanism.values())
+                        .map(mechanism -> ScramCredential.of(mechanism, password, new byte[] {1, 2}, 4_096))
+                        .toList());
         var _ = alter(List.of(new UserChange(user, credentials, List.of())), 1);
     }
 }

@@ -26,6 +26,13 @@ import java.util.zip.CRC32;
 final class StartCache {
     private static final Duration TRAINED = Duration.ofMinutes(10);
     private static final List<String> JVM = List.of("-Xms32m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+    /** The cache at its original address, no compilation ahead of use, and large pages if the system has them. */
+    private static final List<String> AS_LAUNCHER = List.of(
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:ArchiveRelocationMode=0",
+            "-XX:-AOTReplayTraining",
+            "-XX:+IgnoreUnrecognizedVMOptions",
+            "-XX:+UseTransparentHugePages");
 
     private static final Map<Path, List<String>> OPTIONS = new HashMap<>();
 
@@ -55,6 +62,7 @@ final class StartCache {
                 return List.copyOf(options);
             }
             options.addAll(List.of("-XX:AOTCache=" + cache, "-Xlog:disable", "-Xlog:all=error:stderr"));
+            options.addAll(AS_LAUNCHER);
             return List.copyOf(options);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -69,8 +69,16 @@ class GeneratedClientsIT {
         List<String> libraries = files(Folders.target().resolve("generator"), ".jar");
         libraries.removeIf(jar -> jar.contains("openapi-generator-cli"));
         String classPath = String.join(File.pathSeparator, libraries);
-        List<String> command = new ArrayList<>(
-                List.of(jdk("javac"), "-nowarn", "-proc:none", "-d", classes.toString(), "-cp", classPath));
+        List<String> command = new ArrayList<>(List.of(
+                jdk("javac"),
+                "-J-XX:+UseSerialGC",
+                "-J-XX:TieredStopAtLevel=1",
+                "-nowarn",
+                "-proc:none",
+                "-d",
+                classes.toString(),
+                "-cp",
+                classPath));
         command.addAll(files(CLIENTS.resolve("java/src/main/java"), ".java"));
         command.add(EXAMPLES.resolve("Example.java").toString());
         run(command, Map.of(), CLIENTS);

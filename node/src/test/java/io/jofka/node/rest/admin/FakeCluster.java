@@ -26,6 +26,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 
 /** One node's layers in memory: changes are made at once, under one lock. */
@@ -56,6 +58,10 @@ final class FakeCluster implements MetadataImages, TopicAdmin, ClusterAdmin, Quo
 
     @Override
     public boolean await(long index, int timeoutMs) {
+        if (image.index() < index) {
+            // callers that wait in a loop must not spin
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(Math.min(timeoutMs, 20)));
+        }
         return image.index() >= index;
     }
 
