@@ -54,6 +54,14 @@ class MemberPositionsTest {
     }
 
     @Test
+    void recordsThatWereReadBeforeAPartitionBecameUnavailableAreReturned() {
+        RestMember member = member("partly", "a", "b");
+        member.join(from("partly", "earliest"));
+        server.log.serveOnlyBelow(server.partition("partly", 0), 1);
+        assertThat(valuesOf(member.poll()), contains("a"));
+    }
+
+    @Test
     void whoBeginsAtTheEndMissesNothingWhenItDiesBeforeTheFirstRecord() {
         RestMember member = member("latest", "old");
         member.join(from("latest", "latest"));

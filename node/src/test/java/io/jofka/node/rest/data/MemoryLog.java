@@ -51,6 +51,9 @@ public final class MemoryLog implements ProduceService, FetchService, OffsetServ
         /** What fetches show; all that there is from the next append on. */
         long shownEnd = Long.MAX_VALUE;
 
+        /** Fetches from this offset on are refused. */
+        long readableEnd = Long.MAX_VALUE;
+
         int unanswered;
     }
 
@@ -72,6 +75,11 @@ public final class MemoryLog implements ProduceService, FetchService, OffsetServ
     /** The next appends are done, but their outcome is not known. */
     synchronized void loseAnswers(TopicPartition partition, int count) {
         of(partition).unanswered = count;
+    }
+
+    /** As a new leader that lacks replicas: it serves the records below this offset, and refuses further fetches. */
+    synchronized void serveOnlyBelow(TopicPartition partition, long offset) {
+        of(partition).readableEnd = offset;
     }
 
     /** As a new leader that has all records and does not know yet that they are committed. */
@@ -226,6 +234,9 @@ public final class MemoryLog implements ProduceService, FetchService, OffsetServ
         if (log.offline) {
             return new FetchOutcome.Refused(Fault.LEADER_NOT_AVAILABLE, "No leader.", now);
         }
+        if (position.offset() >= log.readableEnd) {
+            return new FetchOutcome.Refused(Fault.NOT_ENOUGH_REPLICAS, "The end is unknown.", now);
+        }
         if (position.offset() < log.start || position.offset() > log.end) {
             return new FetchOutcome.Refused(Fault.OFFSET_OUT_OF_RANGE, "Offset is not in the log.", now);
         }
@@ -237,7 +248,7 @@ public final class MemoryLog implements ProduceService, FetchService, OffsetServ
             if (header.nextOffset() <= position.offset()) {
                 continue;
             }
-            if (header.nextOffset() > log.shownEnd) {
+            if (header.nextOffset() > Math.min(log.shownEnd, log.readableEnd)) {
                 break;
             }
             int limit = Math.min(maxBytes, position.maxBytes());

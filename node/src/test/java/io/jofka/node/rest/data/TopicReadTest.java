@@ -80,6 +80,17 @@ class TopicReadTest {
     }
 
     @Test
+    void recordsThatWereReadBeforeAPartitionBecameUnavailableAreReturned() {
+        server.topic("partly", 1);
+        put("partly", 0, "a");
+        put("partly", 0, "b");
+        server.log.serveOnlyBelow(server.partition("partly", 0), 1);
+        String page = server.get("/topics/partly/records").body();
+        assertThat(page, allOf(containsString("\"value\":\"a\""), containsString("\"atEnd\":false")));
+        assertThat(server.get("/topics/partly/records?cursor=" + cursor(page)).statusCode(), is(503));
+    }
+
+    @Test
     void aCursorThatWasChangedIsRefused() {
         server.topic("tamper", 1);
         String cursor = cursor(server.get("/topics/tamper/records").body());

@@ -109,7 +109,7 @@ final class MemberReader {
             return new Page(next.records(), next.atEnd(), lags, next.unavailable());
         }
         int partitions = positions.size() + missing.size();
-        if (partitions > 0 && unavailable.size() == partitions) {
+        if (partitions > 0 && unavailable.size() == partitions && result.records() == 0) {
             throw new ProblemException(unavailable.getFirst().problem());
         }
         boolean atEnd = positions.stream().allMatch(position -> position.isAtEnd(options.isolation()));

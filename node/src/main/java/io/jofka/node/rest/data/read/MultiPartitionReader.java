@@ -33,7 +33,7 @@ public final class MultiPartitionReader {
 
     /**
      * Reads the next part of a stream. If records were deleted, returns without records, so that the gap is reported
-     * before the records after it. Throws a problem if all partitions are unavailable.
+     * before the records after it. Throws a problem if nothing was read and all partitions are unavailable.
      */
     Result next(Positions positions, ReadOptions options, RecordSink sink) {
         List<Position> ordered = positions.nextRotation();
@@ -81,6 +81,8 @@ public final class MultiPartitionReader {
 
     private static Result requireAvailable(List<Position> ordered, Result result) {
         if (!ordered.isEmpty()
+                && result.scanned() == 0
+                && result.records() == 0
                 && result.unavailable().size() == ordered.size()
                 && result.lags().isEmpty()) {
             throw new ProblemException(result.unavailable().getFirst().problem());
