@@ -7,6 +7,7 @@ import io.jofka.node.broker.OffsetService.Result;
 import io.jofka.node.broker.ProduceService.Transaction;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.partition.LeaderEvent;
+import io.jofka.node.partition.ProducerState;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +37,7 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
         final long deadlineNanos;
         final @Nullable Marker marker;
         final @Nullable Transaction transaction;
+        final @Nullable BatchOrder order;
         final CompletableFuture<ProduceOutcome> future = new CompletableFuture<>();
 
         Append(
@@ -44,13 +46,42 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
                 LeaderEvent.Ack ack,
                 long deadlineNanos,
                 @Nullable Marker marker,
-                @Nullable Transaction transaction) {
+                @Nullable Transaction transaction,
+                @Nullable BatchOrder order) {
             this.batches = batches;
             this.headers = headers;
             this.ack = ack;
             this.deadlineNanos = deadlineNanos;
             this.marker = marker;
             this.transaction = transaction;
+            this.order = order;
+        }
+
+        /** Whether this would be the first batch of its producer here, although an earlier one may still come. */
+        boolean mayOvertake(LeaderReplica leader, ProducerState producers) {
+            BatchHeader first = headers.getFirst();
+            return order != null
+                    && first.hasProducerId()
+                    && first.baseSequence() > 0
+                    && producers.entry(first.producerId()) == null
+                    && !order.isOldest(
+                            leader.partition().partition(),
+                            first,
+                            leader.offsets().leaderEpoch(),
+                            leader.startNanos());
+        }
+
+        LeaderEvent<LeaderCommand> proposal(long nowMs) {
+            return marker == null
+                    ? new LeaderEvent.Proposed<>(this, headers, ack, deadlineNanos, nowMs, order != null)
+                    : new LeaderEvent.MarkerProposed<>(
+                            this,
+                            headers.getFirst(),
+                            marker.content(),
+                            marker.number(),
+                            marker.lastOffset(),
+                            deadlineNanos,
+                            nowMs);
         }
 
         @Override

@@ -209,18 +209,12 @@ final class LeaderExecutor {
                 && gatheredBytes + append.sizeBytes() > context.config().drainBytes()) {
             flush();
         }
-        long nowMs = context.clock().wallMs();
-        step(
-                append.marker == null
-                        ? new LeaderEvent.Proposed<>(append, append.headers, append.ack, append.deadlineNanos, nowMs)
-                        : new LeaderEvent.MarkerProposed<>(
-                                append,
-                                append.headers.getFirst(),
-                                append.marker.content(),
-                                append.marker.number(),
-                                append.marker.lastOffset(),
-                                append.deadlineNanos,
-                                nowMs));
+        if (append.mayOvertake(leader, machine.producers())) {
+            append.future.complete(new ProduceOutcome.Refused(
+                    Fault.UNKNOWN_PRODUCER_ID, "An earlier batch of the producer may be missing; retry in order."));
+            return;
+        }
+        step(append.proposal(context.clock().wallMs()));
     }
 
     /** Writes the gathered batches with one append. */

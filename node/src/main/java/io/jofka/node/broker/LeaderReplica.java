@@ -3,7 +3,8 @@ package io.jofka.node.broker;
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.OffsetService.Result;
-import io.jofka.node.broker.ProduceService.Transaction;
+import io.jofka.node.broker.ProduceService.Acks;
+import io.jofka.node.broker.ProduceService.ProduceOptions;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
@@ -175,24 +176,26 @@ public final class LeaderReplica {
     /** Appends validated data batches; the bytes belong to this replica until the future completes. */
     CompletableFuture<ProduceOutcome> append(
             ByteBuffer batches, List<BatchHeader> headers, LeaderEvent.Ack ack, long deadlineNanos) {
-        return append(batches, headers, ack, deadlineNanos, null);
+        return submit(new LeaderCommand.Append(batches, headers, ack, deadlineNanos, null, null, null));
     }
 
-    /** @param transaction for transactional batches: what the coordinator has to be asked */
     CompletableFuture<ProduceOutcome> append(
-            ByteBuffer batches,
-            List<BatchHeader> headers,
-            LeaderEvent.Ack ack,
-            long deadlineNanos,
-            @Nullable Transaction transaction) {
-        return submit(new LeaderCommand.Append(batches, headers, ack, deadlineNanos, null, transaction));
+            ByteBuffer batches, List<BatchHeader> headers, ProduceOptions options, long deadlineNanos) {
+        return submit(new LeaderCommand.Append(
+                batches,
+                headers,
+                options.acks() == Acks.ALL ? LeaderEvent.Ack.ALL : LeaderEvent.Ack.LEADER,
+                deadlineNanos,
+                null,
+                options.transaction().orElse(null),
+                options.order().orElse(null)));
     }
 
     /** Ends a producer's transaction in this partition; for its transaction coordinator only. */
     CompletableFuture<ProduceOutcome> appendMarker(
             ByteBuffer batch, BatchHeader header, LeaderCommand.Marker marker, long deadlineNanos) {
-        return submit(
-                new LeaderCommand.Append(batch, List.of(header), LeaderEvent.Ack.ALL, deadlineNanos, marker, null));
+        return submit(new LeaderCommand.Append(
+                batch, List.of(header), LeaderEvent.Ack.ALL, deadlineNanos, marker, null, null));
     }
 
     private CompletableFuture<ProduceOutcome> submit(LeaderCommand.Append append) {

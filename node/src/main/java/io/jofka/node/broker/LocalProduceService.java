@@ -5,7 +5,6 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.BatchValidation.Validated;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.partition.LeaderEvent.Ack;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -37,7 +36,15 @@ final class LocalProduceService implements ProduceService {
     public CompletableFuture<ProduceOutcome> produce(
             TopicPartition partition, ByteBuffer batches, ProduceOptions options) {
         long deadlineNanos = clock.nanos() + options.timeoutMs() * NANOS_PER_MS;
-        return produce(partitions.find(partition), batches, options, deadlineNanos);
+        PartitionLookup.Found found = partitions.find(partition);
+        if (!(found instanceof PartitionLookup.Found.Here)) {
+            notStored(partition, batches, options);
+        }
+        return produce(found, batches, options, deadlineNanos);
+    }
+
+    private static void notStored(TopicPartition partition, ByteBuffer batches, ProduceOptions options) {
+        options.order().ifPresent(order -> order.notStored(partition.partition(), batches));
     }
 
     @Override
@@ -71,29 +78,43 @@ final class LocalProduceService implements ProduceService {
     private CompletableFuture<ProduceOutcome> append(
             LeaderReplica leader, ByteBuffer batches, ProduceOptions options, long deadlineNanos) {
         if (options.acks() == Acks.ALL && isolation.isIsolated(leader)) {
+            notStored(leader.partition(), batches, options);
             return refused(new ProduceOutcome.Refused(
                     Fault.LEADER_NOT_AVAILABLE,
                     "The leader is isolated from the controllers and from at least one in-sync replica."));
         }
         return switch (validation.validate(batches, options, leader.settings(), clock.wallMs())) {
-            case Validated.Bad b -> refused(b.refusal());
+            case Validated.Bad b -> {
+                notStored(leader.partition(), batches, options);
+                yield refused(b.refusal());
+            }
             case Validated.Good g -> {
-                Ack ack = options.acks() == Acks.ALL ? Ack.ALL : Ack.LEADER;
                 int bytes = g.batches().remaining();
-                CompletableFuture<ProduceOutcome> future = leader.append(
-                        g.batches(),
-                        g.headers(),
-                        ack,
-                        deadlineNanos,
-                        options.transaction().orElse(null));
+                CompletableFuture<ProduceOutcome> future =
+                        leader.append(g.batches(), g.headers(), options, deadlineNanos);
                 if (future.isDone()) {
-                    count(future.resultNow(), bytes, g.headers());
+                    ended(leader, options, future.resultNow(), bytes, g.headers());
                 } else {
-                    var _ = future.thenAccept(outcome -> count(outcome, bytes, g.headers()));
+                    var _ = future.thenAccept(outcome -> ended(leader, options, outcome, bytes, g.headers()));
                 }
                 yield future;
             }
         };
+    }
+
+    private void ended(
+            LeaderReplica leader,
+            ProduceOptions options,
+            ProduceOutcome outcome,
+            int bytes,
+            List<BatchHeader> headers) {
+        count(outcome, bytes, headers);
+        BatchOrder order = options.order().orElse(null);
+        if (order != null && outcome instanceof ProduceOutcome.Appended) {
+            order.stored(leader.partition().partition(), headers.getFirst());
+        } else if (order != null) {
+            order.notStored(leader.partition().partition(), headers.getFirst());
+        }
     }
 
     private void count(ProduceOutcome outcome, int bytes, List<BatchHeader> headers) {

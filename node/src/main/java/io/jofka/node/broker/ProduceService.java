@@ -35,8 +35,15 @@ public interface ProduceService {
      * @param timeoutMs time to wait for the acknowledgement before the outcome is unknown, 1 to 60,000
      * @param trusted whether this node built the batches, so that CRC and records need no check
      * @param transaction required for transactional batches
+     * @param order present if a producer that the partition does not know may start with any sequence; holds only on
+     *     the node that received the batches
      */
-    record ProduceOptions(Acks acks, int timeoutMs, boolean trusted, Optional<Transaction> transaction) {
+    record ProduceOptions(
+            Acks acks, int timeoutMs, boolean trusted, Optional<Transaction> transaction, Optional<BatchOrder> order) {
+        public ProduceOptions(Acks acks, int timeoutMs, boolean trusted, Optional<Transaction> transaction) {
+            this(acks, timeoutMs, trusted, transaction, Optional.empty());
+        }
+
         public ProduceOptions(Acks acks, int timeoutMs, boolean trusted) {
             this(acks, timeoutMs, trusted, Optional.empty());
         }

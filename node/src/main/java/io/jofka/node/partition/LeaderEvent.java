@@ -22,9 +22,15 @@ public sealed interface LeaderEvent<T> {
     /**
      * Data batches of one sender, validated by the caller; all or none are accepted. With a producer id, exactly one
      * batch.
+     *
+     * @param ordered whether the caller ensures that the batch overtakes no earlier one of a producer that is not known
      */
-    record Proposed<T>(T ticket, List<BatchHeader> batches, Ack ack, long deadlineNanos, long nowMs)
-            implements LeaderEvent<T> {}
+    record Proposed<T>(T ticket, List<BatchHeader> batches, Ack ack, long deadlineNanos, long nowMs, boolean ordered)
+            implements LeaderEvent<T> {
+        public Proposed(T ticket, List<BatchHeader> batches, Ack ack, long deadlineNanos, long nowMs) {
+            this(ticket, batches, ack, deadlineNanos, nowMs, false);
+        }
+    }
 
     /**
      * A control batch that ends a transaction, from its coordinator; acknowledged like {@link Ack#ALL}. It can be

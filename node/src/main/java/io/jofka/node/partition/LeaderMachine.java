@@ -200,7 +200,7 @@ public final class LeaderMachine<T> {
             return;
         }
         ProducerEntry known = plan.producer(first.producerId(), producers);
-        switch (SequenceCheck.of(known, first, logStart == 0 && !producers.isForgetful())) {
+        switch (SequenceCheck.of(known, first, logStart == 0 && !producers.isForgetful(), e.ordered())) {
             case SequenceCheck.Refused r -> refuse(e.ticket(), r.fault(), r.detail(), effects);
             case SequenceCheck.Duplicate d -> duplicate(e, d.original(), effects);
             case SequenceCheck.InSequence s -> proposeNext(e, known, admitted, effects);

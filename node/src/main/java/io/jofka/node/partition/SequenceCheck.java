@@ -22,7 +22,7 @@ sealed interface SequenceCheck {
      * <p>Follows Kafka 4's ProducerAppendInfo: an unknown producer may start with any sequence (its state may have
      * expired or been lost with deleted records, KIP-360); a new epoch starts at 0; 0 follows 2^31 - 1. There are two
      * differences. A batch older than the five remembered ones is answered with {@code DUPLICATE_SEQUENCE}, which
-     * clients treat as success without offsets. That is safe only if five are remembered: a producer with at most five
+     * the SDK treats as success without offsets. That is safe only if five are remembered: a producer with at most five
      * batches in flight cannot have a sixth outstanding. With fewer, the batch may never have been stored, and the
      * answer is {@code SEQUENCE_GAP}. And a producer counts as unknown if only a marker of it is left in the log (its
      * records were deleted).
@@ -30,10 +30,11 @@ sealed interface SequenceCheck {
      * @param whole whether every producer that ever wrote to the partition is known: an unknown one then has no records
      *     and must start with 0. While a leader is opened or changes, a later batch may overtake the first; if accepted
      *     first, it would stay before it.
+     * @param ordered whether the caller has ruled that out
      */
-    static SequenceCheck of(@Nullable ProducerEntry known, BatchHeader header, boolean whole) {
+    static SequenceCheck of(@Nullable ProducerEntry known, BatchHeader header, boolean whole, boolean ordered) {
         if (known == null) {
-            return !whole || header.baseSequence() == 0
+            return !whole || ordered || header.baseSequence() == 0
                     ? IN_SEQUENCE
                     : new Refused(
                             Fault.SEQUENCE_GAP,

@@ -117,7 +117,7 @@ final class BrokerKit implements AutoCloseable {
     }
 
     /** Wall time stands still for stored timestamps; waits take real time. */
-    private Clock clock() {
+    Clock clock() {
         return new Clock() {
             @Override
             public long wallMs() {

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -153,9 +154,13 @@ final class SimProducer {
         sent.future = leader.append(
                 batch,
                 List.of(BatchHeader.read(batch, 0)),
-                sent.ack,
-                deadlineNanos,
-                transactional ? new ProduceService.Transaction(Long.toString(transaction), false) : null);
+                new ProduceService.ProduceOptions(
+                        sent.ack == Ack.ALL ? ProduceService.Acks.ALL : ProduceService.Acks.LEADER,
+                        1,
+                        true,
+                        Optional.of(new ProduceService.Transaction(Long.toString(transaction), false))
+                                .filter(_ -> transactional)),
+                deadlineNanos);
     }
 
     /** Handles the responses that have arrived. */

@@ -236,7 +236,8 @@ final class ForwardingProduce implements ProduceService {
 
     private ProduceOutcome attempt(
             int leader, TopicPartition partition, ByteBuffer batches, ProduceOptions options, int leftMs) {
-        ProduceOptions left = new ProduceOptions(options.acks(), leftMs, options.trusted(), options.transaction());
+        ProduceOptions left =
+                new ProduceOptions(options.acks(), leftMs, options.trusted(), options.transaction(), options.order());
         int afterwardsMs = isRepeatable(batches) ? LeaderCall.REPLACED_MS : REPLACED_UNREPEATABLE_MS;
         try {
             if (leaders.isSelf(leader)) {

@@ -87,7 +87,8 @@ public final class Handlers {
         ProduceHandler produce = new ProduceHandler(
                 services.partitions().produce(),
                 services.images(),
-                services.node().clock());
+                services.node().clock(),
+                services.node().nodeId());
         FetchSessions sessions = new FetchSessions(
                 FetchSessions.room(Runtime.getRuntime().maxMemory()),
                 services.node().clock(),

@@ -17,7 +17,9 @@ final class KafkaErrors {
      */
     static Errors forProduce(Fault fault) {
         return switch (of(fault)) {
-            case LEADER_NOT_AVAILABLE -> Errors.NOT_LEADER_OR_FOLLOWER;
+            case LEADER_NOT_AVAILABLE, UNKNOWN_PRODUCER_ID -> Errors.NOT_LEADER_OR_FOLLOWER;
+            // Clients take the code for success, but a producer that started above 0 may never have stored the batch.
+            case DUPLICATE_SEQUENCE_NUMBER -> Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
             // Most clients treat the quota code as fatal here and drop the records.
             case THROTTLING_QUOTA_EXCEEDED -> Errors.REQUEST_TIMED_OUT;
             case Errors other -> other;

@@ -2,6 +2,7 @@ package io.jofka.node.kafka.handler;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.access.ResourceType;
+import io.jofka.node.broker.BatchOrder;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceService;
 import io.jofka.node.broker.ProduceService.Acks;
@@ -45,8 +46,12 @@ final class ProduceHandler {
     private final ProduceService service;
     private final MetadataImages images;
     private final Clock clock;
+    private final int nodeId;
+    private final BatchOrder order;
 
-    ProduceHandler(ProduceService service, MetadataImages images, Clock clock) {
+    ProduceHandler(ProduceService service, MetadataImages images, Clock clock, int nodeId) {
+        this.nodeId = nodeId;
+        this.order = new BatchOrder(clock);
         this.service = service;
         this.images = images;
         this.clock = clock;
@@ -61,6 +66,14 @@ final class ProduceHandler {
             CompletableFuture<ProduceOutcome> outcome) {
         int partition() {
             return data.index();
+        }
+
+        ByteBuffer batches() {
+            return data.records() instanceof MemoryRecords records ? records.buffer() : ByteBuffer.allocate(0);
+        }
+
+        boolean hasFailed() {
+            return outcome.isDone() && !(outcome.resultNow() instanceof ProduceOutcome.Appended);
         }
 
         /** Whether the batches were rejected because the partition's queue was full. */
@@ -95,6 +108,9 @@ final class ProduceHandler {
                         ? produce(request, call, known, partition, timeoutMs)
                         : refused(Fault.FORBIDDEN, "the client may not write to the topic");
                 Slot slot = new Slot(topicIndex, topic, known, partition, outcome);
+                if (slot.hasFailed()) {
+                    order.notStored(slot.partition(), slot.batches());
+                }
                 full |= slot.isFull();
                 slots.add(slot);
             }
@@ -203,6 +219,7 @@ final class ProduceHandler {
         if (call.version() < FIRST_VERSION_WITH_ZSTD && isZstd(batches)) {
             return refused(Fault.UNSUPPORTED_COMPRESSION, "zstd requires produce version 7 or newer");
         }
+        boolean adds = transactionalId != null && call.version() >= FIRST_VERSION_THAT_ADDS;
         return service.produce(
                 new TopicPartition(topic.id(), partition.index()),
                 batches,
@@ -210,8 +227,8 @@ final class ProduceHandler {
                         acks(request.acks()),
                         timeoutMs,
                         false,
-                        Optional.ofNullable(transactionalId)
-                                .map(id -> new Transaction(id, call.version() >= FIRST_VERSION_THAT_ADDS))));
+                        Optional.ofNullable(transactionalId).map(id -> new Transaction(id, adds)),
+                        Optional.of(order)));
     }
 
     private static Acks acks(short acks) {
@@ -233,11 +250,28 @@ final class ProduceHandler {
         return CompletableFuture.completedFuture(new ProduceOutcome.Refused(fault, detail));
     }
 
+    /** Only the leader can tell whether a producer may start with a sequence above 0: see {@link BatchOrder}. */
+    private boolean isGapAtAnotherNode(Slot slot) {
+        return slot.outcome().resultNow() instanceof ProduceOutcome.Refused refused
+                && refused.fault() == Fault.SEQUENCE_GAP
+                && slot.known()
+                        .flatMap(topic -> topic.partition(slot.partition()))
+                        .filter(partition -> partition.leader() != nodeId)
+                        .isPresent();
+    }
+
     private HandlerReply answer(ProduceRequestData request, RequestContext call, List<Slot> slots) {
         ProduceResponseBuilder answer = new ProduceResponseBuilder(
                 call.version(), request.acks(), call.client().listener());
         for (Slot slot : slots) {
-            answer.add(slot, images);
+            if (slot.hasFailed()) {
+                order.reported(slot.partition(), slot.batches());
+            }
+            answer.add(
+                    isGapAtAnotherNode(slot)
+                            ? slot.with(refused(Fault.NOT_LEADER, "send the batch to the leader"))
+                            : slot,
+                    images);
         }
         if (request.acks() != 0) {
             return new HandlerReply.Now(answer.response());

@@ -1,0 +1,115 @@
+package io.jofka.node.broker;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.is;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.ProduceService.Acks;
+import io.jofka.node.broker.ProduceService.ProduceOptions;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.sim.SimulatedClock;
+import io.jofka.node.sim.SimulatedDisk;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A producer that the partition does not know continues with its next sequence, but never overtakes a batch. */
+final class BatchOrderTest {
+    private static final String STORED = "stored";
+    private static final String HELD_BACK = Fault.UNKNOWN_PRODUCER_ID.name();
+
+    private final TestImages images = new TestImages();
+    private final TopicPartition created = topic("created", 0);
+    private final TopicPartition moved = topic("moved", 3);
+    private final SimulatedClock clock = new SimulatedClock();
+    private final BrokerKit kit = new BrokerKit(new SimulatedDisk(), images);
+    private BatchOrder order = new BatchOrder(clock);
+
+    private TopicPartition topic(String name, int leaderEpoch) {
+        List<Integer> replicas = List.of(BrokerKit.NODE);
+        PartitionImage partition = new PartitionImage(0, replicas, replicas, List.of(), BrokerKit.NODE, leaderEpoch, 1);
+        Map<String, String> configs = Map.of("max.message.bytes", "200");
+        return new TopicPartition(images.put(name, new UUID(name.hashCode(), 1), partition, configs), 0);
+    }
+
+    @AfterEach
+    void close() {
+        kit.close();
+    }
+
+    private ByteBuffer batch(int sequence) {
+        return Batches.producer(7, 0, sequence, kit.now(), "v" + sequence);
+    }
+
+    private String send(TopicPartition partition, ByteBuffer batch) {
+        ProduceOptions options = new ProduceOptions(Acks.ALL, 10_000, false, Optional.empty(), Optional.of(order));
+        return name(kit.broker
+                .produce()
+                .produce(partition, batch, options)
+                .orTimeout(20, TimeUnit.SECONDS)
+                .join());
+    }
+
+    private static String name(ProduceOutcome outcome) {
+        return outcome instanceof ProduceOutcome.Refused refused
+                ? refused.fault().name()
+                : STORED;
+    }
+
+    @Test
+    void producerContinuesOnATopicThatWasCreatedAgain() {
+        assertThat(send(created, batch(5)), is(STORED));
+        assertThat(send(created, batch(6)), is(STORED));
+        assertThat(send(created, batch(8)), is(Fault.SEQUENCE_GAP.name()));
+        assertThat(kit.values(created, 0), contains("v5", "v6"));
+    }
+
+    @Test
+    void producerWhoseRequestsHaveNoOrderStartsAtZero() {
+        assertThat(name(kit.produce(created, batch(5))), is(Fault.SEQUENCE_GAP.name()));
+    }
+
+    @Test
+    void batchesWaitForAnEarlierOneThatWasRejected() {
+        TopicPartition unknown = new TopicPartition(new UUID(9, 9), 0);
+        assertThat(send(unknown, batch(5)), is(Fault.UNKNOWN_TOPIC_OR_PARTITION.name()));
+        assertThat(send(created, batch(6)), is(HELD_BACK));
+        assertThat(send(created, batch(7)), is(HELD_BACK));
+        for (int sequence = 5; sequence <= 7; sequence++) {
+            assertThat(send(created, batch(sequence)), is(STORED));
+        }
+        assertThat(kit.values(created, 0), contains("v5", "v6", "v7"));
+    }
+
+    @Test
+    void batchWaitsForTheHalvesOfOneThatWasTooLarge() {
+        String large = "x".repeat(100);
+        assertThat(
+                send(created, Batches.producer(7, 0, 0, kit.now(), large, large)), is(Fault.RECORD_TOO_LARGE.name()));
+        assertThat(send(created, batch(2)), is(HELD_BACK));
+    }
+
+    @Test
+    void batchThatTheProducerGaveUpHoldsUpOthersOnlyForAWhile() {
+        order.reported(0, batch(5));
+        assertThat(send(created, batch(6)), is(HELD_BACK));
+        clock.advanceMs(10_000);
+        assertThat(send(created, batch(6)), is(STORED));
+    }
+
+    @Test
+    void newLeaderTakesOnlyARetryBecauseThePreviousOneMayHaveAnEarlierBatch() {
+        order = new BatchOrder(kit.clock());
+        assertThat(send(moved, batch(6)), is(HELD_BACK));
+        assertThat("an attempt of the node itself proves nothing", send(moved, batch(6)), is(HELD_BACK));
+        order.reported(0, batch(6));
+        assertThat(send(moved, batch(6)), is(STORED));
+    }
+}
