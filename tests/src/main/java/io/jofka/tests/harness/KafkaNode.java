@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.Uuid;
 
 /**
  * An Apache Kafka node in combined mode, used only for comparisons. Its jars are in the folder that {@code
@@ -36,17 +37,23 @@ public final class KafkaNode implements Server {
 
     /** Formats an empty folder and starts a node with the JVM settings that Kafka recommends. */
     public static KafkaNode start(int heapMiB, Map<String, String> settings) {
+        return start(List.of("-Xms" + heapMiB + "m", "-Xmx" + heapMiB + "m"), settings);
+    }
+
+    /** The same without the C2 compiler, for tests that measure nothing. */
+    public static KafkaNode startQuickly(Map<String, String> settings) {
+        return start(List.of("-Xmx512m", "-XX:TieredStopAtLevel=1"), settings);
+    }
+
+    private static KafkaNode start(List<String> jvm, Map<String, String> settings) {
         if (!prepared()) {
             throw new AssertionError("run tests/bench/prepare first");
         }
         Path folder = Folders.temporary("kafka");
         String kafka = "127.0.0.1:" + Ports.free();
         Path properties = properties(folder, kafka, settings);
-        String id =
-                storageTool("random-uuid").lines().reduce((first, last) -> last).orElseThrow();
-        storageTool("format", "-t", id, "-c", properties.toString());
-        return new KafkaNode(
-                folder, command(folder, List.of("-Xms" + heapMiB + "m", "-Xmx" + heapMiB + "m"), properties), kafka);
+        storageTool("format", "-t", Uuid.randomUuid().toString(), "-c", properties.toString());
+        return new KafkaNode(folder, command(folder, jvm, properties), kafka);
     }
 
     /** The command to start a node, with the JVM settings that Kafka recommends. */
@@ -102,7 +109,8 @@ public final class KafkaNode implements Server {
     }
 
     static String storageTool(String... arguments) {
-        List<String> command = new ArrayList<>(List.of(java(), "-cp", jars() + "/*", "kafka.tools.StorageTool"));
+        List<String> command = new ArrayList<>(
+                List.of(java(), "-XX:TieredStopAtLevel=1", "-cp", jars() + "/*", "kafka.tools.StorageTool"));
         command.addAll(List.of(arguments));
         return Commands.run(Duration.ofSeconds(60), command).orFail();
     }
