@@ -36,6 +36,7 @@ import io.jofka.node.group.GroupRequest.SyncGroup;
 import io.jofka.node.shard.BytesIn;
 import io.jofka.node.shard.BytesOut;
 import io.jofka.node.shard.Outcome;
+import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.shard.UnreadableData;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +64,7 @@ public final class AnswerCodec {
                 out.flag(a.assignment().isPresent());
                 a.assignment().ifPresent(out::partitions);
             }
-            case Joined a ->
+            case Joined a -> {
                 out.text(a.member())
                         .number(a.generation())
                         .text(a.protocolType())
@@ -75,6 +76,8 @@ public final class AnswerCodec {
                                 (to, one) -> to.text(one.member())
                                         .optionalText(one.instance())
                                         .bytes(one.metadata()));
+                a.formerLeader().ifPresent(out::text);
+            }
             case Synced a -> out.text(a.protocolType()).text(a.protocol()).bytes(a.assignment());
             case StreamsBeat a -> StreamsCodec.write(out, a);
             case StreamsDescription a -> StreamsCodec.write(out, a);
@@ -82,10 +85,14 @@ public final class AnswerCodec {
             case Left a -> results(out, a.results());
             case Committed a -> results(out, a.results());
             case DeletedOffsets a -> results(out, a.results());
-            case Offsets a ->
+            case Offsets a -> {
                 out.list(
                         a.offsets(),
                         (to, one) -> SharedFields.offset(to, one.offset()).number(one.committedAtMs()));
+                if (!a.unstable().isEmpty()) {
+                    out.partitions(a.unstable());
+                }
+            }
             case Listing a ->
                 out.list(
                         a.groups(),
@@ -123,15 +130,7 @@ public final class AnswerCodec {
                         in.integer(),
                         in.integer(),
                         in.flag() ? Optional.of(in.partitions()) : Optional.empty());
-            case JoinGroup _ ->
-                new Joined(
-                        in.text(),
-                        in.integer(),
-                        in.text(),
-                        in.text(),
-                        in.text(),
-                        in.flag(),
-                        in.list(from -> new JoinedMember(from.text(), from.optionalText(), from.bytes())));
+            case JoinGroup _ -> joined(in);
             case StreamsHeartbeat _ -> StreamsCodec.beat(in);
             case DescribeStreams _ -> StreamsCodec.description(in);
             case SyncGroup _ -> new Synced(in.text(), in.text(), in.bytes());
@@ -139,7 +138,9 @@ public final class AnswerCodec {
             case LeaveGroup _ -> new Left(results(in));
             case CommitOffsets _, CommitInTransaction _ -> new Committed(results(in));
             case FetchOffsets _ ->
-                new Offsets(in.list(from -> new CommittedOffset(SharedFields.offset(from), from.number())));
+                new Offsets(
+                        in.list(from -> new CommittedOffset(SharedFields.offset(from), from.number())),
+                        in.hasMore() ? in.partitions() : PartitionSet.NONE);
             case DeleteOffsets _ -> new DeletedOffsets(results(in));
             case DescribeGroup _ -> description(in);
             case ListGroups _ ->
@@ -148,6 +149,19 @@ public final class AnswerCodec {
             case DeleteGroup _ -> new DeletedGroup();
         };
         return new Outcome.Done<>((A) answer);
+    }
+
+    private static Joined joined(BytesIn in) {
+        String member = in.text();
+        int generation = in.integer();
+        String protocolType = in.text();
+        String protocol = in.text();
+        String leader = in.text();
+        boolean skipAssignment = in.flag();
+        List<JoinedMember> members = in.list(from -> new JoinedMember(from.text(), from.optionalText(), from.bytes()));
+        // earlier versions do not name the former leader
+        Optional<String> former = skipAssignment ? Optional.of(in.hasMore() ? in.text() : "") : Optional.empty();
+        return new Joined(member, generation, protocolType, protocol, leader, former, members);
     }
 
     private static void results(BytesOut out, List<Optional<Fault>> results) {

@@ -39,7 +39,7 @@ final class ClassicDecisions {
                 && head.leader().equals(id);
         // The answer may have been lost. Only the leader of a stable group rejoins to trigger a new assignment.
         if (same && (state == GroupState.COMPLETING_REBALANCE || (state == GroupState.STABLE && !leads))) {
-            answer(step, ticket, group, group.member(id).orElseThrow(), false);
+            answer(step, ticket, group, group.member(id).orElseThrow(), Optional.empty());
             return;
         }
         generations.gather(step, group, request.protocolType());
@@ -68,7 +68,7 @@ final class ClassicDecisions {
         boolean same = self.topics().equals(topics)
                 && ClassicRebalance.vote(group.members()).equals(protocol);
         if (group.state() == GroupState.STABLE && same) {
-            answer(step, ticket, group, member, true);
+            answer(step, ticket, group, member, Optional.of(old.id()));
             return;
         }
         generations.gather(step, group, request.protocolType());
@@ -76,10 +76,10 @@ final class ClassicDecisions {
         generations.beginWhenGathered(step, group);
     }
 
-    private static void answer(Step step, long ticket, Group group, GroupMember member, boolean skipAssignment) {
+    private static void answer(Step step, long ticket, Group group, GroupMember member, Optional<String> formerId) {
         ClassicRebalance.lives(step, group, member);
         ClassicRebalance.isDue(step, group, member);
-        step.done(ticket, ClassicRebalance.joined(group, member, skipAssignment));
+        step.done(ticket, ClassicRebalance.joined(group, member, formerId));
     }
 
     /** A waiting member is alive. A repeated request replaces the earlier one. */

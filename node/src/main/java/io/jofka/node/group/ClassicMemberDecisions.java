@@ -65,7 +65,7 @@ final class ClassicMemberDecisions {
                         ConsumerGroup.PROTOCOL_TYPE,
                         protocol(member),
                         "",
-                        false,
+                        Optional.empty(),
                         List.of()));
     }
 

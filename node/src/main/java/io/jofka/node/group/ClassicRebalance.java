@@ -141,7 +141,7 @@ final class ClassicRebalance {
         step.write(head);
         for (GroupMember member : group.members()) {
             if (member.presence.waiting != MemberTimers.NOBODY) {
-                step.done(member.presence.take(), joined(group, member, false));
+                step.done(member.presence.take(), joined(group, member, Optional.empty()));
                 lives(step, group, member);
                 isDue(step, group, member);
             }
@@ -180,8 +180,12 @@ final class ClassicRebalance {
         return member.protocols().stream().map(Protocol::name).distinct().toList();
     }
 
-    /** The answer to a member's JoinGroup. Only the leader gets the list of members. */
-    static Joined joined(Group group, GroupMember member, boolean skipAssignment) {
+    /**
+     * The answer to a member's JoinGroup. Only the leader gets the list of members.
+     *
+     * @param formerId of a static member that returns to the same generation
+     */
+    static Joined joined(Group group, GroupMember member, Optional<String> formerId) {
         ClassicGroup head = head(group);
         boolean leads = head.leader().equals(member.id());
         return new Joined(
@@ -190,7 +194,7 @@ final class ClassicRebalance {
                 head.protocolType(),
                 head.protocol(),
                 head.leader(),
-                leads && skipAssignment,
+                formerId.filter(_ -> leads),
                 leads
                         ? group.members().stream()
                                 .map(other -> new JoinedMember(

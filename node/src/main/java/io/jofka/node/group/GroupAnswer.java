@@ -80,7 +80,7 @@ public sealed interface GroupAnswer {
      *
      * @param protocol the assignor of the generation, which all members support
      * @param members all members with their metadata, for the leader; empty for all others
-     * @param skipAssignment whether the leader need not assign: a static member returned and nothing else changed
+     * @param formerLeader the previous id of a static leader that returned while nothing else changed
      */
     record Joined(
             String member,
@@ -88,9 +88,14 @@ public sealed interface GroupAnswer {
             String protocolType,
             String protocol,
             String leader,
-            boolean skipAssignment,
+            Optional<String> formerLeader,
             List<JoinedMember> members)
-            implements GroupAnswer {}
+            implements GroupAnswer {
+        /** Whether the leader need not assign. */
+        public boolean skipAssignment() {
+            return formerLeader.isPresent();
+        }
+    }
 
     record JoinedMember(String member, Optional<String> instance, ImmutableBytes metadata) {}
 
@@ -106,8 +111,22 @@ public sealed interface GroupAnswer {
     /** Answer to {@link GroupRequest.CommitOffsets}: a result for each partition, in order; empty: committed. */
     record Committed(List<Optional<Fault>> results) implements GroupAnswer {}
 
-    /** Answer to {@link GroupRequest.FetchOffsets}, in no particular order. */
-    record Offsets(List<CommittedOffset> offsets) implements GroupAnswer {}
+    /**
+     * Answer to {@link GroupRequest.FetchOffsets}, in no particular order.
+     *
+     * @param offsets as they were committed; Kafka clients may commit negative ones
+     * @param unstable see {@link GroupRequest.WhilePending#REPORT}
+     */
+    record Offsets(List<CommittedOffset> offsets, PartitionSet unstable) implements GroupAnswer {
+        public Offsets(List<CommittedOffset> offsets) {
+            this(offsets, PartitionSet.NONE);
+        }
+
+        /** The offsets that are positions in a partition. For consumers, a negative offset is the same as none. */
+        public List<CommittedOffset> positions() {
+            return offsets.stream().filter(one -> one.offset().offset() >= 0).toList();
+        }
+    }
 
     record CommittedOffset(NewOffset offset, long committedAtMs) {}
 

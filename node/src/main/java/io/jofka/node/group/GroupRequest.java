@@ -230,15 +230,28 @@ public sealed interface GroupRequest<A extends GroupAnswer> {
      *
      * @param partitions empty: all partitions of the group
      * @param member empty: not checked; otherwise {@code epoch} must be the member's
-     * @param stable whether to reject the request with UNSTABLE_OFFSET_COMMIT while one of these offsets is pending
      */
     record FetchOffsets(
-            String group, Optional<String> member, int epoch, Optional<List<TopicPartition>> partitions, boolean stable)
+            String group,
+            Optional<String> member,
+            int epoch,
+            Optional<List<TopicPartition>> partitions,
+            WhilePending whilePending)
             implements GroupRequest<GroupAnswer.Offsets> {
         public FetchOffsets(
                 String group, Optional<String> member, int epoch, Optional<List<TopicPartition>> partitions) {
-            this(group, member, epoch, partitions, false);
+            this(group, member, epoch, partitions, WhilePending.IGNORE);
         }
+    }
+
+    /** What a fetch does while an open transaction may still change some of the requested offsets. */
+    enum WhilePending {
+        /** Returns the offsets that are committed so far. */
+        IGNORE,
+        /** Fails with UNSTABLE_OFFSET_COMMIT. */
+        REFUSE,
+        /** Names these partitions in the answer. Coordinators of earlier versions refuse instead. */
+        REPORT
     }
 
     /** Deletes offsets of partitions that no member subscribes to. */

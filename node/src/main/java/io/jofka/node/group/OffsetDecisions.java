@@ -12,6 +12,8 @@ import io.jofka.node.group.GroupRequest.CommitOffsets;
 import io.jofka.node.group.GroupRequest.EndTransaction;
 import io.jofka.node.group.GroupRequest.FetchOffsets;
 import io.jofka.node.group.GroupRequest.NewOffset;
+import io.jofka.node.group.GroupRequest.WhilePending;
+import io.jofka.node.shard.PartitionSet;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -22,7 +24,6 @@ import java.util.function.Predicate;
 
 /** Validates, stores and returns committed offsets. */
 final class OffsetDecisions {
-    private static final int EARLIEST = -2;
 
     private final GroupSettings settings;
     private final PendingOffsets pending = new PendingOffsets();
@@ -81,21 +82,7 @@ final class OffsetDecisions {
 
     private static void keep(Step step, CommitOffsets request, NewOffset offset) {
         PendingOffsets.overtake(step, request.group(), offset.partition());
-        store(step, request.group(), offset, request.retentionMs());
-    }
-
-    /**
-     * A commit of -1 or -2 deletes the offset: the consumer then starts at the beginning or end, as it is configured.
-     */
-    static void store(Step step, String group, NewOffset offset, OptionalLong retentionMs) {
-        if (offset.offset() >= 0) {
-            step.write(new Offset(group, offset, step.wallMs, expiry(step.wallMs, retentionMs)));
-        } else if (step.shard
-                .group(group)
-                .filter(known -> known.offsets().containsKey(offset.partition()))
-                .isPresent()) {
-            step.remove(new GroupKey.OfOffset(group, offset.partition()));
-        }
+        step.write(new Offset(request.group(), offset, step.wallMs, expiry(step.wallMs, request.retentionMs())));
     }
 
     private static OptionalLong expiry(long nowMs, OptionalLong retentionMs) {
@@ -133,9 +120,7 @@ final class OffsetDecisions {
         if (!exists) {
             return Optional.of(Fault.UNKNOWN_TOPIC_OR_PARTITION);
         }
-        if (offset.offset() < EARLIEST) {
-            return Optional.of(Fault.INVALID_PARAMETER);
-        }
+
         return offset.metadata().length() > settings.maxOffsetMetadata()
                 ? Optional.of(Fault.OFFSET_METADATA_TOO_LARGE)
                 : Optional.empty();
@@ -156,7 +141,9 @@ final class OffsetDecisions {
             refusal.get().answer(step, ticket);
             return;
         }
-        if (group.filter(found -> PendingOffsets.isUnstable(found, request)).isPresent()) {
+        PartitionSet unstable =
+                group.map(found -> PendingOffsets.unstable(found, request)).orElse(PartitionSet.NONE);
+        if (!unstable.isEmpty() && request.whilePending() == WhilePending.REFUSE) {
             step.refuse(
                     ticket,
                     Fault.UNSTABLE_OFFSET_COMMIT,
@@ -165,10 +152,12 @@ final class OffsetDecisions {
         }
         step.done(
                 ticket,
-                new GroupAnswer.Offsets(group.stream()
-                        .flatMap(found -> wanted(found, request).stream())
-                        .map(offset -> new CommittedOffset(offset.offset(), offset.committedAtMs()))
-                        .toList()));
+                new GroupAnswer.Offsets(
+                        group.stream()
+                                .flatMap(found -> wanted(found, request).stream())
+                                .map(offset -> new CommittedOffset(offset.offset(), offset.committedAtMs()))
+                                .toList(),
+                        unstable));
     }
 
     private static Collection<Offset> wanted(Group group, FetchOffsets request) {

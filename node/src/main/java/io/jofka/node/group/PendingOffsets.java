@@ -2,11 +2,14 @@ package io.jofka.node.group;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.group.GroupRecord.Offset;
 import io.jofka.node.group.GroupRecord.Pending;
 import io.jofka.node.group.GroupRequest.CommitInTransaction;
 import io.jofka.node.group.GroupRequest.EndTransaction;
 import io.jofka.node.group.GroupRequest.FetchOffsets;
 import io.jofka.node.group.GroupRequest.NewOffset;
+import io.jofka.node.group.GroupRequest.WhilePending;
+import io.jofka.node.shard.PartitionSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +60,7 @@ final class PendingOffsets {
                 .toList();
         for (Pending pending : decided) {
             if (request.commit()) {
-                OffsetDecisions.store(step, request.group(), pending.offset(), OptionalLong.empty());
+                step.write(new Offset(request.group(), pending.offset(), step.wallMs, OptionalLong.empty()));
             }
             step.remove(pending.key());
         }
@@ -68,13 +71,13 @@ final class PendingOffsets {
         step.done(ticket, new GroupAnswer.Beat());
     }
 
-    /** Whether a transaction may still change one of the requested offsets. */
-    static boolean isUnstable(Group group, FetchOffsets request) {
-        return request.stable()
-                && group.pending().stream()
-                        .map(pending -> pending.offset().partition())
-                        .anyMatch(partition -> request.partitions()
-                                .map(partitions -> partitions.contains(partition))
-                                .orElse(true));
+    /** The requested partitions whose offsets a transaction may still change, if the caller cares. */
+    static PartitionSet unstable(Group group, FetchOffsets request) {
+        if (request.whilePending() == WhilePending.IGNORE) {
+            return PartitionSet.NONE;
+        }
+        PartitionSet pending = PartitionSet.of(
+                group.pending().stream().map(one -> one.offset().partition()).toList());
+        return request.partitions().map(PartitionSet::of).map(pending::and).orElse(pending);
     }
 }

@@ -17,6 +17,7 @@ import io.jofka.node.group.GroupRequest.ListGroups;
 import io.jofka.node.group.GroupRequest.MemberAssignment;
 import io.jofka.node.group.GroupRequest.StreamsHeartbeat;
 import io.jofka.node.group.GroupRequest.SyncGroup;
+import io.jofka.node.group.GroupRequest.WhilePending;
 import io.jofka.node.shard.BytesIn;
 import io.jofka.node.shard.BytesOut;
 import io.jofka.node.shard.UnreadableData;
@@ -64,7 +65,12 @@ public final class RequestCodec {
                 out.raw(7).text(r.group()).optionalText(r.member()).number(r.epoch());
                 out.flag(r.partitions().isPresent());
                 r.partitions().ifPresent(partitions -> out.list(partitions, BytesOut::partition));
-                out.appended(r.stable() ? OptionalLong.of(1) : OptionalLong.empty());
+                out.appended(
+                        switch (r.whilePending()) {
+                            case IGNORE -> OptionalLong.empty();
+                            case REFUSE -> OptionalLong.of(1);
+                            case REPORT -> OptionalLong.of(2);
+                        });
             }
             case DeleteOffsets r -> out.raw(8).text(r.group()).list(r.partitions(), BytesOut::partition);
             case DescribeGroup r -> out.raw(9).text(r.group());
@@ -117,7 +123,7 @@ public final class RequestCodec {
                         in.optionalText(),
                         in.integer(),
                         in.flag() ? Optional.of(in.list(BytesIn::partition)) : Optional.empty(),
-                        in.appended().isPresent());
+                        whilePending(in));
             case 8 -> new DeleteOffsets(in.text(), in.list(BytesIn::partition));
             case 9 -> new DescribeGroup(in.text());
             case 10 ->
@@ -139,6 +145,13 @@ public final class RequestCodec {
             case 15 -> new DescribeStreams(in.text());
             default -> throw new UnreadableData("A request for a group has the unknown kind " + kind);
         };
+    }
+
+    private static WhilePending whilePending(BytesIn in) {
+        if (!in.hasMore()) {
+            return WhilePending.IGNORE;
+        }
+        return in.number() == 2 ? WhilePending.REPORT : WhilePending.REFUSE;
     }
 
     private static BytesOut commit(BytesOut out, CommitOffsets r) {

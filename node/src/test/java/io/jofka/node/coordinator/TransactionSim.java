@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.is;
 import io.jofka.node.coordinator.TransactionClient.Attempt;
 import io.jofka.node.group.GroupAnswer.Offsets;
 import io.jofka.node.group.GroupRequest.FetchOffsets;
+import io.jofka.node.group.GroupRequest.WhilePending;
 import io.jofka.node.shard.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -135,7 +136,14 @@ final class TransactionSim {
 
         private void checkOffset(TransactionClient client) {
             Outcome<?> fetched = Objects.requireNonNull(world.groups
-                    .ask(new FetchOffsets(TransactionWorld.GROUP, Optional.empty(), -1, Optional.empty(), true), false)
+                    .ask(
+                            new FetchOffsets(
+                                    TransactionWorld.GROUP,
+                                    Optional.empty(),
+                                    -1,
+                                    Optional.empty(),
+                                    WhilePending.REFUSE),
+                            false)
                     .getNow(null));
             check(() -> "an offset is still pending: " + fetched, fetched instanceof Outcome.Done<?>);
             long offset = ((Offsets) ((Outcome.Done<?>) fetched).answer())

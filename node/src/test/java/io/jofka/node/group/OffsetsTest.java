@@ -61,14 +61,22 @@ final class OffsetsTest {
 
     /** kafkajs resets a group to one of the ends by committing -2 or -1. */
     @Test
-    void anOffsetIsTakenBackByCommittingAnEnd() {
+    void negativeOffsetsAreStoredButAreNoPositions() {
         coordinator.ask(commit(false, offset("orders", 0, 31), offset("orders", 1, 32), offset("orders", 2, 33)));
         assertThat(
                 coordinator
                         .ask(commit(false, offset("orders", 0, -2), offset("orders", 1, -1), offset("orders", 2, -3)))
                         .results(),
-                contains(Optional.empty(), Optional.empty(), Optional.of(Fault.INVALID_PARAMETER)));
-        assertThat(committed(), contains(offset("orders", 2, 33)));
+                contains(Optional.empty(), Optional.empty(), Optional.empty()));
+        coordinator.move();
+        assertThat(
+                committed(),
+                containsInAnyOrder(offset("orders", 0, -2), offset("orders", 1, -1), offset("orders", 2, -3)));
+        assertThat(
+                coordinator
+                        .ask(new FetchOffsets("g", Optional.empty(), -1, Optional.empty()))
+                        .positions(),
+                is(empty()));
     }
 
     @Test

@@ -7,12 +7,14 @@ import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.TopicPartition;
 import io.jofka.node.group.GroupRequest.CommitInTransaction;
 import io.jofka.node.group.GroupRequest.CommitOffsets;
 import io.jofka.node.group.GroupRequest.DeleteGroup;
 import io.jofka.node.group.GroupRequest.EndTransaction;
 import io.jofka.node.group.GroupRequest.FetchOffsets;
 import io.jofka.node.group.GroupRequest.NewOffset;
+import io.jofka.node.group.GroupRequest.WhilePending;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -35,7 +37,8 @@ final class PendingOffsetsTest {
     }
 
     private static FetchOffsets fetch(boolean stable) {
-        return new FetchOffsets("g", Optional.empty(), -1, Optional.empty(), stable);
+        return new FetchOffsets(
+                "g", Optional.empty(), -1, Optional.empty(), stable ? WhilePending.REFUSE : WhilePending.IGNORE);
     }
 
     private List<NewOffset> committed() {
@@ -54,6 +57,17 @@ final class PendingOffsetsTest {
         end(1, true);
         assertThat(committed(), contains(offset("orders", 0, 5)));
         coordinator.ask(fetch(true));
+    }
+
+    @Test
+    void onlyRequestedPartitionsWithPendingOffsetsAreReportedAsUnstable() {
+        coordinator.ask(commit(offset("orders", 1, 2)));
+        coordinator.ask(pending(1, offset("orders", 0, 5), offset("orders", 2, 5)));
+        List<TopicPartition> asked = List.of(Coordinator.partition("orders", 0), Coordinator.partition("orders", 1));
+        GroupAnswer.Offsets answer =
+                coordinator.ask(new FetchOffsets("g", Optional.empty(), -1, Optional.of(asked), WhilePending.REPORT));
+        assertThat(answer.unstable().toList(), contains(asked.getFirst()));
+        assertThat(answer.offsets().getFirst().offset(), is(offset("orders", 1, 2)));
     }
 
     @Test

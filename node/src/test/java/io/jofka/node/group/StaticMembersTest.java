@@ -40,7 +40,7 @@ final class StaticMembersTest {
         start();
         Joined back = oneAgain.joined(oneAgain.join());
         assertThat(back.generation(), is(1));
-        assertThat("it leads, and need not assign again", back.skipAssignment(), is(true));
+        assertThat("it leads, and need not assign again", back.formerLeader(), is(Optional.of("one-1")));
         assertThat(oneAgain.synced(oneAgain.sync(List.of())), is("part of one-1 in 1"));
         assertThat(
                 "both are in the first generation",

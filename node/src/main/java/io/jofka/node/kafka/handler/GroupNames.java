@@ -24,9 +24,9 @@ final class GroupNames {
 
     static String of(GroupType type) {
         return switch (type) {
-            case CLASSIC -> "Classic";
-            case CONSUMER -> "Consumer";
-            case STREAMS -> "Streams";
+            case CLASSIC -> "classic";
+            case CONSUMER -> "consumer";
+            case STREAMS -> "streams";
         };
     }
 

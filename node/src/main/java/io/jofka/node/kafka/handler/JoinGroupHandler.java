@@ -20,6 +20,7 @@ import org.apache.kafka.common.protocol.Errors;
 final class JoinGroupHandler {
     private static final short FIRST_VERSION_WITH_KNOWN_IDS = 4;
     private static final short FIRST_VERSION_WITHOUT_PROTOCOL = 7;
+    private static final short FIRST_VERSION_WITH_SKIP = 9;
     private static final int GRACE_MS = 5_000;
 
     private final GroupService service;
@@ -59,7 +60,7 @@ final class JoinGroupHandler {
         return service.answer(
                 join,
                 timeoutMs,
-                JoinGroupHandler::joined,
+                joined -> joined(joined, call.version()),
                 (error, detail) -> new JoinGroupResponseData()
                         .setErrorCode(
                                 GroupErrors.again(error, Errors.NOT_COORDINATOR).code())
@@ -68,14 +69,18 @@ final class JoinGroupHandler {
                         .setMemberId(error == Errors.MEMBER_ID_REQUIRED ? fresh : request.memberId()));
     }
 
-    private static JoinGroupResponseData joined(Joined joined) {
-        return new JoinGroupResponseData()
+    private static JoinGroupResponseData joined(Joined joined, short version) {
+        JoinGroupResponseData response = new JoinGroupResponseData()
                 .setGenerationId(joined.generation())
                 .setProtocolType(joined.protocolType())
                 .setProtocolName(joined.protocol())
-                .setLeader(joined.leader())
+                .setMemberId(joined.member());
+        if (joined.skipAssignment() && version < FIRST_VERSION_WITH_SKIP) {
+            // a client that does not know that it leads computes no assignment
+            return response.setLeader(joined.formerLeader().orElseThrow());
+        }
+        return response.setLeader(joined.leader())
                 .setSkipAssignment(joined.skipAssignment())
-                .setMemberId(joined.member())
                 .setMembers(joined.members().stream()
                         .map(member -> new JoinGroupResponseMember()
                                 .setMemberId(member.member())

@@ -7,10 +7,12 @@ import io.jofka.node.group.GroupAnswer.CommittedOffset;
 import io.jofka.node.group.GroupAnswer.Offsets;
 import io.jofka.node.group.GroupRequest.FetchOffsets;
 import io.jofka.node.group.GroupRequest.NewOffset;
+import io.jofka.node.group.GroupRequest.WhilePending;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.shard.PartitionSet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * OffsetFetch: for one group or, from version 8, for several; topics by name or, from version 10, by id. Returns -1 for
- * partitions without a committed offset and for unknown ones.
+ * partitions without a committed offset and for unknown ones. If the client requires stable offsets, partitions with an
+ * offset in an open transaction get UNSTABLE_OFFSET_COMMIT.
  */
 final class OffsetFetchHandler {
     private static final short FIRST_VERSION_WITH_ERROR = 2;
@@ -120,7 +123,7 @@ final class OffsetFetchHandler {
                 group.memberEpoch() < 0 || member == null || member.isEmpty() ? Optional.empty() : Optional.of(member),
                 group.memberEpoch(),
                 topics == null ? Optional.empty() : Optional.of(wanted(image, topics, byId)),
-                stable);
+                stable ? WhilePending.REPORT : WhilePending.IGNORE);
         return service.groups()
                 .ask(fetch, GroupService.TIMEOUT_MS)
                 .thenApply(outcome -> GroupService.map(
@@ -133,7 +136,12 @@ final class OffsetFetchHandler {
                                                 : answers(image, topics, byId, offsets, call)),
                         (error, detail) -> new OffsetFetchResponseGroup()
                                 .setGroupId(group.groupId())
-                                .setErrorCode(error.code())));
+                                .setErrorCode(ofGroup(error).code())));
+    }
+
+    /** Clients expect UNSTABLE_OFFSET_COMMIT only for partitions; a coordinator of an earlier version names none. */
+    private static Errors ofGroup(Errors error) {
+        return error == Errors.UNSTABLE_OFFSET_COMMIT ? Errors.COORDINATOR_LOAD_IN_PROGRESS : error;
     }
 
     private static Optional<TopicImage> topic(ClusterImage image, OffsetFetchRequestTopics topic, boolean byId) {
@@ -172,26 +180,35 @@ final class OffsetFetchHandler {
                     .setName(topic.name())
                     .setTopicId(topic.topicId())
                     .setPartitions(topic.partitionIndexes().stream()
-                            .map(index -> answer(
-                                            index,
-                                            RequestedPartitions.find(known, index)
-                                                    .filter(_ -> permitted)
-                                                    .map(found::get)
-                                                    .orElse(null))
-                                    .setErrorCode(error.code()))
+                            .map(index -> RequestedPartitions.find(known, index)
+                                    .filter(_ -> permitted)
+                                    .map(where -> answer(where, found.get(where), offsets.unstable()))
+                                    .orElseGet(() -> none(index, error)))
                             .toList()));
         }
         return answers;
     }
 
-    private static OffsetFetchResponsePartitions answer(int partition, @Nullable NewOffset offset) {
-        OffsetFetchResponsePartitions answer =
-                new OffsetFetchResponsePartitions().setPartitionIndex(partition).setMetadata("");
+    private static OffsetFetchResponsePartitions answer(
+            TopicPartition where, @Nullable NewOffset offset, PartitionSet unstable) {
+        if (unstable.contains(where)) {
+            return none(where.partition(), Errors.UNSTABLE_OFFSET_COMMIT);
+        }
+        OffsetFetchResponsePartitions answer = none(where.partition(), Errors.NONE);
         return offset == null
-                ? answer.setCommittedOffset(NONE).setCommittedLeaderEpoch(NONE)
+                ? answer
                 : answer.setCommittedOffset(offset.offset())
                         .setCommittedLeaderEpoch(offset.leaderEpoch().orElse(NONE))
                         .setMetadata(offset.metadata());
+    }
+
+    private static OffsetFetchResponsePartitions none(int partition, Errors error) {
+        return new OffsetFetchResponsePartitions()
+                .setPartitionIndex(partition)
+                .setCommittedOffset(NONE)
+                .setCommittedLeaderEpoch(NONE)
+                .setMetadata("")
+                .setErrorCode(error.code());
     }
 
     /** All offsets of the group in topics that still exist. */
@@ -207,7 +224,7 @@ final class OffsetFetchHandler {
                                             .setName(name)
                                             .setTopicId(TopicIds.of(topic.id())))
                             .partitions()
-                            .add(answer(where.partition(), one.offset())));
+                            .add(answer(where, one.offset(), offsets.unstable())));
         }
         return List.copyOf(topics.values());
     }

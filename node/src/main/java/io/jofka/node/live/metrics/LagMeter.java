@@ -130,7 +130,7 @@ public final class LagMeter {
             Optional<Offsets> answer = answer(one.getValue());
             if (answer.isPresent()) {
                 Map<TopicPartition, Long> offsets = new HashMap<>();
-                for (CommittedOffset offset : answer.get().offsets()) {
+                for (CommittedOffset offset : answer.get().positions()) {
                     TopicPartition partition = offset.offset().partition();
                     if (image.topic(partition.topicId()).isPresent()) {
                         offsets.put(partition, offset.offset().offset());

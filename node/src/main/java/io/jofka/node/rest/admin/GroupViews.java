@@ -14,6 +14,7 @@ import io.jofka.node.group.GroupAnswer.CommittedOffset;
 import io.jofka.node.group.GroupAnswer.Description;
 import io.jofka.node.group.GroupAnswer.Listed;
 import io.jofka.node.group.GroupAnswer.MemberDescription;
+import io.jofka.node.group.GroupAnswer.Offsets;
 import io.jofka.node.group.GroupRequest.NewOffset;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.ApiNames;
@@ -104,7 +105,7 @@ final class GroupViews {
     /** Sorted by topic and partition, without offsets of deleted topics. */
     List<GroupOffset> offsets(List<CommittedOffset> committed) {
         List<GroupOffset> offsets = new ArrayList<>();
-        for (CommittedOffset entry : committed) {
+        for (CommittedOffset entry : new Offsets(committed).positions()) {
             NewOffset offset = entry.offset();
             images.current()
                     .topic(offset.partition().topicId())

@@ -98,7 +98,7 @@ final class OffsetResets {
         Map<TopicPartition, Long> committed = new TreeMap<>(
                 Comparator.comparing(TopicPartition::topicId).thenComparingInt(TopicPartition::partition));
         groups.ask(new FetchOffsets(group, Optional.empty(), -1, Optional.empty()))
-                .offsets()
+                .positions()
                 .forEach(one ->
                         committed.put(one.offset().partition(), one.offset().offset()));
         return committed;

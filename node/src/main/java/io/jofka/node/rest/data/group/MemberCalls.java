@@ -16,6 +16,7 @@ import io.jofka.node.group.GroupRequest.ConsumerHeartbeat;
 import io.jofka.node.group.GroupRequest.DescribeGroup;
 import io.jofka.node.group.GroupRequest.FetchOffsets;
 import io.jofka.node.group.GroupRequest.NewOffset;
+import io.jofka.node.group.GroupRequest.WhilePending;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.GroupCalls;
 import io.jofka.node.rest.PartitionNames;
@@ -205,8 +206,8 @@ final class MemberCalls {
                                         Optional.of(memberId.member()),
                                         session.epoch(),
                                         Optional.of(missing.toList()),
-                                        true))
-                        .offsets());
+                                        WhilePending.REFUSE))
+                        .positions());
     }
 
     private void awaitTopics(PartitionSet partitions) {
