@@ -169,6 +169,15 @@ await_ready() {
   done
 }
 
+# Shows what the nodes have logged about their settings since their last start.
+print_warnings() {
+  for id in $(node_ids); do
+    awk '/non-default settings: / { shown = found; found = "" }
+      sub(/.*Setting: /, "") { found = found "warning: " $0 "\n" }
+      END { printf "%s", shown }' "$cluster/node-$id/node.log"
+  done | awk '!seen[$0]++' >&2
+}
+
 signal_node() {
   pid=$(node_pid "$2")
   [ -n "$pid" ] || die "node $2 does not run"
@@ -363,6 +372,7 @@ up_cluster() {
   for id in $missing; do start_node "$id"; done
   # shellcheck disable=SC2046
   await_ready $(node_ids)
+  print_warnings
   print_status
   [ -z "$secure" ] || print_connections "$(first_port server.port)"
 }

@@ -55,7 +55,7 @@ record ClusterSettings(String id, Map<Integer, Peer> controllers, boolean contro
         if (!alone && id.isEmpty()) {
             faults.add("jofka.cluster.id must be set, to the same value on all nodes, if the cluster has several");
         }
-        if (!peers.isEmpty() && settings.topicDefaults().containsKey("min.insync.replicas")) {
+        if (!peers.isEmpty() && settings.brokerConfigs().containsKey("min.insync.replicas")) {
             faults.add("min.insync.replicas must be the same on all nodes of a cluster and cannot be set when a node"
                     + " starts: use ./jofka config set --all-nodes min.insync.replicas=NUMBER, or set it on each"
                     + " topic");

@@ -12,6 +12,7 @@ import io.jofka.node.kafka.KafkaLimits;
 import io.jofka.node.live.LiveConfig;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.MetadataLimits;
+import io.jofka.node.metadata.StartKeys;
 import io.jofka.node.rest.RestConfig;
 import io.jofka.node.rest.data.exchange.DataLimits;
 import io.jofka.node.rest.transport.TransportConfig;
@@ -74,7 +75,7 @@ final class NodeConfigFactory {
                 cluster.controller(),
                 cluster.isAlone(raft.nodeId()),
                 List.of(logDirectory),
-                settings.topicDefaults(),
+                settings.brokerConfigs(),
                 new MetadataLimits(
                         limits.maxPartitionsPerTopic(),
                         settings.integer("jofka.controller.max-partitions"),
@@ -90,7 +91,7 @@ final class NodeConfigFactory {
                 heartbeats(settings));
     }
 
-    private static HeartbeatConfig heartbeats(Settings settings) {
+    static HeartbeatConfig heartbeats(Settings settings) {
         int sessionMs = settings.integer("jofka.controller.session");
         return new HeartbeatConfig(
                 Math.min(settings.integer("jofka.controller.heartbeat"), sessionMs / 2),
@@ -137,6 +138,7 @@ final class NodeConfigFactory {
     static CoordinatorConfig groups(Settings settings) {
         CoordinatorConfig base = CoordinatorConfig.defaults();
         GroupSettings groups = base.groups();
+        EffectiveConfigs configs = configs(settings);
         ClusterSettings cluster = ClusterSettings.of(settings);
         return new CoordinatorConfig(
                 settings.integer("jofka.groups.partitions"),
@@ -144,21 +146,29 @@ final class NodeConfigFactory {
                 base.maxWaiting(),
                 base.appendMs(),
                 new GroupSettings(
-                        groups.minSessionTimeoutMs(),
-                        groups.maxSessionTimeoutMs(),
+                        configs.startNumber(StartKeys.SESSION.min()),
+                        configs.startNumber(StartKeys.SESSION.max()),
                         groups.consumerSessionTimeoutMs(),
-                        groups.initialDelayMs(),
+                        configs.startNumber(StartKeys.INITIAL_DELAY),
                         groups.busyHeartbeatMs(),
                         groups.quietHeartbeatMs(),
                         settings.integer("jofka.groups.max-members"),
                         settings.number("jofka.groups.offset-retention"),
-                        groups.maxOffsetMetadata()),
-                new EffectiveConfigs(settings.integer("server.node-id"), settings.topicDefaults()));
+                        configs.startNumber(StartKeys.OFFSET_METADATA)),
+                configs);
+    }
+
+    static EffectiveConfigs configs(Settings settings) {
+        return new EffectiveConfigs(settings.integer("server.node-id"), settings.brokerConfigs());
     }
 
     static TransactionSettings transactions(Settings settings) {
-        return TransactionSettings.DEFAULTS.withMaxTimeout(
-                Math.toIntExact(settings.number("jofka.transactions.max-timeout")));
+        TransactionSettings base = TransactionSettings.DEFAULTS;
+        return new TransactionSettings(
+                settings.integer("jofka.transactions.max-timeout"),
+                configs(settings).startNumber(StartKeys.TRANSACTIONAL_ID_EXPIRY),
+                base.maxIds(),
+                base.maxPartitions());
     }
 
     static KafkaConfig kafka(Settings settings, List<BindAddress> binds) {

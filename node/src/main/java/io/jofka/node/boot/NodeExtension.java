@@ -40,6 +40,7 @@ public class NodeExtension implements Extension {
         Settings read = SettingsSources.read(ConfigProvider.getConfig());
         JsonLogFormatter.apply(read);
         ShutdownLogging.keep();
+        read.warnings().forEach(warning -> LOGGER.log(System.Logger.Level.WARNING, "Setting: " + warning));
         NodeAddresses addresses = NodeAddresses.of(read, ThisMachine.real());
         addresses
                 .exposed(read.text("server.address"))

@@ -95,7 +95,7 @@ final class SettingKeyCheck {
 
     /** Why a key is wrong; empty if it is known or may belong to something else. */
     static Optional<String> fault(String key) {
-        if (KNOWN.contains(key)) {
+        if (KNOWN.contains(key) || IneffectiveSettings.isKafkas(key)) {
             return Optional.empty();
         }
         if (!visible(key).equals(key)
@@ -117,6 +117,11 @@ final class SettingKeyCheck {
                 ? Optional.empty()
                 : nearest(key, FEWEST_TYPOS)
                         .map(known -> visible(key) + " is not a known key (did you mean " + known + "?)");
+    }
+
+    /** The name from which a key that may belong to something else differs by a letter or two. */
+    static Optional<String> misspelt(String key, List<String> names) {
+        return key.length() < SHORT_KEY ? Optional.empty() : nearest(names, key, FEWEST_TYPOS);
     }
 
     /** Whether the key is only the first part of other keys, such as {@code server}. */

@@ -1,29 +1,34 @@
 package io.jofka.node.boot;
 
 import io.jofka.node.metadata.ConfigKey;
+import io.jofka.node.metadata.NodeConfigKeys;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** All settings of a node, each validated once at startup. Immutable. */
 final class Settings {
     private final Map<String, String> values;
-    private final Map<String, String> topicDefaults;
+    private final Map<String, String> brokerConfigs;
+    private final List<String> warnings;
 
-    private Settings(Map<String, String> values, Map<String, String> topicDefaults) {
-        this.values = values;
-        this.topicDefaults = topicDefaults;
+    private Settings(Map<String, String> values, Map<String, String> brokerConfigs, List<String> warnings) {
+        this.values = Map.copyOf(values);
+        this.brokerConfigs = Map.copyOf(brokerConfigs);
+        this.warnings = List.copyOf(warnings);
     }
 
     /**
      * Reads every known key and rejects unknown ones.
      *
-     * @param lookup returns the value of a key, if any source sets it
+     * @param lookup returns the value of a key, if the operator has set it
      * @param named keys that any source sets, to find misspelled ones
      * @throws BadSettings with every fault found, not only the first
      */
@@ -31,43 +36,57 @@ final class Settings {
         Map<String, String> values = new LinkedHashMap<>();
         List<String> faults = new ArrayList<>();
         for (Setting setting : SettingsTable.ALL) {
-            String value = lookup.apply(setting.key()).orElse(setting.defaultValue());
-            setting.fault(value).ifPresent(fault -> faults.add(setting.key() + "=" + value + " " + fault));
-            values.put(setting.key(), value);
+            lookup.apply(setting.key()).ifPresent(value -> {
+                setting.fault(value).ifPresent(fault -> faults.add(setting.key() + "=" + value + " " + fault));
+                values.put(setting.key(), value);
+            });
         }
         for (String key : named) {
             SettingKeyCheck.fault(key).ifPresent(faults::add);
         }
-        Map<String, String> defaults = topicDefaults(lookup, faults);
+        Map<String, String> brokerConfigs = dynamicConfigs(lookup, faults);
         if (!faults.isEmpty()) {
             throw new BadSettings(faults);
         }
-        return new Settings(values, defaults);
+        // only its value for the whole cluster has an effect, so no other may be shown
+        brokerConfigs.remove(NodeConfigKeys.SECURITY_MODE);
+        KafkaSettings kafka = new KafkaSettings(lookup, values, brokerConfigs);
+        Set<String> read = new HashSet<>(kafka.read());
+        read.addAll(brokerConfigs.keySet());
+        List<String> warnings = new ArrayList<>(kafka.warnings());
+        warnings.addAll(IneffectiveSettings.warnings(named, read, new Settings(values, brokerConfigs, List.of())));
+        return new Settings(values, brokerConfigs, warnings);
     }
 
     /** Kafka's broker configs that are set, such as {@code log.retention.ms}; validated like later changes to them. */
-    private static Map<String, String> topicDefaults(Function<String, Optional<String>> lookup, List<String> faults) {
+    private static Map<String, String> dynamicConfigs(Function<String, Optional<String>> lookup, List<String> faults) {
         Map<String, String> values = new LinkedHashMap<>();
-        for (ConfigKey key : io.jofka.node.metadata.NodeConfigKeys.table().keys()) {
+        for (ConfigKey key : NodeConfigKeys.table().keys()) {
             lookup.apply(key.name()).ifPresent(value -> {
                 key.problem(value).ifPresent(wrong -> faults.add(key.name() + " " + wrong));
                 values.put(key.name(), value.strip());
             });
         }
-        return Map.copyOf(values);
+        return values;
     }
 
-    /** Defaults for topics that do not set a value themselves, by Kafka's broker config names. */
-    Map<String, String> topicDefaults() {
-        return topicDefaults;
+    /** The settings that have only Kafka's names, such as the defaults of topics, as far as they were given. */
+    Map<String, String> brokerConfigs() {
+        return brokerConfigs;
+    }
+
+    /** For the operator: settings that have no effect, or another value than was given. */
+    List<String> warnings() {
+        return warnings;
+    }
+
+    /** Whether the key was given, under any of its names. */
+    boolean isSet(String key) {
+        return values.containsKey(key) || brokerConfigs.containsKey(key);
     }
 
     String text(String key) {
-        String value = values.get(key);
-        if (value == null) {
-            throw new IllegalStateException("unknown setting " + key);
-        }
-        return value;
+        return values.getOrDefault(key, SettingsTable.byKey(key).defaultValue());
     }
 
     boolean flag(String key) {
@@ -91,10 +110,10 @@ final class Settings {
     /** Keys whose value differs from the default, as {@code key=value}, in table order. */
     List<String> changed() {
         Stream<String> own = SettingsTable.ALL.stream()
-                .filter(setting -> !setting.defaultValue().equals(values.get(setting.key())))
-                .map(setting -> setting.key() + "=" + values.get(setting.key()));
+                .filter(setting -> !setting.defaultValue().equals(text(setting.key())))
+                .map(setting -> setting.key() + "=" + text(setting.key()));
         Stream<String> defaults =
-                topicDefaults.entrySet().stream().map(Object::toString).sorted();
+                brokerConfigs.entrySet().stream().map(Object::toString).sorted();
         return Stream.concat(own, defaults).toList();
     }
 

@@ -24,6 +24,7 @@ public final class SettingsSources implements ConfigSourceProvider {
     private static final System.Logger LOGGER = System.getLogger(SettingsSources.class.getName());
     private static final String FILE_KEY = "jofka.config";
     private static final String FILE_VARIABLE = "JOFKA_CONFIG";
+    private static final String DEFAULTS = "Jofka defaults";
     private static final int DEFAULTS_ORDINAL = 50;
     private static final int HELIDON_ORDINAL = 110;
     private static final int FILE_ORDINAL = 250;
@@ -34,7 +35,7 @@ public final class SettingsSources implements ConfigSourceProvider {
     public Iterable<ConfigSource> getConfigSources(ClassLoader loader) {
         Path file = file();
         List<ConfigSource> sources = new ArrayList<>();
-        sources.add(new Values("Jofka defaults", DEFAULTS_ORDINAL, defaults()));
+        sources.add(new Values(DEFAULTS, DEFAULTS_ORDINAL, defaults()));
         Map<String, String> fromFile = Files.exists(file) ? SettingsFile.read(file) : Map.of();
         if (!fromFile.isEmpty()) {
             sources.add(new Values(file.toString(), FILE_ORDINAL, fromFile));
@@ -115,7 +116,10 @@ public final class SettingsSources implements ConfigSourceProvider {
             names.addAll(source.getPropertyNames());
         }
         names.remove(FILE_KEY);
-        return Settings.read(key -> config.getOptionalValue(key, String.class), names);
+        return Settings.read(
+                key -> config.getOptionalValue(key, String.class)
+                        .filter(_ -> !DEFAULTS.equals(config.getConfigValue(key).getSourceName())),
+                names);
     }
 
     private static Map<String, String> defaults() {

@@ -1,12 +1,12 @@
 package io.jofka.node.boot;
 
 import io.jofka.node.boot.ClusterSettings.Peer;
-import io.jofka.node.group.GroupSettings;
 import io.jofka.node.kafka.BindAddress;
 import io.jofka.node.kafka.KafkaLimits;
 import io.jofka.node.kafka.StartConfig;
 import io.jofka.node.metadata.ConfigKey.ValueType;
-import io.jofka.node.transaction.TransactionSettings;
+import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.StartKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ final class StartConfigs {
         configs.quorum();
         configs.listeners(binds, limits);
         configs.logs();
-        configs.groups();
+        configs.honoured();
         return List.copyOf(configs.all);
     }
 
@@ -67,13 +67,6 @@ final class StartConfigs {
                                 + voter.getValue().port())
                         .collect(Collectors.joining(",")),
                 "server.cluster.peers");
-        number("controller.quorum.election.timeout.ms", ValueType.INT, "jofka.controller.election", 1);
-        number("controller.quorum.fetch.timeout.ms", ValueType.INT, "jofka.controller.fetch", 1);
-        number("broker.heartbeat.interval.ms", ValueType.INT, "jofka.controller.heartbeat", 1);
-        number("broker.session.timeout.ms", ValueType.INT, "jofka.controller.session", 1);
-        number("metadata.log.max.record.bytes.between.snapshots", ValueType.LONG, "jofka.controller.snapshot-bytes", 1);
-        number("metadata.log.max.snapshot.interval.ms", ValueType.LONG, "jofka.controller.snapshot-interval", 1);
-        number("leader.imbalance.check.interval.seconds", ValueType.LONG, "jofka.controller.balance-interval", 1_000);
         text("auto.leader.rebalance.enable", ValueType.BOOLEAN, "true", ALWAYS);
         text("controlled.shutdown.enable", ValueType.BOOLEAN, "true", ALWAYS);
     }
@@ -86,53 +79,42 @@ final class StartConfigs {
                         .map(bind -> StartConfig.listener(bind, bind.host(), bind.port()))
                         .collect(Collectors.joining(",")),
                 "server.address, jofka.kafka.port, jofka.kafka.outside and jofka.listeners");
-        number("max.connections", ValueType.INT, "jofka.kafka.max-connections", 1);
-        number("connections.max.idle.ms", ValueType.LONG, "jofka.kafka.idle", 1);
         number("socket.request.max.bytes", ValueType.INT, "jofka.kafka.max-frame", 1);
         number("queued.max.request.bytes", ValueType.LONG, "jofka.kafka.max-in-flight", 1);
         text("fetch.max.bytes", ValueType.INT, Integer.toString(limits.maxFetchBytes()), ALWAYS);
     }
 
     private void logs() {
-        hours("log.retention.hours", "log.retention.ms");
-        hours("log.roll.hours", "log.roll.ms");
-        number("log.retention.check.interval.ms", ValueType.LONG, "jofka.log.retention-interval", 1);
-        number("log.flush.offset.checkpoint.interval.ms", ValueType.INT, "jofka.log.checkpoint-interval", 1);
-        number("producer.id.expiration.ms", ValueType.INT, "jofka.log.producer-expiry", 1);
-        number("replica.lag.time.max.ms", ValueType.LONG, "jofka.replica.lag-max", 1);
-        text("delete.topic.enable", ValueType.BOOLEAN, "true", ALWAYS);
+        KafkaSettings.COARSE.forEach(this::coarse);
         text("log.cleaner.enable", ValueType.BOOLEAN, "true", ALWAYS);
         text("remote.log.storage.system.enable", ValueType.BOOLEAN, "false", ALWAYS);
     }
 
-    private void groups() {
-        GroupSettings groups = GroupSettings.DEFAULTS;
-        number("offsets.retention.minutes", ValueType.INT, "jofka.groups.offset-retention", 60_000);
-        number("offsets.topic.num.partitions", ValueType.INT, "jofka.groups.partitions", 1);
-        number("group.max.size", ValueType.INT, "jofka.groups.max-members", 1);
-        number("transaction.max.timeout.ms", ValueType.INT, "jofka.transactions.max-timeout", 1);
-        always("transactional.id.expiration.ms", Math.toIntExact(TransactionSettings.DEFAULTS.expiryMs()));
-        always("group.initial.rebalance.delay.ms", groups.initialDelayMs());
-        always("group.min.session.timeout.ms", groups.minSessionTimeoutMs());
-        always("group.max.session.timeout.ms", groups.maxSessionTimeoutMs());
-        always("offset.metadata.max.bytes", groups.maxOffsetMetadata());
+    private void honoured() {
+        KafkaSettings.SYNONYMS.forEach(each -> number(each.name(), each.type(), each.setting(), each.unit()));
+        EffectiveConfigs configs = NodeConfigFactory.configs(settings);
+        StartKeys.table().keys().forEach(key -> text(key.name(), key.type(), configs.startValue(key), key.name()));
     }
 
     /** Kafka's coarser name for a time in milliseconds; -1 means no limit. */
-    private void hours(String name, String setting) {
-        long ms = Long.parseLong(settings.topicDefaults().getOrDefault(setting, WEEK_MS));
-        text(name, ValueType.INT, Long.toString(ms < 0 ? ms : TimeUnit.MILLISECONDS.toHours(ms)), setting);
+    private void coarse(KafkaSettings.Synonym synonym) {
+        long ms = Long.parseLong(settings.brokerConfigs().getOrDefault(synonym.setting(), WEEK_MS));
+        text(synonym.name(), synonym.type(), Long.toString(ms < 0 ? ms : ms / synonym.unit()), synonym.setting());
     }
 
-    private void number(String name, ValueType type, String setting, int unit) {
-        text(name, type, Long.toString(settings.number(setting) / unit), setting);
-    }
-
-    private void always(String name, int value) {
-        text(name, ValueType.INT, Integer.toString(value), ALWAYS);
+    private void number(String name, ValueType type, String setting, long unit) {
+        long effective = setting.equals("jofka.controller.heartbeat")
+                ? NodeConfigFactory.heartbeats(settings).heartbeatMs()
+                : settings.number(setting);
+        text(name, type, Long.toString(effective / unit), setting);
     }
 
     private void text(String name, ValueType type, String value, String setting) {
-        all.add(new StartConfig(name, type, value, setting));
+        all.add(new StartConfig(name, type, value, setting, isStatic(setting)));
+    }
+
+    /** Tools show settings with a default only on request. Those that identify the node have no default in Kafka. */
+    private boolean isStatic(String setting) {
+        return settings.isSet(setting) || setting.startsWith("server.") || setting.equals("jofka.data-dir");
     }
 }

@@ -2,6 +2,7 @@ package io.jofka.node.controller;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.RandomSource;
+import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.ItemResult;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.AlterConfigs;
@@ -11,6 +12,7 @@ import io.jofka.node.metadata.MetadataCommand.GrowTopics;
 import io.jofka.node.metadata.NamedConfigs;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
@@ -24,11 +26,14 @@ final class LocalTopicAdmin implements TopicAdmin {
     private final CommandSubmitter submitter;
     private final LocalMetadataImages images;
     private final RandomSource seed;
+    private final Optional<String> deletionRefusal;
 
-    LocalTopicAdmin(CommandSubmitter submitter, LocalMetadataImages images, RandomSource seed) {
+    LocalTopicAdmin(
+            CommandSubmitter submitter, LocalMetadataImages images, RandomSource seed, EffectiveConfigs configs) {
         this.submitter = submitter;
         this.images = images;
         this.seed = seed;
+        this.deletionRefusal = configs.deletionRefusal();
     }
 
     @Override
@@ -57,8 +62,22 @@ final class LocalTopicAdmin implements TopicAdmin {
         DeleteTopics command = new DeleteTopics(topics.stream()
                 .map(topic -> new MetadataCommand.TopicKey(topic.name(), topic.id(), topic.expectedChangedIndex()))
                 .toList());
+        // the active controller may have other settings than this node
         return call(
-                command, topics, validateOnly, timeoutMs, (_, removed) -> new Deleted(removed.name(), removed.id()));
+                        command,
+                        topics,
+                        validateOnly || deletionRefusal.isPresent(),
+                        timeoutMs,
+                        (_, removed) -> new Deleted(removed.name(), removed.id()))
+                .thenApply(answer -> new Answer<>(
+                        answer.index(),
+                        answer.outcomes().stream().map(this::unlessDisabled).toList()));
+    }
+
+    private Outcome<Deleted> unlessDisabled(Outcome<Deleted> outcome) {
+        return outcome instanceof Outcome.Ok<Deleted> && deletionRefusal.isPresent()
+                ? new Outcome.Refused<>(Fault.POLICY_VIOLATION, deletionRefusal.get(), "")
+                : outcome;
     }
 
     @Override

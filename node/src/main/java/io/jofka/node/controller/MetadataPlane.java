@@ -92,7 +92,7 @@ public final class MetadataPlane implements AutoCloseable {
                 faults);
         this.submitter = new CommandSubmitter(nodeId, config.alone(), loop, images, net, clock, MetadataPlane::later);
         this.registration = new NodeRegistration(submitter, images, clock, MetadataPlane::later);
-        this.topics = new LocalTopicAdmin(submitter, images, node.random());
+        this.topics = new LocalTopicAdmin(submitter, images, node.random(), configs);
         this.cluster = new LocalClusterAdmin(submitter, images);
         MetadataPropagation propagation = new MetadataPropagation(nodeId, images, net, MetadataPlane::later);
         this.users = new LocalUserAdmin(submitter, images, propagation, node.random());

@@ -271,7 +271,7 @@ final class ConfigDecisions {
         }
         configs.put(key.name(), value);
         String set = value;
-        return tooLong(key.name(), set).or(() -> key.problem(set).map(wrong -> key.name() + " " + wrong));
+        return tooLong(key.name(), set).or(() -> defaults.problem(key, set).map(wrong -> key.name() + " " + wrong));
     }
 
     private Optional<String> problem(ConfigTable table, String key, String value) {

@@ -15,7 +15,7 @@ public final class EffectiveConfigs {
     private final String nodeId;
     private final Map<String, String> startValues;
 
-    /** @param startValues keys of {@link NodeConfigKeys} in the node's startup configuration; already validated */
+    /** @param startValues keys of {@link NodeConfigKeys} and {@link StartKeys} that were set at the start; valid */
     public EffectiveConfigs(int nodeId, Map<String, String> startValues) {
         this.nodeId = Integer.toString(nodeId);
         this.startValues = Map.copyOf(startValues);
@@ -56,10 +56,45 @@ public final class EffectiveConfigs {
         return all;
     }
 
-    /** The value set for a group or for all groups; empty if the built-in default applies. */
+    /** The value set for a group or for all groups, within this node's limits; empty if the built-in default applies. */
     public Optional<String> groupValue(ClusterImage image, String group, ConfigKey key) {
         String own = image.nodeConfigs(NamedConfigs.GROUP.key(group)).get(key.name());
-        return own != null ? Optional.of(own) : nodeValue(image, key.nodeKey());
+        Optional<String> set = own != null ? Optional.of(own) : nodeValue(image, key.nodeKey());
+        String value = withinLimits(key, set.orElse(key.defaultValue()));
+        return set.isEmpty() && value.equals(key.defaultValue()) ? Optional.empty() : Optional.of(value);
+    }
+
+    /** The value of a key at the start of this node. */
+    public String startValue(ConfigKey key) {
+        return startValues.getOrDefault(key.name(), key.defaultValue());
+    }
+
+    public int startNumber(ConfigKey key) {
+        return Integer.parseInt(startValue(key));
+    }
+
+    /** Why this node does not delete topics; empty if it does. */
+    public Optional<String> deletionRefusal() {
+        return Boolean.parseBoolean(startValue(StartKeys.DELETE_TOPICS))
+                ? Optional.empty()
+                : Optional.of(
+                        "Topics cannot be deleted: node " + nodeId + " was started with delete.topic.enable=false");
+    }
+
+    /** The nearest value that this node's limits allow. They may have changed since the value was set. */
+    public String withinLimits(ConfigKey key, String value) {
+        return StartKeys.limitsOf(key)
+                .map(limits -> Math.clamp(Long.parseLong(value), startNumber(limits.min()), startNumber(limits.max())))
+                .map(String::valueOf)
+                .orElse(value);
+    }
+
+    /** What is wrong with a new value, as a sentence that can follow the key's name; empty if it is valid. */
+    Optional<String> problem(ConfigKey key, String value) {
+        return StartKeys.limitsOf(key)
+                .<ConfigCheck>map(limits -> new ConfigCheck.Whole(startNumber(limits.min()), startNumber(limits.max())))
+                .orElse(key.check())
+                .problem(value);
     }
 
     /** The effective value of a topic's key. */
@@ -112,10 +147,10 @@ public final class EffectiveConfigs {
         }
     }
 
-    private static EffectiveConfig effective(ConfigKey key, List<Setting> settings) {
+    private EffectiveConfig effective(ConfigKey key, List<Setting> settings) {
         String name = key.nodeKey().isEmpty() ? key.name() : key.nodeKey();
         settings.add(new Setting(name, key.defaultValue(), Source.DEFAULT));
         Setting first = settings.getFirst();
-        return new EffectiveConfig(key, first.value(), first.source(), List.copyOf(settings));
+        return new EffectiveConfig(key, withinLimits(key, first.value()), first.source(), List.copyOf(settings));
     }
 }

@@ -15,12 +15,15 @@ import java.util.regex.Pattern;
  * Configuration keys of groups, with the names of Kafka 4.4. Those with a constant have an effect.
  */
 public final class GroupConfigs {
+    /** {@link StartKeys} has the settings that narrow this range. */
+    private static final Whole LIMITED = new Whole(1, Integer.MAX_VALUE);
+
     /** For members that do not request a session timeout. */
     public static final ConfigKey SESSION_TIMEOUT = new ConfigKey(
             "consumer.session.timeout.ms",
             ValueType.INT,
             "45000",
-            new Whole(6_000, 1_800_000),
+            LIMITED,
             "group.consumer.session.timeout.ms",
             Effect.HONOURED,
             "Time without a heartbeat after which a member of the consumer protocol is removed from its group,"
@@ -31,7 +34,7 @@ public final class GroupConfigs {
             "consumer.heartbeat.interval.ms",
             ValueType.INT,
             "500",
-            new Whole(100, 15_000),
+            LIMITED,
             "group.consumer.heartbeat.interval.ms",
             Effect.HONOURED,
             "Time between heartbeats of a member of the consumer protocol, at most a third of the session timeout."
@@ -43,7 +46,7 @@ public final class GroupConfigs {
             "streams.session.timeout.ms",
             ValueType.INT,
             "45000",
-            new Whole(6_000, 1_800_000),
+            LIMITED,
             "group.streams.session.timeout.ms",
             Effect.HONOURED,
             "Time without a heartbeat after which a member is removed from a streams group.");
@@ -53,7 +56,7 @@ public final class GroupConfigs {
             "streams.heartbeat.interval.ms",
             ValueType.INT,
             "500",
-            new Whole(100, 15_000),
+            LIMITED,
             "group.streams.heartbeat.interval.ms",
             Effect.HONOURED,
             "Time between heartbeats of a member of a streams group, at most a third of the session timeout; during a"

@@ -7,6 +7,7 @@ import io.jofka.node.metadata.ConfigKey.Effect;
 import io.jofka.node.metadata.ConfigKey.ValueType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The dynamic configuration keys of nodes and of the cluster-wide default: defaults for new topics and, under Kafka's
@@ -32,6 +33,16 @@ public final class NodeConfigKeys {
 
     public static ConfigTable table() {
         return TABLE;
+    }
+
+    /** Why a key is only accepted, as its description says; empty for other keys. */
+    public static Optional<String> reasonForNoEffect(String name) {
+        return TopicConfigKeys.table().keys().stream()
+                .filter(key -> key.nodeKey().equals(name))
+                .findFirst()
+                .or(() -> TABLE.key(name))
+                .filter(key -> key.effect() == Effect.ACCEPTED)
+                .map(key -> key.doc().replaceAll("^No effect: |\\.$", ""));
     }
 
     private static List<ConfigKey> rows() {

@@ -23,11 +23,13 @@ final class TopicDecisions {
     private final MetadataLimits limits;
     private final PartitionDecisions partitions;
     private final ConfigDecisions configs;
+    private final Optional<String> deletionRefusal;
 
     TopicDecisions(MetadataLimits limits, EffectiveConfigs defaults, ConfigDecisions configs) {
         this.limits = limits;
         this.partitions = new PartitionDecisions(limits, defaults);
         this.configs = configs;
+        this.deletionRefusal = defaults.deletionRefusal();
     }
 
     Decision<List<ItemResult<CreatedTopic>>> create(MetadataImage image, CreateTopics command) {
@@ -58,6 +60,9 @@ final class TopicDecisions {
                     switch (found) {
                         case ItemResult.Refused<TopicImage> no ->
                             ItemResult.refused(no.fault(), no.detail(), no.pointer());
+                        case Accepted<TopicImage> _
+                        when deletionRefusal.isPresent() ->
+                            ItemResult.refused(Fault.POLICY_VIOLATION, deletionRefusal.get());
                         case Accepted<TopicImage>(TopicImage topic)
                         when !removed.add(topic.id()) ->
                             ItemResult.refused(Fault.INVALID_PARAMETER, "Topic '" + topic.name() + "' is listed twice");

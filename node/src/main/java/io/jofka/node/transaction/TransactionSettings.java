@@ -11,8 +11,4 @@ package io.jofka.node.transaction;
 public record TransactionSettings(int maxTimeoutMs, long expiryMs, int maxIds, int maxPartitions) {
     public static final TransactionSettings DEFAULTS =
             new TransactionSettings(900_000, 7 * 24 * 3_600_000L, 20_000, 20_000);
-
-    public TransactionSettings withMaxTimeout(int timeoutMs) {
-        return new TransactionSettings(timeoutMs, expiryMs, maxIds, maxPartitions);
-    }
 }

@@ -9,12 +9,14 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.startsWith;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.jofka.node.metadata.StartKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,7 +77,7 @@ final class SettingsTest {
     void defaultsOfTopicsCanBeSetAtTheStart() {
         Settings settings = read(Map.of("num.partitions", "7", "log.durability", "replicated"));
 
-        assertThat(settings.topicDefaults(), is(Map.of("num.partitions", "7", "log.durability", "replicated")));
+        assertThat(settings.brokerConfigs(), is(Map.of("num.partitions", "7", "log.durability", "replicated")));
         assertThat(faults(Map.of("num.partitions", "many")), contains(startsWith("num.partitions must be")));
     }
 
@@ -176,8 +178,8 @@ final class SettingsTest {
             or `JOFKA_CONFIG`), as environment variables (`JOFKA_KAFKA_PORT` for `jofka.kafka.port`) or on the command
             line (`./jofka up jofka.kafka.port=9093`). Later sources override earlier ones. A variable that ends in
             `_FILE` names a file with the value: `JOFKA_CLUSTER_ID_FILE=/run/secrets/id`. If a value is invalid or a key
-            or variable is unknown, the node does not start and reports all errors. Topic defaults such as
-            `num.partitions` and `log.retention.ms` are set the same way ([config-topics.md](config-topics.md)). Sizes
+            or variable is unknown, the node does not start and reports all errors. [Kafka's broker
+            settings](#kafkas-broker-settings) such as `num.partitions` and `log.retention.ms` are set the same way. Sizes
             accept KiB, MiB and GiB; durations accept ms, s, m, h, d and ISO 8601. Text in `jofka.yaml` is taken
             literally: the rack `010` does not become 8, and `no` does not become false.
 
@@ -193,10 +195,45 @@ final class SettingsTest {
                             range,
                             setting.doc()));
         }
+        page.append(kafkasSettings());
         Path file = Path.of("../docs/config.md");
         if ("update".equals(System.getProperty("golden"))) {
             Files.writeString(file, page);
         }
         assertThat(Files.readString(file), is(page.toString()));
+    }
+
+    private static String kafkasSettings() {
+        StringBuilder page = new StringBuilder("""
+
+            ## Kafka's broker settings
+            Each broker setting of Kafka 4.4 either applies, or the node starts with a warning that it has no effect. Give
+            them like the keys above; the variable for `delete.topic.enable` is `DELETE_TOPIC_ENABLE`. Variables that
+            begin with `KAFKA_` or end in `_FILE` only cause the warning. `kafka-configs.sh --describe --all` shows the
+            effective values. The defaults of topics and groups are in [config-topics.md](config-topics.md).
+
+            **Kafka's security settings have no effect**: `listeners`, `ssl.*`, `sasl.*`, `authorizer.class.name` and the
+            like. The warning says which protection the node has; [security.md](security.md) says how to set it up.
+
+            In the next two tables, a positive number outside the range is replaced by the nearest valid one, and any
+            other invalid number is ignored, both with a warning.
+
+            | key | default | valid | meaning |
+            |---|---|---|---|
+            """);
+        StartKeys.table()
+                .keys()
+                .forEach(key -> page.append("| `%s` | `%s` | %s | %s |\n"
+                        .formatted(key.name(), key.defaultValue(), key.check().range(), key.doc())));
+        page.append("""
+
+            These set another key, unless that one is set too:
+
+            | key | sets |
+            |---|---|
+            """);
+        Stream.concat(KafkaSettings.COARSE.stream(), KafkaSettings.SYNONYMS.stream())
+                .forEach(synonym -> page.append("| `%s` | `%s` |\n".formatted(synonym.name(), synonym.setting())));
+        return page + "| `" + KafkaSettings.RACK + "` | `jofka.rack` |\n";
     }
 }

@@ -403,7 +403,6 @@ final class HandlersTest {
         List<String> outcomes = new ArrayList<>();
         answer.responses().forEach(result -> outcomes.add(result.name() + " " + Errors.forCode(result.errorCode())));
         assertThat(
-                outcomes,
-                contains("t INVALID_REQUEST", "null INVALID_REQUEST", "t NONE", "other NONE", "null UNKNOWN_TOPIC_ID"));
+                outcomes, contains("null INVALID_REQUEST", "t INVALID_REQUEST", "other NONE", "null UNKNOWN_TOPIC_ID"));
     }
 }

@@ -69,7 +69,7 @@ final class TestNode implements AutoCloseable {
                 .listeningOn(binds)
                 .withNodeId(FakeCluster.NODE)
                 .withLimits(limits)
-                .startedWith(List.of(new StartConfig("node.id", ValueType.INT, "7", "server.node-id")));
+                .startedWith(List.of(new StartConfig("node.id", ValueType.INT, "7", "server.node-id", true)));
         HandlerServices services = new HandlerServices(
                 SimulatedContext.of(FakeCluster.NODE, new SystemClock()),
                 new MetadataServices(

@@ -35,7 +35,11 @@ final class MachineFixture {
     }
 
     MachineFixture(MetadataLimits limits) {
-        machine = new MetadataMachine(limits, new EffectiveConfigs(1, Map.of()));
+        this(limits, Map.of());
+    }
+
+    MachineFixture(MetadataLimits limits, Map<String, String> startValues) {
+        machine = new MetadataMachine(limits, new EffectiveConfigs(1, startValues));
     }
 
     /** With nodes 1 to n, each in the rack of the same place in {@code racks}, or none. */

@@ -243,6 +243,18 @@ class MetadataMachineTest {
     }
 
     @Test
+    void aControllerThatMayNotDeleteTopicsKeepsThem() {
+        MachineFixture keeping =
+                new MachineFixture(MetadataLimits.defaults(), Map.of("delete.topic.enable", "false")).nodes(1);
+        accepted(keeping.create(keeping.topic("a", 1, 1)));
+        var verdicts = keeping.run(new DeleteTopics(List.of(byName("a"), byName("absent"))));
+
+        assertThat(faultOf(verdicts.get(0)), is(Fault.POLICY_VIOLATION));
+        assertThat(faultOf(verdicts.get(1)), is(Fault.UNKNOWN_TOPIC_OR_PARTITION));
+        assertThat(keeping.image.topic("a").isPresent(), is(true));
+    }
+
+    @Test
     void aTopicMadeAgainHasAnotherId() {
         UUID first = accepted(cluster.create(cluster.topic("a", 1, 1))).id();
         cluster.run(new DeleteTopics(List.of(byName("a"))));

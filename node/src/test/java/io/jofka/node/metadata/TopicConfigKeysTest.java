@@ -198,7 +198,10 @@ class TopicConfigKeysTest {
                         key.name(),
                         key.type().name().toLowerCase(Locale.ROOT),
                         key.defaultValue(),
-                        key.check().range(),
+                        StartKeys.limitsOf(key)
+                                .map(limits -> "between `" + limits.min().name() + "` and `"
+                                        + limits.max().name() + "`")
+                                .orElse(key.check().range()),
                         key.nodeKey().isEmpty() ? "" : "`" + key.nodeKey() + "`",
                         key.doc()));
     }

@@ -134,7 +134,7 @@ final class DescribeConfigsHandler {
                 .map(self -> advertised(self.listeners()))
                 .filter(addresses -> !addresses.isEmpty())
                 .ifPresent(addresses -> all.add(entry(new StartConfig(
-                        "advertised.listeners", ValueType.LIST, addresses, "jofka.advertised-address"))));
+                        "advertised.listeners", ValueType.LIST, addresses, "jofka.advertised-address", true))));
         return new Described(Errors.NONE, "", all);
     }
 
@@ -181,8 +181,7 @@ final class DescribeConfigsHandler {
                 .setValue(config.value())
                 .setReadOnly(true)
                 .setConfigSource(
-                        (config.setting().isEmpty() ? ConfigSource.DEFAULT_CONFIG : ConfigSource.STATIC_BROKER_CONFIG)
-                                .id())
+                        (config.given() ? ConfigSource.STATIC_BROKER_CONFIG : ConfigSource.DEFAULT_CONFIG).id())
                 .setConfigType(KafkaConfigs.type(config.type()).id())
                 .setDocumentation(config.doc());
     }

@@ -156,8 +156,7 @@ public final class Handlers {
                 new ServedApi<DeleteTopicsRequestData>(
                         ApiKeys.DELETE_TOPICS,
                         DeleteTopicsRequestData::new,
-                        new DeleteTopicsHandler(services.metadata().topics(), services.images(), config.limits())
-                                ::handle,
+                        new DeleteTopicsHandler(services.metadata(), config.limits())::handle,
                         ""),
                 new ServedApi<CreatePartitionsRequestData>(
                         ApiKeys.CREATE_PARTITIONS,

@@ -1,0 +1,178 @@
+package io.jofka.node.boot;
+
+import io.jofka.node.metadata.ConfigKey;
+import io.jofka.node.metadata.KafkaBrokerKeys;
+import io.jofka.node.metadata.NodeConfigKeys;
+import io.jofka.node.metadata.StartKeys;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Warns of broker settings of Kafka that were given but have no effect. Never repeats a value: it may be a password. */
+final class IneffectiveSettings {
+    private static final String TLS = "jofka.tls.dir";
+    private static final String REPLICAS = "internal topics get up to 3 replicas, and with 3 need 2 in sync";
+
+    /** What to do instead, by Kafka's name or, with a dot at the end, its beginning. The first match applies. */
+    private static final List<Map.Entry<String, String>> ADVICE = List.of(
+            use("node.id", "server.node-id"),
+            use("broker.id", "server.node-id"),
+            use("process.roles", "server.roles"),
+            use("controller.quorum.voters", "server.cluster.peers"),
+            use("controller.quorum.bootstrap.servers", "server.cluster.peers"),
+            use("log.dir", "jofka.data-dir"),
+            use("log.dirs", "jofka.data-dir"),
+            use("metadata.log.dir", "jofka.data-dir"),
+            use("listeners", "server.address, jofka.kafka.port and jofka.listeners"),
+            use("listener.", "jofka.listeners, " + TLS + " and " + AccessSettings.MODE),
+            use("advertised.listeners", "jofka.advertised-address, jofka.kafka.outside or jofka.listeners"),
+            use("controller.listener.names", "jofka.peer.port and jofka.peer.tls"),
+            use("inter.broker.listener.name", "jofka.peer.port and jofka.peer.tls"),
+            use("security.inter.broker.protocol", "jofka.peer.tls"),
+            use("socket.request.max.bytes", "jofka.kafka.max-frame"),
+            use("queued.max.request.bytes", "jofka.kafka.max-in-flight"),
+            use("max.connections.per.ip", "max.connections, for all addresses together"),
+            use("max.connection.creation.rate", "the quota connection_creation_rate"),
+            use("log.flush.scheduler.interval.ms", "jofka.log.flush-interval"),
+            use("group.consumer.max.size", "group.max.size, for all types of groups"),
+            use("group.streams.max.size", "group.max.size, for all types of groups"),
+            use("transaction.state.log.num.partitions", "offsets.topic.num.partitions, for both topics"),
+            Map.entry("offsets.topic.replication.factor", REPLICAS),
+            Map.entry("transaction.state.log.replication.factor", REPLICAS),
+            Map.entry("transaction.state.log.min.isr", REPLICAS),
+            Map.entry("log.cleaner.enable", "topics with cleanup.policy=compact are always compacted"),
+            Map.entry("remote.", "tiered storage is not supported"),
+            Map.entry("share.", "share groups are not supported"),
+            Map.entry("group.share.", "share groups are not supported"),
+            Map.entry("delegation.token.", "delegation tokens are not supported"),
+            use("authorizer.class.name", AccessSettings.MODE + "=enforce"),
+            use(NodeConfigKeys.SECURITY_MODE, AccessSettings.MODE),
+            use("super.users", AccessSettings.SUPER_USERS),
+            use("allow.everyone.if.no.acl.found", "jofka.security.allow-if-no-acl"),
+            use("ssl.principal.mapping.rules", "jofka.tls.principal"),
+            use("ssl.client.auth", "jofka.tls.principal and " + AccessSettings.MODE),
+            use("ssl.", TLS),
+            use("sasl.oauthbearer.", "jofka.oauth.issuer, jofka.oauth.audience and jofka.oauth.jwks"),
+            use("sasl.", AccessSettings.MODE));
+
+    /** By the name as an environment variable, which all spellings of a name have in common. */
+    private static final Map<String, String> NAMES = Stream.concat(
+                    KafkaBrokerKeys.names().stream(),
+                    NodeConfigKeys.table().keys().stream().map(ConfigKey::name))
+            .distinct()
+            .collect(Collectors.toUnmodifiableMap(SettingKeyCheck::environmentName, Function.identity()));
+
+    private static final String OF_LISTENER = SettingKeyCheck.environmentName(KafkaBrokerKeys.OF_LISTENER);
+
+    /** The names that {@link KafkaSettings} reads. */
+    private static final List<String> HONOURED = honoured();
+
+    private IneffectiveSettings() {}
+
+    /**
+     * @param named keys and environment variables that any source sets
+     * @param read the names whose values the node has read
+     */
+    static List<String> warnings(Iterable<String> named, Set<String> read, Settings settings) {
+        Set<String> warnings = new TreeSet<>();
+        Set<String> unprotected = new TreeSet<>();
+        for (String given : named) {
+            Optional<String> meant = meant(given);
+            if (meant.isEmpty()) {
+                SettingKeyCheck.misspelt(given, HONOURED)
+                        .ifPresent(name -> warnings.add(given + " has no effect (did you mean " + name + "?)"));
+                continue;
+            }
+            String name = meant.get();
+            if (!isHonoured(name)) {
+                warnings.add(given + " has no effect"
+                        + advice(name).map(": "::concat).orElse(""));
+            } else if (!read.contains(name) || !isSpellingOf(name, given)) {
+                warnings.add(given + " has no effect: set " + name + ", or the environment variable "
+                        + SettingKeyCheck.environmentName(name) + ", to a value");
+            }
+            if (KafkaBrokerKeys.isSecurity(name) || name.equals(NodeConfigKeys.SECURITY_MODE)) {
+                unprotected.add(given);
+            }
+        }
+        List<String> all = new ArrayList<>(warnings);
+        if (!unprotected.isEmpty()) {
+            all.add("SECURITY: this node is NOT protected by " + String.join(", ", unprotected) + ". "
+                    + protection(settings) + "; see docs/security.md");
+        }
+        return all;
+    }
+
+    /** Whether the key is the name of one of Kafka's settings, or an item of a list under that name. */
+    static boolean isKafkas(String key) {
+        return KafkaBrokerKeys.names().contains(withoutIndex(key)) || key.startsWith(KafkaBrokerKeys.OF_LISTENER);
+    }
+
+    /** Also finds the variables of Kafka's container images, such as KAFKA_NUM_PARTITIONS, which a node does not read. */
+    private static Optional<String> meant(String given) {
+        String variable = SettingKeyCheck.environmentName(withoutIndex(given));
+        String bare = variable.replaceFirst("^KAFKA_(CFG_)?", "");
+        return Stream.of(variable, bare, bare.replaceFirst(ValueFiles.SUFFIX + "$", ""))
+                .flatMap(name ->
+                        Stream.ofNullable(name.startsWith(OF_LISTENER) ? KafkaBrokerKeys.OF_LISTENER : NAMES.get(name)))
+                .findFirst();
+    }
+
+    private static String withoutIndex(String key) {
+        return key.replaceFirst("\\.\\d+$", "");
+    }
+
+    /** The spellings that MicroProfile Config looks up. */
+    private static boolean isSpellingOf(String name, String given) {
+        return withoutIndex(given).equals(name)
+                || given.equals(name.replace('.', '_'))
+                || given.equals(SettingKeyCheck.environmentName(name));
+    }
+
+    private static List<String> honoured() {
+        return Stream.of(
+                        StartKeys.table().keys().stream().map(ConfigKey::name),
+                        KafkaSettings.SYNONYMS.stream().map(KafkaSettings.Synonym::name),
+                        KafkaSettings.COARSE.stream().map(KafkaSettings.Synonym::name),
+                        Stream.of(KafkaSettings.RACK))
+                .flatMap(Function.identity())
+                .toList();
+    }
+
+    private static boolean isHonoured(String name) {
+        return HONOURED.contains(name)
+                || NodeConfigKeys.table()
+                        .key(name)
+                        .filter(key -> key.effect() == ConfigKey.Effect.HONOURED)
+                        .filter(_ -> !name.equals(NodeConfigKeys.SECURITY_MODE))
+                        .isPresent();
+    }
+
+    private static Optional<String> advice(String name) {
+        return ADVICE.stream()
+                .filter(advice ->
+                        advice.getKey().endsWith(".") ? name.startsWith(advice.getKey()) : name.equals(advice.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .or(() -> NodeConfigKeys.reasonForNoEffect(name));
+    }
+
+    private static String protection(Settings settings) {
+        return "Its own settings apply: " + AccessSettings.MODE + "=" + settings.text(AccessSettings.MODE)
+                + (AccessSettings.isLoginUsual(settings)
+                        ? ""
+                        : " (anyone may do everything, unless the cluster enforces ACLs)")
+                + (settings.text(TLS).isEmpty() ? ", no TLS for clients" : ", TLS for clients")
+                + ", jofka.peer.tls=" + settings.text("jofka.peer.tls");
+    }
+
+    private static Map.Entry<String, String> use(String name, String counterpart) {
+        return Map.entry(name, "use " + counterpart);
+    }
+}
