@@ -1,13 +1,14 @@
 package io.jofka.node.consensus;
 
 import io.jofka.node.common.Network;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import org.apache.kafka.common.message.EndQuorumEpochRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.VoteRequestData;
+import org.apache.kafka.common.message.VoteResponseData;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -32,6 +33,8 @@ final class RaftChannel implements NetworkChannel {
     private final int fetchWaitMs;
     private final AtomicInteger correlation = new AtomicInteger();
     private volatile Succession succession = new Succession(-1, -1);
+    /** The last term whose leader named this node as its successor. */
+    private volatile int inheritedTerm = -1;
 
     /** The preferred leader after a term. */
     private record Succession(int term, int successor) {}
@@ -70,14 +73,14 @@ final class RaftChannel implements NetworkChannel {
         }
         int node = VoterDirectory.id(request.destination());
         return net.call(node, Network.Call.RAFT, RaftWire.request(data), TIMEOUT_MS)
-                .thenApply(bytes -> RaftWire.readResponse(apiKey, bytes))
+                .thenApply(bytes -> passPreVote(data, RaftWire.readResponse(apiKey, bytes)))
                 .exceptionally(failure -> RaftUtil.errorResponse(ApiKeys.forId(apiKey), error(node, failure)))
                 .thenApply(answer -> new RaftResponse.Inbound(request.correlationId(), answer, request.destination()));
     }
 
     /**
-     * Puts this node first in the list of preferred candidates when the term ends; the engine sorts them by log end
-     * offset.
+     * Makes this node the only preferred candidate when the term ends, so that the other voters wait for a whole
+     * election timeout. The engine would list all voters by their log end offset.
      */
     void succeed(int term, int successor) {
         succession = new Succession(term, successor);
@@ -86,13 +89,42 @@ final class RaftChannel implements NetworkChannel {
     private static void order(EndQuorumEpochRequestData end, Succession wanted) {
         for (EndQuorumEpochRequestData.TopicData topic : end.topics()) {
             for (EndQuorumEpochRequestData.PartitionData partition : topic.partitions()) {
-                if (partition.leaderEpoch() == wanted.term()) {
-                    partition.setPreferredCandidates(partition.preferredCandidates().stream()
-                            .sorted(Comparator.comparing(one -> one.candidateId() != wanted.successor()))
-                            .toList());
+                var successor = partition.preferredCandidates().stream()
+                        .filter(one -> one.candidateId() == wanted.successor())
+                        .toList();
+                if (partition.leaderEpoch() == wanted.term() && !successor.isEmpty()) {
+                    partition.setPreferredCandidates(successor);
                 }
             }
         }
+    }
+
+    /** Notes whether a leader that resigns names this node as the first candidate. */
+    void resigned(EndQuorumEpochRequestData end, int self) {
+        end.topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .filter(partition -> !partition.preferredCandidates().isEmpty()
+                        && partition.preferredCandidates().getFirst().candidateId() == self)
+                .forEach(partition -> inheritedTerm = partition.leaderEpoch());
+    }
+
+    /**
+     * Lets the successor of a leader pass the pre-vote, as Raft's TimeoutNow does. The other followers reject it, since
+     * they have just heard from the leader; with four or more voters, the successor would always lose. A pre-vote only
+     * protects a working leader: the real vote still compares the logs.
+     */
+    private ApiMessage passPreVote(ApiMessage request, ApiMessage response) {
+        if (request instanceof VoteRequestData vote && response instanceof VoteResponseData answer) {
+            var asked = vote.topics().getFirst().partitions().getFirst();
+            if (asked.preVote() && asked.replicaEpoch() == inheritedTerm) {
+                answer.topics().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .filter(partition ->
+                                partition.errorCode() == 0 && partition.leaderEpoch() == asked.replicaEpoch())
+                        .forEach(partition -> partition.setVoteGranted(true));
+            }
+        }
+        return response;
     }
 
     /**

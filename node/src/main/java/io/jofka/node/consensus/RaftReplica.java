@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.EndQuorumEpochRequestData;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.raft.ElectionState;
@@ -120,6 +121,9 @@ final class RaftReplica {
         }
         if (!config.votersMayChange() && VoterChanges.isOne(request.message())) {
             throw new IllegalArgumentException("changing voters is disabled");
+        }
+        if (request.message() instanceof EndQuorumEpochRequestData end) {
+            channel.resigned(end, config.nodeId());
         }
         var inbound = new RaftRequest.Inbound(
                 VoterDirectory.LISTENER, 0, request.version(), request.message(), time.milliseconds());

@@ -21,20 +21,13 @@ final class PausesTest {
         quorum.links.delayMs = 2;
         quorum.found(NODES, NODES, ELECTION_MS, FETCH_MS);
         quorum.nodes.forEach(SimulatedVoter::start);
-        run(quorum, 10_000);
+        quorum.run(10_000);
         int first = term(quorum);
         for (int i = 0; i < 150; i++) {
             quorum.nodes.get(quorum.timeline.random.nextInt(NODES.size())).pause(pauseMs);
-            run(quorum, 2_000 + quorum.timeline.random.nextInt(1_000));
+            quorum.run(2_000 + quorum.timeline.random.nextInt(1_000));
         }
         return term(quorum) - first;
-    }
-
-    private static void run(SimulatedQuorum quorum, int ms) {
-        long end = quorum.timeline.nowMs() + ms;
-        while (quorum.timeline.step(end)) {
-            // each event checks what it touches
-        }
     }
 
     private static int term(SimulatedQuorum quorum) {

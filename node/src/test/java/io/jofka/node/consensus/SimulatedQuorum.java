@@ -82,6 +82,14 @@ final class SimulatedQuorum {
                         node -> node.id, node -> VoterDirectory.voter(node.id, node.disk.directoryId))));
     }
 
+    /** Lets so much virtual time pass. */
+    void run(int ms) {
+        long end = timeline.nowMs() + ms;
+        while (timeline.step(end)) {
+            // each event checks what it touches
+        }
+    }
+
     VoterSet firstVoters() {
         return first;
     }

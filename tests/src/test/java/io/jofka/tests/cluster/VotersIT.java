@@ -11,8 +11,11 @@ import io.jofka.tests.harness.Ports;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestCluster;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -30,19 +33,23 @@ class VotersIT {
         return ids;
     }
 
-    /** What may be refused for a moment is asked again. */
-    private static void change(Rest api, String method, int node) {
-        String address = "/raft/voters/" + node;
-        Await.until(DEADLINE, method + " " + address, () -> {
-            Rest.Answer answer = method.equals("POST") ? api.post(address, "") : api.delete(address);
-            return answer.status() < 500 && answer.orFail().status() == 200;
+    /** Repeats a request while it is refused for one of these transient reasons; any other error fails the test. */
+    private static void repeat(String what, Supplier<Rest.Answer> request, String... transientProblems) {
+        Await.until(DEADLINE, what, () -> {
+            Rest.Answer answer = request.get();
+            return !List.of(transientProblems).contains(answer.problem())
+                    && answer.orFail().status() == 200;
         });
+    }
+
+    private static void change(String what, Supplier<Rest.Answer> request) {
+        repeat(what, request, "NOT_CONTROLLER", "NODE_SILENT", "OUTCOME_UNKNOWN");
     }
 
     @Test
     void aFourthControllerTakesThePlaceOfOneOfThree() {
         try (TestCluster cluster = TestCluster.start("voters", 3, options -> options.withProperty(GATE, "true"))) {
-            cluster.createTopic("before", 3, 3, java.util.Map.of());
+            cluster.createTopic("before", 3, 3, Map.of());
             int port = Ports.pair();
             String peers =
                     cluster.options(1).properties().getOrDefault("server.cluster.peers", "") + ",4@127.0.0.1:" + port;
@@ -54,25 +61,20 @@ class VotersIT {
                     .withProperty("jofka.peer.port", Integer.toString(port));
             try (NodeProcess fourth = NodeProcess.start(options)) {
                 assertThat(voters(fourth.api()), is(Set.of(1, 2, 3)));
-                change(fourth.api(), "POST", 4);
+                change("node 4 becomes a voter", () -> fourth.api().post("/raft/voters/4", ""));
                 assertThat(voters(cluster.node(1).api()), is(Set.of(1, 2, 3, 4)));
-                int leaves = cluster.controller(
-                        cluster.ids(), Set.of(1, 2, 3, 4).stream().toList());
-                if (leaves != 4) {
-                    assertThat(fourth.api().delete("/raft/voters/" + leaves).status(), is(422));
-                    // another may win the first election
-                    Await.until(
-                            DEADLINE,
-                            "node 4 leads",
-                            () -> fourth.api()
-                                            .post("/raft/transfer-leadership", "{\"node\":4}")
-                                            .status()
-                                    != 504);
-                    assertThat(cluster.controller(cluster.ids(), java.util.List.of(4)), is(4));
-                } else {
-                    leaves = 1;
+                int leader = cluster.controller(cluster.ids(), List.of(1, 2, 3, 4));
+                assertThat(fourth.api().delete("/raft/voters/" + leader).status(), is(422));
+                if (leader != 4) {
+                    // the leader refuses until the new voter has fetched from it
+                    repeat(
+                            "node 4 takes over",
+                            () -> fourth.api().post("/raft/transfer-leadership", "{\"node\":4}"),
+                            "PREFERRED_LEADER_NOT_AVAILABLE");
                 }
-                change(fourth.api(), "DELETE", leaves);
+                assertThat(cluster.controller(cluster.ids(), List.of(4)), is(4));
+                int leaves = leader == 4 ? 1 : leader;
+                change("node " + leaves + " leaves", () -> fourth.api().delete("/raft/voters/" + leaves));
                 Set<Integer> after = new TreeSet<>(Set.of(1, 2, 3, 4));
                 after.remove(leaves);
                 assertThat(voters(fourth.api()), is(after));
