@@ -49,7 +49,15 @@ test('an expired session loses nothing of the page', async ({ page, context }) =
   await logIn(page);
   await expect(page.getByRole('dialog', { name: 'Create topic' })).toBeVisible();
   await page.getByLabel('Name', { exact: true }).fill('orders');
-  await spoilSession(context);
+  // The session ends just as the form is sent: any earlier, a refresh in the background would ask for the login first.
+  let expired = false;
+  await page.route('**/api/v1/topics', async (route) => {
+    if (route.request().method() === 'POST' && !expired) {
+      expired = true;
+      await spoilSession(context);
+    }
+    await route.continue();
+  });
   await page.getByRole('button', { name: 'Create', exact: true }).click();
   await expect(page.getByRole('dialog', { name: 'Your session has ended' })).toBeVisible();
   await expect(page.getByLabel('User', { exact: true })).toHaveValue('admin');

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
@@ -31,6 +32,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -40,6 +42,10 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -51,11 +57,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a caller may do over REST, the same caller may do with the Kafka protocol, and nothing else. */
-@Tag("cluster")
+@Tag("slow")
 class SameRightsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final String PASSWORD = "secret of all";
     private static final List<String> TOPICS = List.of("own", "foreign", "__consumer_offsets", "missing");
+    /** Errors for a caller with the right: the resource is missing, exists already, or is an internal topic. */
+    private static final Set<Class<?>> PERMITTED_BUT_REFUSED = Set.of(
+            UnknownTopicOrPartitionException.class,
+            GroupIdNotFoundException.class,
+            TopicExistsException.class,
+            InvalidTopicException.class);
+
+    private static final Set<Integer> PERMITTED_BUT_REFUSED_OVER_REST = Set.of(404, 409, 422);
 
     @SuppressWarnings("NullAway.Init")
     private static Path keys;
@@ -152,9 +166,7 @@ class SameRightsIT {
             consumer.seekToBeginning(List.of(partition));
             long end = consumer.endOffsets(List.of(partition)).getOrDefault(partition, 0L);
             if (consumer.position(partition) < end) {
-                while (consumer.poll(Duration.ofSeconds(1)).isEmpty()) {
-                    Thread.onSpinWait();
-                }
+                assertThat("records of " + topic, !consumer.poll(DEADLINE).isEmpty());
             }
         }
     }
@@ -278,22 +290,33 @@ class SameRightsIT {
             if (!authorization.isEmpty()) {
                 request.header("Authorization", authorization);
             }
-            int status = client.send(request.build(), HttpResponse.BodyHandlers.discarding())
-                    .statusCode();
+            HttpResponse<String> response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            int status = response.statusCode();
             // 429: too many failed logins
-            return status == 401 || status == 403 || status == 429;
+            boolean denied = status == 401 || status == 403 || status == 429;
+            assertThat(
+                    caller.name() + ": " + operation.name() + " " + resource + ": " + response.body(),
+                    denied || status / 100 == 2 || PERMITTED_BUT_REFUSED_OVER_REST.contains(status));
+            return denied;
         }
     }
 
-    /** Other errors, such as a missing topic, are no denial. */
+    /** Looks at all causes: a producer wraps a denial that arrives before the record is sent. */
     private static boolean isDeniedInKafka(Operation operation, String resource, Caller caller)
             throws InterruptedException {
         try {
             operation.kafka().on(resource, caller.kafka());
             return false;
-        } catch (ExecutionException | org.apache.kafka.common.KafkaException failure) {
-            Throwable cause = failure instanceof ExecutionException ? failure.getCause() : failure;
-            return cause instanceof AuthorizationException || cause instanceof AuthenticationException;
+        } catch (ExecutionException | KafkaException failure) {
+            for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+                if (cause instanceof AuthorizationException || cause instanceof AuthenticationException) {
+                    return true;
+                }
+                if (PERMITTED_BUT_REFUSED.contains(cause.getClass())) {
+                    return false;
+                }
+            }
+            throw new AssertionError(caller.name() + ": " + operation.name() + " " + resource, failure);
         }
     }
 
