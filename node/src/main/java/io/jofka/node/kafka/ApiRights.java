@@ -78,7 +78,7 @@ public record ApiRights(Map<ResourceType, Right> byType) {
                     needs(TRANSACTIONAL_ID, WRITE).and(GROUP, READ).and(TOPIC, READ)),
             Map.entry(ApiKeys.END_TXN, needs(TRANSACTIONAL_ID, WRITE)),
             Map.entry(ApiKeys.WRITE_TXN_MARKERS, needs(CLUSTER, CLUSTER_ACTION, ALTER)),
-            Map.entry(ApiKeys.OFFSET_FOR_LEADER_EPOCH, needs(TOPIC, DESCRIBE)),
+            Map.entry(ApiKeys.OFFSET_FOR_LEADER_EPOCH, needs(TOPIC, DESCRIBE, CLUSTER_ACTION)),
             Map.entry(ApiKeys.DESCRIBE_ACLS, needs(CLUSTER, DESCRIBE)),
             Map.entry(ApiKeys.CREATE_ACLS, needs(CLUSTER, ALTER)),
             Map.entry(ApiKeys.DELETE_ACLS, needs(CLUSTER, ALTER)),
@@ -90,6 +90,7 @@ public record ApiRights(Map<ResourceType, Right> byType) {
             Map.entry(
                     ApiKeys.ALTER_CONFIGS,
                     needs(CLUSTER, ALTER_CONFIGS).and(TOPIC, ALTER_CONFIGS).and(GROUP, ALTER_CONFIGS)),
+            Map.entry(ApiKeys.ALTER_REPLICA_LOG_DIRS, needs(CLUSTER, ALTER)),
             Map.entry(ApiKeys.DESCRIBE_LOG_DIRS, needs(CLUSTER, DESCRIBE)),
             Map.entry(ApiKeys.SASL_AUTHENTICATE, NOTHING),
             Map.entry(ApiKeys.CREATE_PARTITIONS, needs(TOPIC, ALTER)),

@@ -90,7 +90,7 @@ final class ClusterHandlersTest {
                 .setAllowReplicationFactorChange(false)
                 .setTopics(List.of(new ReassignableTopic()
                         .setName("t")
-                        .setPartitions(List.of(move(0, List.of(2)), move(1, List.of(1, 2))))));
+                        .setPartitions(List.of(move(0, List.of(2)), move(1, List.of())))));
         var answer = wire.call(
                 AlterPartitionReassignmentsResponseData.class, ApiKeys.ALTER_PARTITION_REASSIGNMENTS, 1, request);
         List<String> outcomes = new ArrayList<>();
@@ -98,7 +98,7 @@ final class ClusterHandlersTest {
                 .getFirst()
                 .partitions()
                 .forEach(p -> outcomes.add(p.partitionIndex() + " " + Errors.forCode(p.errorCode())));
-        assertThat(outcomes, contains("1 INVALID_REPLICATION_FACTOR", "0 NONE"));
+        assertThat(outcomes, contains("0 NONE", "1 INVALID_REPLICATION_FACTOR"));
         assertThat(answer.allowReplicationFactorChange(), is(false));
         assertThat(node.admin.moved, contains(new Move(new Place("t", 0), Optional.of(List.of(2)))));
     }

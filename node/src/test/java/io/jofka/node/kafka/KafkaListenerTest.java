@@ -154,8 +154,9 @@ final class KafkaListenerTest {
             ApiVersionsResponseData answer =
                     wire.send(frame).receive(ApiVersionsResponseData.class, ApiKeys.API_VERSIONS, 0, 9);
             assertThat(answer.errorCode(), is(Errors.UNSUPPORTED_VERSION.code()));
-            assertThat(answer.apiKeys().find(ApiKeys.PRODUCE.id).minVersion(), is((short) 0));
-            assertThat(answer.apiKeys().size(), is(node.apis.all().size()));
+            assertThat(
+                    answer.apiKeys().find(ApiKeys.API_VERSIONS.id).maxVersion(),
+                    is(ApiKeys.API_VERSIONS.latestVersion()));
         }
     }
 

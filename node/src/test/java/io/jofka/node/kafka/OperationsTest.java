@@ -45,7 +45,7 @@ final class OperationsTest {
         request.featureUpdates().add(new FeatureUpdateKey().setFeature(feature).setMaxVersionLevel((short) level));
         UpdateFeaturesResponseData answer =
                 wire.call(UpdateFeaturesResponseData.class, ApiKeys.UPDATE_FEATURES, version, request);
-        return Errors.forCode(version < 2 ? answer.results().find(feature).errorCode() : answer.errorCode());
+        return Errors.forCode(answer.errorCode());
     }
 
     @Test

@@ -118,13 +118,13 @@ final class QuotasTest {
                 "ip=10.0.0.1      | true  | ip=10.0.0.1",
                 "ip=*             | true  | ''",
                 "user=?,user=ann  | true  | INVALID_REQUEST: the filter names the entity type user twice",
-                "group=g          | true  | INVALID_REQUEST: 'group' is not an entity type: quotas are for user,"
+                "group=g          | true  | UNSUPPORTED_VERSION: 'group' is not an entity type: quotas are for user,"
                         + " client-id and ip"
             })
     void filtersSelectEntities(String filter, boolean strict, String found) throws IOException {
         String described = describe(filter, strict);
         assertThat(
-                described.startsWith("INVALID")
+                described.contains(": ")
                         ? described
                         : String.join(
                                 " ",

@@ -5,6 +5,7 @@ import java.util.Map;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
@@ -178,6 +179,17 @@ final class Samples {
                                 .setConfigOperation((byte) 0)
                                 .setValue("5"));
                 request.resources().add(resource);
+                yield request;
+            }
+            case ALTER_REPLICA_LOG_DIRS -> {
+                var directory = new AlterReplicaLogDirsRequestData.AlterReplicaLogDir().setPath("/logs");
+                directory
+                        .topics()
+                        .add(new AlterReplicaLogDirsRequestData.AlterReplicaLogDirTopic()
+                                .setName(topic)
+                                .setPartitions(List.of(0)));
+                var request = new AlterReplicaLogDirsRequestData();
+                request.dirs().add(directory);
                 yield request;
             }
             case DESCRIBE_LOG_DIRS -> {

@@ -87,12 +87,16 @@ final class Comparison {
             kafka.fieldNames().forEachRemaining(names::add);
             node.fieldNames().forEachRemaining(names::add);
             names.forEach(name -> describe(path + "/" + name, kafka.path(name), node.path(name), into));
-        } else if (kafka.isArray() && node.isArray() && kafka.size() == node.size()) {
-            for (int i = 0; i < kafka.size(); i++) {
-                describe(path + "/" + i, kafka.get(i), node.get(i), into);
-            }
         } else if (kafka.isArray() && node.isArray()) {
-            into.add(path + ": only Kafka " + without(kafka, node) + ", only Jofka " + without(node, kafka));
+            List<String> ofKafka = without(kafka, node);
+            List<String> ofNode = without(node, kafka);
+            if (ofKafka.size() == 1 && ofNode.size() == 1) {
+                describe(path + "/*", Json.read(ofKafka.getFirst()), Json.read(ofNode.getFirst()), into);
+            } else if (ofKafka.isEmpty() && ofNode.isEmpty()) {
+                into.add(path + ": the order differs: Kafka " + text(kafka) + ", Jofka " + text(node));
+            } else {
+                into.add(path + ": only Kafka " + ofKafka + ", only Jofka " + ofNode);
+            }
         } else {
             into.add(path + ": Kafka " + text(kafka) + ", Jofka " + text(node));
         }

@@ -53,7 +53,11 @@ final class KafkaComparisonIT {
         }
         NodeOptions options = NodeOptions.fresh("comparison").withProperty("jofka.groups.partitions", "1");
         for (var setting : files.getFirst().settings().jofka().entrySet()) {
-            options = options.withProperty(setting.getKey(), setting.getValue());
+            options = options.withProperty(
+                    setting.getKey(),
+                    setting.getValue()
+                            .replace("$FOLDER", ScenarioFile.FOLDER.toString())
+                            .replace("$PORT", Integer.toString(options.kafkaPort())));
         }
         try (NodeProcess node = NodeProcess.start(options)) {
             var answers = ScenarioPlayer.play(

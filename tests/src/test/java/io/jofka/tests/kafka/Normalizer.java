@@ -26,7 +26,10 @@ final class Normalizer {
 
     private static final Set<String> MEMBER_IDS = Set.of("memberId", "leader");
     private static final Set<String> OF_THE_MACHINE =
-            Set.of("host", "port", "clusterId", "clientHost", "logDir", "totalBytes", "usableBytes");
+            Set.of("port", "clusterId", "clientHost", "logDir", "totalBytes", "usableBytes");
+    private static final Map<ApiKeys, Set<String>> OF_THE_METADATA_LOG = Map.of(
+            ApiKeys.API_VERSIONS, Set.of("finalizedFeaturesEpoch"),
+            ApiKeys.DESCRIBE_QUORUM, Set.of("highWatermark", "logEndOffset", "leaderEpoch"));
     /** Arrays whose elements belong to those of the request by position, or whose order has a meaning. */
     private static final Set<String> ORDERED =
             Set.of("AclCreationResult", "DeleteAclsFilterResult", "DescribeConfigsSynonym");
@@ -56,9 +59,14 @@ final class Normalizer {
     }
 
     JsonNode normalize(ApiKeys api, JsonNode answer) {
-        return answer.has(RawConnection.CLOSED)
-                ? answer
-                : struct(MessageSpec.of(api.name + "Response").fields(), answer);
+        if (answer.has(RawConnection.CLOSED)) {
+            return answer;
+        }
+        ObjectNode normal = struct(MessageSpec.of(api.name + "Response").fields(), answer);
+        for (String name : OF_THE_METADATA_LOG.getOrDefault(api, Set.of())) {
+            normal.findParents(name).forEach(parent -> ((ObjectNode) parent).put(name, "<" + name + ">"));
+        }
+        return normal;
     }
 
     private ObjectNode struct(List<Field> fields, JsonNode value) {
@@ -76,6 +84,10 @@ final class Normalizer {
                 struct.putNull(field.name());
             } else if (isErrorCode(field)) {
                 struct.put(field.name(), errorName(given.shortValue()));
+            } else if (field.name().equals("host")
+                    && value.has("port")
+                    && !given.asText().isEmpty()) {
+                struct.put("host", "<host>");
             } else if (message && !given.asText().isEmpty()) {
                 struct.put(field.name(), "<text>");
             } else {

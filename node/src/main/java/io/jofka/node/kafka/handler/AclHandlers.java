@@ -11,7 +11,6 @@ import io.jofka.node.access.ResourceType;
 import io.jofka.node.access.WireCode;
 import io.jofka.node.controller.AccessAdmin;
 import io.jofka.node.controller.MetadataImages;
-import io.jofka.node.controller.TopicAdmin.Outcome;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.KafkaLimits;
 import io.jofka.node.kafka.RequestContext;
@@ -105,9 +104,8 @@ final class AclHandlers {
                         request.permissionType())
                 .filter();
         if (filter.isEmpty()) {
-            return new HandlerReply.Now(new DescribeAclsResponseData()
-                    .setErrorCode(Errors.INVALID_REQUEST.code())
-                    .setErrorMessage(UNKNOWN));
+            // no ACL has a type or an operation that only newer clients know
+            return new HandlerReply.Now(new DescribeAclsResponseData());
         }
         record Pattern(Resource resource, PatternType type) {}
         Map<Pattern, DescribeAclsResource> resources = new LinkedHashMap<>();
@@ -126,8 +124,7 @@ final class AclHandlers {
                             .setOperation(acl.operation().code())
                             .setPermissionType(acl.permission().code()));
         }
-        return new HandlerReply.Now(
-                new DescribeAclsResponseData().setErrorMessage(null).setResources(List.copyOf(resources.values())));
+        return new HandlerReply.Now(new DescribeAclsResponseData().setResources(List.copyOf(resources.values())));
     }
 
     private HandlerReply create(CreateAclsRequestData request, RequestContext call) {
@@ -135,7 +132,7 @@ final class AclHandlers {
         List<AclCreationResult> asked = new ArrayList<>();
         List<AclRule> acls = new ArrayList<>();
         for (AclCreation creation : request.creations()) {
-            AclCreationResult result = new AclCreationResult().setErrorMessage(null);
+            AclCreationResult result = new AclCreationResult();
             results.add(result);
             Optional<AclRule> acl = acl(creation);
             if (acl.isPresent()) {
@@ -200,26 +197,36 @@ final class AclHandlers {
         }
         return new HandlerReply.Later(admin.deleteAcls(filters, false, limits.adminTimeoutMs())
                 .thenApply(answer -> {
+                    // as in Kafka, an ACL is listed for each filter that matches it, not only for the first
+                    List<AclRule> deleted = new ArrayList<>();
                     for (int i = 0; i < asked.size(); i++) {
-                        fill(asked.get(i), answer.outcomes().get(i));
+                        DeleteAclsFilterResult result = asked.get(i);
+                        AclFilter filter = filters.get(i);
+                        AdminHandling.report(
+                                answer.outcomes().get(i),
+                                acls -> {
+                                    deleted.addAll(acls);
+                                    deleted.stream()
+                                            .filter(filter::matches)
+                                            .forEach(
+                                                    acl -> result.matchingAcls().add(matching(acl)));
+                                },
+                                (error, detail) ->
+                                        result.setErrorCode(error.code()).setErrorMessage(detail));
                     }
                     return new HandlerReply.Now(new DeleteAclsResponseData().setFilterResults(results));
                 }));
     }
 
-    private static void fill(DeleteAclsFilterResult result, Outcome<List<AclRule>> outcome) {
-        AdminHandling.report(
-                outcome,
-                deleted -> deleted.forEach(acl -> result.matchingAcls()
-                        .add(new DeleteAclsMatchingAcl()
-                                .setErrorMessage(null)
-                                .setResourceType(acl.resource().type().code())
-                                .setResourceName(acl.resource().name())
-                                .setPatternType(acl.pattern().code())
-                                .setPrincipal(acl.principal())
-                                .setHost(acl.host())
-                                .setOperation(acl.operation().code())
-                                .setPermissionType(acl.permission().code()))),
-                (error, detail) -> result.setErrorCode(error.code()).setErrorMessage(detail));
+    private static DeleteAclsMatchingAcl matching(AclRule acl) {
+        return new DeleteAclsMatchingAcl()
+                .setErrorMessage(null)
+                .setResourceType(acl.resource().type().code())
+                .setResourceName(acl.resource().name())
+                .setPatternType(acl.pattern().code())
+                .setPrincipal(acl.principal())
+                .setHost(acl.host())
+                .setOperation(acl.operation().code())
+                .setPermissionType(acl.permission().code());
     }
 }

@@ -10,6 +10,7 @@ import io.jofka.node.kafka.KafkaLimits;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.metadata.PartitionImage;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,26 +36,54 @@ final class AlterPartitionReassignmentsHandler {
     }
 
     HandlerReply handle(AlterPartitionReassignmentsRequestData request, RequestContext call) {
-        Map<String, ReassignableTopicResponse> topics = new LinkedHashMap<>();
-        List<Move> moves = new ArrayList<>();
+        AlterPartitionReassignmentsResponseData response = new AlterPartitionReassignmentsResponseData()
+                .setErrorMessage(null)
+                .setAllowReplicationFactorChange(request.allowReplicationFactorChange());
+        // a move that is repeated in the request is carried out once, and each mention gets its outcome
+        Map<Move, List<ReassignablePartitionResponse>> moves = new LinkedHashMap<>();
         for (ReassignableTopic topic : request.topics()) {
+            ReassignableTopicResponse results = new ReassignableTopicResponse().setName(topic.name());
+            response.responses().add(results);
             for (ReassignablePartition partition : topic.partitions()) {
+                ReassignablePartitionResponse result = new ReassignablePartitionResponse()
+                        .setPartitionIndex(partition.partitionIndex())
+                        .setErrorMessage(null);
+                results.partitions().add(result);
                 Move move = new Move(
                         new Place(topic.name(), partition.partitionIndex()),
                         Optional.ofNullable(partition.replicas()).map(List::copyOf));
                 if (!request.allowReplicationFactorChange() && changesFactor(move)) {
-                    add(topics, move.place())
-                            .setErrorCode(Errors.INVALID_REPLICATION_FACTOR.code())
-                            .setErrorMessage("the request does not allow a change of the replication factor");
+                    refuse(move, result);
                 } else {
-                    moves.add(move);
+                    moves.computeIfAbsent(move, _ -> new ArrayList<>()).add(result);
                 }
             }
         }
         int timeoutMs = AdminHandling.timeout(request.timeoutMs(), limits.adminTimeoutMs());
-        boolean mayChange = request.allowReplicationFactorChange();
-        return new HandlerReply.Later(cluster.moveReplicas(moves, false, timeoutMs)
-                .thenApply(answer -> answer(mayChange, topics, moves, answer.outcomes())));
+        return new HandlerReply.Later(cluster.moveReplicas(List.copyOf(moves.keySet()), false, timeoutMs)
+                .thenApply(answer -> {
+                    Iterator<Outcome<List<Integer>>> outcomes =
+                            answer.outcomes().iterator();
+                    moves.values()
+                            .forEach(results -> AdminHandling.report(
+                                    outcomes.next(),
+                                    _ -> {},
+                                    (error, message) -> results.forEach(result ->
+                                            result.setErrorCode(error.code()).setErrorMessage(message))));
+                    return new HandlerReply.Now(response);
+                }));
+    }
+
+    /** Kafka names an unknown node before the replication factor. */
+    private void refuse(Move move, ReassignablePartitionResponse result) {
+        move.target().orElseThrow().stream()
+                .filter(node -> images.current().node(node).isEmpty())
+                .findFirst()
+                .ifPresentOrElse(
+                        node -> result.setErrorCode(Errors.INVALID_REPLICA_ASSIGNMENT.code())
+                                .setErrorMessage("there is no node " + node),
+                        () -> result.setErrorCode(Errors.INVALID_REPLICATION_FACTOR.code())
+                                .setErrorMessage("the request does not allow a change of the replication factor"));
     }
 
     private boolean changesFactor(Move move) {
@@ -69,31 +98,5 @@ final class AlterPartitionReassignmentsHandler {
 
     private static int settled(PartitionImage partition) {
         return partition.replicas().size() - partition.adding().size();
-    }
-
-    private static ReassignablePartitionResponse add(Map<String, ReassignableTopicResponse> topics, Place place) {
-        ReassignablePartitionResponse response =
-                new ReassignablePartitionResponse().setPartitionIndex(place.partition());
-        topics.computeIfAbsent(place.topic(), name -> new ReassignableTopicResponse().setName(name))
-                .partitions()
-                .add(response);
-        return response;
-    }
-
-    private static HandlerReply answer(
-            boolean mayChange,
-            Map<String, ReassignableTopicResponse> topics,
-            List<Move> moves,
-            List<Outcome<List<Integer>>> outcomes) {
-        for (int i = 0; i < moves.size(); i++) {
-            ReassignablePartitionResponse response = add(topics, moves.get(i).place());
-            AdminHandling.report(
-                    outcomes.get(i),
-                    replicas -> {},
-                    (error, message) -> response.setErrorCode(error.code()).setErrorMessage(message));
-        }
-        return new HandlerReply.Now(new AlterPartitionReassignmentsResponseData()
-                .setAllowReplicationFactorChange(mayChange)
-                .setResponses(List.copyOf(topics.values())));
     }
 }

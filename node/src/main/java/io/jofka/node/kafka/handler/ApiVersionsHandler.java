@@ -23,7 +23,7 @@ import org.apache.kafka.common.requests.ApiVersionsRequest;
 /**
  * ApiVersions: lists the registered APIs. Produce is listed from version 0, because old librdkafka versions otherwise
  * disable compression (KAFKA-18659). Requests in an unknown version are answered in version 0 with the supported
- * versions (KIP-511). A client that expected a different node is told to bootstrap again (KIP-1242).
+ * versions of this API (KIP-511). A client that expected a different node is told to bootstrap again (KIP-1242).
  */
 final class ApiVersionsHandler {
     /** Feature levels of Kafka 4.4, from which tools derive the capabilities of a cluster. They cannot be changed. */
@@ -35,12 +35,8 @@ final class ApiVersionsHandler {
     private static final Set<ApiKeys> STREAMS_APIS =
             Set.of(ApiKeys.STREAMS_GROUP_HEARTBEAT, ApiKeys.STREAMS_GROUP_DESCRIBE);
 
-    /** The level of the feature; 0 means that the cluster does not have it. */
-    static short level(String feature, MetadataImages images) {
-        return levels(images).getOrDefault(feature, (short) 0);
-    }
-
-    private static Map<String, Short> levels(MetadataImages images) {
+    /** The levels of the cluster's features by name. */
+    static Map<String, Short> levels(MetadataImages images) {
         if (!StreamsFeature.isAvailable(images)) {
             return LEVELS;
         }
@@ -69,7 +65,8 @@ final class ApiVersionsHandler {
     HandlerReply handle(ApiVersionsRequestData request, RequestContext call) {
         ApiVersionsResponseData response = new ApiVersionsResponseData();
         if (!ApiKeys.API_VERSIONS.isVersionSupported(call.version())) {
-            response.setErrorCode(Errors.UNSUPPORTED_VERSION.code());
+            response.apiKeys().add(ApiKeys.API_VERSIONS.toApiVersion(false).orElseThrow());
+            return new HandlerReply.Now(response.setErrorCode(Errors.UNSUPPORTED_VERSION.code()));
         } else if (!new ApiVersionsRequest(request, call.version()).isValid()) {
             return new HandlerReply.Now(response.setErrorCode(Errors.INVALID_REQUEST.code()));
         } else if (call.version() >= 5 && meansAnother(request)) {

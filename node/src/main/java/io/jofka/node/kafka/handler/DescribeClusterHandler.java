@@ -29,8 +29,7 @@ final class DescribeClusterHandler {
                     ? Errors.MISMATCHED_ENDPOINT_TYPE
                     : Errors.UNSUPPORTED_ENDPOINT_TYPE;
             return new HandlerReply.Now(response.setErrorCode(error.code())
-                    .setErrorMessage("this listener supports only endpoint type 1 (brokers)")
-                    .setClusterId(images.current().clusterId()));
+                    .setErrorMessage("this listener supports only endpoint type 1 (brokers)"));
         }
         ClusterImage image = images.current();
         BrokerEndpoints endpoints = new BrokerEndpoints(image, call.client().listener());

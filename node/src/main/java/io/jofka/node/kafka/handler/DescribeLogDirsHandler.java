@@ -10,9 +10,11 @@ import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData;
@@ -51,9 +53,11 @@ final class DescribeLogDirsHandler {
 
     private List<DescribeLogDirsTopic> topics(DescribeLogDirsRequestData request) {
         ClusterImage image = images.current();
-        Map<String, List<Integer>> wanted = new HashMap<>();
+        Map<String, Set<Integer>> wanted = new HashMap<>();
         if (request.topics() != null) {
-            request.topics().forEach(topic -> wanted.put(topic.topic(), topic.partitions()));
+            request.topics()
+                    .forEach(topic -> wanted.computeIfAbsent(topic.topic(), _ -> new HashSet<>())
+                            .addAll(topic.partitions()));
         }
         Map<String, DescribeLogDirsTopic> byName = new TreeMap<>();
         for (Replica replica : replicas.replicas()) {
@@ -61,7 +65,7 @@ final class DescribeLogDirsHandler {
             Optional<String> name = image.topic(replica.partition().topicId()).map(TopicImage::name);
             boolean asked = name.isPresent()
                     && (request.topics() == null
-                            || wanted.getOrDefault(name.get(), List.of()).contains(partition));
+                            || wanted.getOrDefault(name.get(), Set.of()).contains(partition));
             if (asked) {
                 byName.computeIfAbsent(name.get(), key -> new DescribeLogDirsTopic().setName(key))
                         .partitions()

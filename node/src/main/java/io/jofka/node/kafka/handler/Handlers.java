@@ -9,6 +9,7 @@ import java.util.List;
 import org.apache.kafka.common.message.AddRaftVoterRequestData;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
@@ -201,6 +202,12 @@ public final class Handlers {
                         DescribeLogDirsRequestData::new,
                         new DescribeLogDirsHandler(services.partitions().replicas(), services.images())::handle,
                         "one log directory per node"),
+                new ServedApi<AlterReplicaLogDirsRequestData>(
+                        ApiKeys.ALTER_REPLICA_LOG_DIRS,
+                        AlterReplicaLogDirsRequestData::new,
+                        new AlterReplicaLogDirsHandler(
+                                services.partitions().replicas(), services.images(), config.nodeId())::handle,
+                        "moves nothing: a node has one log directory"),
                 new ServedApi<DescribeClusterRequestData>(
                         ApiKeys.DESCRIBE_CLUSTER,
                         DescribeClusterRequestData::new,
@@ -228,7 +235,7 @@ public final class Handlers {
                 new ServedApi<ElectLeadersRequestData>(
                         ApiKeys.ELECT_LEADERS,
                         ElectLeadersRequestData::new,
-                        new ElectLeadersHandler(elections, config.limits())::handle,
+                        new ElectLeadersHandler(elections, services.images(), config.limits())::handle,
                         "an unclean election chooses the live replica with the most records"),
                 new ServedApi<AlterPartitionReassignmentsRequestData>(
                         ApiKeys.ALTER_PARTITION_REASSIGNMENTS,

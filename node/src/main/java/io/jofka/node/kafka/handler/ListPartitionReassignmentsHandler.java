@@ -36,7 +36,9 @@ final class ListPartitionReassignmentsHandler {
                 image.topic(asked.name()).ifPresent(topic -> add(topics, topic, wanted::contains));
             }
         }
-        return new HandlerReply.Now(new ListPartitionReassignmentsResponseData().setTopics(topics));
+        return new HandlerReply.Now(new ListPartitionReassignmentsResponseData()
+                .setErrorMessage(null)
+                .setTopics(topics));
     }
 
     private static void add(List<OngoingTopicReassignment> topics, TopicImage topic, IntPredicate wanted) {

@@ -14,11 +14,15 @@ import io.jofka.node.kafka.ServedApi;
 import io.jofka.node.metadata.MetadataCommand.QuotaChange;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData;
 import org.apache.kafka.common.message.AlterClientQuotasResponseData;
 import org.apache.kafka.common.message.DescribeClientQuotasRequestData;
@@ -51,13 +55,14 @@ final class QuotaHandlers {
             this.text = text;
         }
 
-        static Type of(String text) throws InvalidQuota {
+        static Type of(String text, Errors ifUnknown) throws InvalidQuota {
             for (Type type : values()) {
                 if (type.text.equals(text)) {
                     return type;
                 }
             }
-            throw new InvalidQuota("'" + text + "' is not an entity type: quotas are for user, client-id and ip");
+            throw new InvalidQuota(
+                    ifUnknown, "'" + text + "' is not an entity type: quotas are for user, client-id and ip");
         }
 
         Match in(QuotaEntity entity) {
@@ -72,8 +77,15 @@ final class QuotaHandlers {
     private static final class InvalidQuota extends Exception {
         private static final long serialVersionUID = 1;
 
+        private final Errors error;
+
         InvalidQuota(String detail) {
+            this(Errors.INVALID_REQUEST, detail);
+        }
+
+        InvalidQuota(Errors error, String detail) {
             super(detail);
+            this.error = error;
         }
     }
 
@@ -96,19 +108,12 @@ final class QuotaHandlers {
     }
 
     private HandlerReply describe(DescribeClientQuotasRequestData request, RequestContext call) {
-        Map<Type, ComponentData> filter = new EnumMap<>(Type.class);
+        Map<Type, ComponentData> filter;
         try {
-            for (ComponentData component : request.components()) {
-                if (filter.put(Type.of(component.entityType()), component) != null) {
-                    throw new InvalidQuota("the filter names the entity type " + component.entityType() + " twice");
-                }
-                if (component.matchType() < EXACT || component.matchType() > ANY) {
-                    throw new InvalidQuota(component.matchType() + " is not a match type");
-                }
-            }
+            filter = filter(request.components());
         } catch (InvalidQuota invalid) {
             return new HandlerReply.Now(new DescribeClientQuotasResponseData()
-                    .setErrorCode(Errors.INVALID_REQUEST.code())
+                    .setErrorCode(invalid.error.code())
                     .setErrorMessage(invalid.getMessage())
                     .setEntries(null));
         }
@@ -125,8 +130,27 @@ final class QuotaHandlers {
                                 .toList()));
             }
         }
-        return new HandlerReply.Now(
-                new DescribeClientQuotasResponseData().setErrorMessage(null).setEntries(entries));
+        return new HandlerReply.Now(new DescribeClientQuotasResponseData().setEntries(entries));
+    }
+
+    private static Map<Type, ComponentData> filter(List<ComponentData> components) throws InvalidQuota {
+        Map<Type, ComponentData> filter = new EnumMap<>(Type.class);
+        for (ComponentData component : components) {
+            Errors ifUnknown = component.entityType().isEmpty() ? Errors.INVALID_REQUEST : Errors.UNSUPPORTED_VERSION;
+            if (filter.put(Type.of(component.entityType(), ifUnknown), component) != null) {
+                throw new InvalidQuota("the filter names the entity type " + component.entityType() + " twice");
+            }
+            if (component.matchType() < EXACT || component.matchType() > ANY) {
+                throw new InvalidQuota(component.matchType() + " is not a match type");
+            }
+            if ((component.matchType() == EXACT) == (component.match() == null)) {
+                throw new InvalidQuota("an exact match needs a name, and no other match type takes one");
+            }
+        }
+        if (filter.containsKey(Type.IP) && filter.size() > 1) {
+            throw new InvalidQuota("a filter cannot combine ip with user or client-id");
+        }
+        return filter;
     }
 
     /** @param strict whether the entity must have no other types than the filter */
@@ -165,7 +189,11 @@ final class QuotaHandlers {
         List<AlterClientQuotasResponseData.EntryData> results = new ArrayList<>();
         List<AlterClientQuotasResponseData.EntryData> asked = new ArrayList<>();
         List<QuotaChange> changes = new ArrayList<>();
-        for (AlterClientQuotasRequestData.EntryData entry : request.entries()) {
+        var byEntity = request.entries().stream()
+                .collect(Collectors.groupingBy(
+                        entry -> Set.copyOf(entry.entity()), LinkedHashMap::new, Collectors.toList()));
+        for (List<AlterClientQuotasRequestData.EntryData> entries : byEntity.values()) {
+            AlterClientQuotasRequestData.EntryData entry = entries.getFirst();
             AlterClientQuotasResponseData.EntryData result = new AlterClientQuotasResponseData.EntryData()
                     .setErrorMessage(null)
                     .setEntity(entry.entity().stream()
@@ -175,6 +203,9 @@ final class QuotaHandlers {
                             .toList());
             results.add(result);
             try {
+                if (entries.size() > 1) {
+                    throw new InvalidQuota("the request names the entity twice");
+                }
                 changes.add(change(entry));
                 asked.add(result);
             } catch (InvalidQuota invalid) {
@@ -198,25 +229,38 @@ final class QuotaHandlers {
     private static QuotaChange change(AlterClientQuotasRequestData.EntryData entry) throws InvalidQuota {
         Map<Type, Match> matches = new EnumMap<>(Type.class);
         for (AlterClientQuotasRequestData.EntityData part : entry.entity()) {
-            if (matches.put(Type.of(part.entityType()), match(part.entityName())) != null) {
+            if (matches.put(Type.of(part.entityType(), Errors.INVALID_REQUEST), match(part.entityName())) != null) {
                 throw new InvalidQuota("the entity has the type " + part.entityType() + " twice");
             }
         }
+        QuotaEntity entity = new QuotaEntity(
+                matches.getOrDefault(Type.USER, Match.IGNORED),
+                matches.getOrDefault(Type.CLIENT_ID, Match.IGNORED),
+                matches.getOrDefault(Type.IP, Match.IGNORED));
         SortedMap<QuotaKey, OptionalDouble> rates = new TreeMap<>();
         for (AlterClientQuotasRequestData.OpData op : entry.ops()) {
-            QuotaKey key =
-                    QuotaKey.named(op.key()).orElseThrow(() -> new InvalidQuota("'" + op.key() + "' is not a quota"));
-            rates.put(key, op.remove() ? OptionalDouble.empty() : OptionalDouble.of(op.value()));
+            Optional<QuotaKey> key = QuotaKey.named(op.key());
+            if (op.remove() && key.filter(entity::has).isEmpty()) {
+                // the entity cannot have this quota, so there is nothing to remove
+                continue;
+            }
+            QuotaKey known = key.orElseThrow(() -> new InvalidQuota("'" + op.key() + "' is not a quota"));
+            if (rates.put(known, op.remove() ? OptionalDouble.empty() : OptionalDouble.of(rate(known, op.value())))
+                    != null) {
+                throw new InvalidQuota("the request names " + op.key() + " twice");
+            }
         }
-        if (rates.isEmpty()) {
-            throw new InvalidQuota("the request changes no quota of the entity");
+        return new QuotaChange(entity, rates);
+    }
+
+    /** Kafka stores rates of bytes as longs, and those of connections as ints. */
+    private static double rate(QuotaKey key, double value) throws InvalidQuota {
+        double max = key.isOfAddress() ? Integer.MAX_VALUE : 0x1p63;
+        boolean fractional = key == QuotaKey.REQUEST_PERCENTAGE || key == QuotaKey.CONTROLLER_MUTATION_RATE;
+        if (!fractional && (value != Math.rint(value) || value > max)) {
+            throw new InvalidQuota(key.text() + " must be a whole number up to " + (long) max);
         }
-        return new QuotaChange(
-                new QuotaEntity(
-                        matches.getOrDefault(Type.USER, Match.IGNORED),
-                        matches.getOrDefault(Type.CLIENT_ID, Match.IGNORED),
-                        matches.getOrDefault(Type.IP, Match.IGNORED)),
-                rates);
+        return value;
     }
 
     private static Match match(@Nullable String name) {

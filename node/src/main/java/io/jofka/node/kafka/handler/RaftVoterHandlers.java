@@ -56,6 +56,18 @@ final class RaftVoterHandlers {
             return CompletableFuture.completedFuture(
                     new Problem(Errors.INCONSISTENT_CLUSTER_ID, "The cluster id is " + known + "."));
         }
+        if (node < 0 || directory.equals(Uuid.ZERO_UUID)) {
+            return CompletableFuture.completedFuture(
+                    new Problem(Errors.INVALID_REQUEST, "A voter needs a node id and a directory id."));
+        }
+        // as in Kafka, a quorum whose voters are fixed says so before anything else
+        return quorum.setVoter(node, votes, true)
+                .thenCompose(tried -> tried instanceof Handled.Refused refused && refused.fault() == Fault.FEATURE_OFF
+                        ? CompletableFuture.completedFuture(new Problem(Errors.UNSUPPORTED_VERSION, refused.detail()))
+                        : change(node, directory, votes));
+    }
+
+    private CompletableFuture<Problem> change(int node, Uuid directory, boolean votes) {
         return quorum.quorum()
                 .thenCompose(seen -> problem(seen, node, directory, votes)
                         .map(CompletableFuture::completedFuture)

@@ -3,7 +3,10 @@ package io.jofka.node.kafka.handler;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.clients.admin.FeatureUpdate.UpgradeType;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData.FeatureUpdateKey;
 import org.apache.kafka.common.message.UpdateFeaturesResponseData;
@@ -15,8 +18,12 @@ import org.apache.kafka.common.protocol.Errors;
  * rejected.
  */
 final class UpdateFeaturesHandler {
-    /** From this version, a single error covers all features (KIP-1022). */
-    private static final short ONE_ERROR = 2;
+    /** From this version, a response has no results for single features (KIP-1022). */
+    private static final short NO_RESULTS = 2;
+
+    /** Features of Kafka that are off here. */
+    private static final Set<String> OFF =
+            Set.of("kraft.version", "eligible.leader.replicas.version", "share.version", "streams.version");
 
     private final MetadataImages images;
 
@@ -28,22 +35,30 @@ final class UpdateFeaturesHandler {
         UpdateFeaturesResponseData response = new UpdateFeaturesResponseData().setErrorMessage(null);
         for (FeatureUpdateKey update : request.featureUpdates()) {
             Optional<String> problem = problem(update);
-            if (call.version() < ONE_ERROR) {
+            if (problem.isPresent()) {
+                return new HandlerReply.Now(new UpdateFeaturesResponseData()
+                        .setErrorCode(Errors.INVALID_UPDATE_VERSION.code())
+                        .setErrorMessage(problem.get()));
+            }
+            if (call.version() < NO_RESULTS) {
                 response.results()
                         .add(new UpdatableFeatureResult()
                                 .setFeature(update.feature())
-                                .setErrorCode(problem.isPresent() ? Errors.INVALID_UPDATE_VERSION.code() : 0)
-                                .setErrorMessage(problem.orElse(null)));
-            } else if (problem.isPresent()) {
-                return new HandlerReply.Now(response.setErrorCode(Errors.INVALID_UPDATE_VERSION.code())
-                        .setErrorMessage(problem.get()));
+                                .setErrorMessage("The feature is at this level."));
             }
         }
         return new HandlerReply.Now(response);
     }
 
     private Optional<String> problem(FeatureUpdateKey update) {
-        short level = ApiVersionsHandler.level(update.feature(), images);
+        Map<String, Short> levels = ApiVersionsHandler.levels(images);
+        if (!levels.containsKey(update.feature()) && !OFF.contains(update.feature())) {
+            return Optional.of("There is no feature '" + update.feature() + "'.");
+        }
+        if (UpgradeType.fromCode(update.upgradeType()) == UpgradeType.UNKNOWN) {
+            return Optional.of(update.upgradeType() + " is not an upgrade type.");
+        }
+        short level = levels.getOrDefault(update.feature(), (short) 0);
         return update.maxVersionLevel() == level
                 ? Optional.empty()
                 : Optional.of("Feature " + update.feature() + " is at level " + level + " and cannot be changed to "

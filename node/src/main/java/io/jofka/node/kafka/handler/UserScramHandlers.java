@@ -138,7 +138,8 @@ final class UserScramHandlers {
             String user = changes.get(i).user();
             results.add(
                     switch (answer.outcomes().get(i)) {
-                        case Outcome.Ok<String> _ -> new AlterUserScramCredentialsResult().setUser(user);
+                        case Outcome.Ok<String> _ ->
+                            new AlterUserScramCredentialsResult().setUser(user).setErrorMessage(null);
                         case Outcome.Refused<String>(Fault fault, String detail, String _) ->
                             result(user, error(fault), detail);
                     });
