@@ -13,8 +13,13 @@
     <!-- JVMs that run them side by side: most of them wait most of the time. More than one needs a Maven that runs on the JDK
          of the tests, as ./jofka test sees to -->
     <it.forks>1</it.forks>
-    <!-- tests that take minutes or need a quiet machine; -Dexcluded.tags= runs them too -->
-    <excluded.tags>scale,cluster,faults,experiments</excluded.tags>
+    <!-- tags of tests that run only on demand; -Dexcluded.tags=none runs them too -->
+    <excluded.tags>scale</excluded.tags>
+    <!-- tags that the first pass leaves out, and those of the second pass, whose tests run one at a time -->
+    <later.tags>slow,cluster,last</later.tags>
+    <alone.tags>smoke</alone.tags>
+    <alone.skip>false</alone.skip>
+    <last.skip>true</last.skip>
     <!-- rounds of the crash and power-loss tests, and the seed of the first round (0 = a new one each time) -->
     <rounds>3</rounds>
     <seed>0</seed>
@@ -103,7 +108,6 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <forkCount>${it.forks}</forkCount>
           <excludedGroups>${excluded.tags}</excludedGroups>
           <systemPropertyVariables>
             <jofka.node.jar>${node.jar}</jofka.node.jar>
@@ -115,7 +119,58 @@
             <java.util.logging.config.file>${project.basedir}/logging.properties</java.util.logging.config.file>
           </systemPropertyVariables>
         </configuration>
+        <executions>
+          <execution>
+            <id>default</id>
+            <configuration>
+              <forkCount>${it.forks}</forkCount>
+              <excludedGroups>${excluded.tags},${later.tags}</excludedGroups>
+            </configuration>
+          </execution>
+          <execution>
+            <id>alone</id>
+            <goals><goal>integration-test</goal><goal>verify</goal></goals>
+            <configuration>
+              <skipITs>${alone.skip}</skipITs>
+              <groups>${alone.tags}</groups>
+              <runOrder>alphabetical</runOrder>
+              <reportsDirectory>${project.build.directory}/alone/failsafe-reports</reportsDirectory>
+              <summaryFile>${project.build.directory}/alone/failsafe-reports/failsafe-summary.xml</summaryFile>
+            </configuration>
+          </execution>
+          <execution>
+            <id>last</id>
+            <goals><goal>integration-test</goal><goal>verify</goal></goals>
+            <configuration>
+              <skipITs>${last.skip}</skipITs>
+              <groups>last</groups>
+              <reportsDirectory>${project.build.directory}/last/failsafe-reports</reportsDirectory>
+              <summaryFile>${project.build.directory}/last/failsafe-reports/failsafe-summary.xml</summaryFile>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <!-- ./jofka test with the option for all tests -->
+      <id>all</id>
+      <properties>
+        <later.tags>cluster,last</later.tags>
+        <alone.tags>cluster</alone.tags>
+        <last.skip>false</last.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- the classes that -Dit.test names run in the first pass, whatever their tags -->
+      <id>one-black-box-test</id>
+      <activation><property><name>it.test</name></property></activation>
+      <properties>
+        <later.tags>none</later.tags>
+        <alone.skip>true</alone.skip>
+        <last.skip>true</last.skip>
+      </properties>
+    </profile>
+  </profiles>
 </project>

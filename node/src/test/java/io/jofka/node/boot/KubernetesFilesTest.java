@@ -114,7 +114,9 @@ final class KubernetesFilesTest {
                     .redirectErrorStream(true)
                     .start();
         } catch (IOException missing) {
-            assumeTrue(false, "kubectl is not installed: the Kubernetes variants are not rendered");
+            assumeTrue(
+                    Boolean.getBoolean("tools.required"),
+                    "kubectl is not installed: the Kubernetes variants are not rendered");
             throw missing;
         }
         String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -3,14 +3,12 @@ package io.jofka.tests.cli;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,8 +20,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** However a command ends, it says so in one line or not at all, and by its exit code. */
 class EndingsIT {
-    private static final long SIGINT_BIT = 1 << 1;
-
     @SuppressWarnings("NullAway.Init")
     private static NodeProcess node;
 
@@ -64,21 +60,9 @@ class EndingsIT {
         assertThat(result.exit(), is(3));
     }
 
-    /** A shell without job control lets its background jobs, and all that they start, ignore Ctrl-C. */
-    private static boolean isInterruptIgnored() throws IOException {
-        Path status = Path.of("/proc/self/status");
-        if (!Files.exists(status)) {
-            return false;
-        }
-        return Files.readAllLines(status).stream()
-                .filter(line -> line.startsWith("SigIgn:"))
-                .anyMatch(line -> (Long.parseUnsignedLong(line.substring(7).strip(), 16) & SIGINT_BIT) != 0);
-    }
-
     @Test
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void interruptedItLeavesItsGroupAtOnce() throws IOException, InterruptedException {
-        assumeFalse(isInterruptIgnored(), "the tests run in the background, where Ctrl-C is ignored: not tried");
         Process follower = shell.start("consume", "box", "--group", "g");
         try (BufferedReader out = follower.inputReader()) {
             assertThat(out.readLine(), is("1"));

@@ -43,9 +43,10 @@ record Shell(NodeProcess node, Path folder) {
                 DEADLINE, List.of("bash", "-c", function + line), new byte[0], Map.of("JOFKA_SERVER", server), folder);
     }
 
-    /** A command that runs until it is stopped. */
+    /** A command that runs until it is stopped. It gets Ctrl-C even if these tests ignore it, as background jobs do. */
     Process start(String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(command());
+        List<String> command = new ArrayList<>(List.of("perl", "-e", "$SIG{INT} = 'DEFAULT'; exec @ARGV", "--"));
+        command.addAll(command());
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
         builder.environment().put("JOFKA_SERVER", node.rest().toString());
