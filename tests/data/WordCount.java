@@ -22,7 +22,8 @@ public final class WordCount {
         config.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, args[2]);
         config.put(StreamsConfig.REPLICATION_FACTOR_CONFIG, 3);
         config.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, 200);
-        config.put("session.timeout.ms", 10_000);
+        config.put("session.timeout.ms", 6_000);
+        config.put("heartbeat.interval.ms", 500);
         config.put(StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG, Serdes.StringSerde.class);
         config.put(StreamsConfig.DEFAULT_VALUE_SERDE_CLASS_CONFIG, Serdes.StringSerde.class);
         StreamsBuilder builder = new StreamsBuilder();

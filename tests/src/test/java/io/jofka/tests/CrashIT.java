@@ -1,13 +1,18 @@
 package io.jofka.tests;
 
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.is;
+
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.NumberedRecords;
 import io.jofka.tests.history.History;
 import io.jofka.tests.workload.Target;
 import io.jofka.tests.workload.Workload;
 import java.time.Duration;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -60,5 +65,29 @@ class CrashIT {
     private static void pause(long millis) {
         java.util.concurrent.locks.LockSupport.parkNanos(
                 Duration.ofMillis(millis).toNanos());
+    }
+
+    @Test
+    void recordsSurviveAKillRightAfterAcksAllAndAStopRightAfterAcksOne() throws Exception {
+        NodeProcess node = NodeProcess.start("crash-acks");
+        try {
+            node.api().createTopic("all", 1, Map.of());
+            node.api().createTopic("leader", 1, Map.of());
+            try (var producer = NumberedRecords.producer(node.kafka(), "all")) {
+                NumberedRecords.await(NumberedRecords.send(producer, "all", 0, 50, "a"));
+                node.kill();
+            }
+            node = node.again();
+            assertThat(NumberedRecords.read(node.kafka(), "all", 1), is(NumberedRecords.numbers(50)));
+            try (var producer = NumberedRecords.producer(node.kafka(), "1")) {
+                NumberedRecords.await(NumberedRecords.send(producer, "leader", 0, 50, "a"));
+                node.stop();
+            }
+            node = node.again();
+            assertThat(NumberedRecords.read(node.kafka(), "leader", 1), is(NumberedRecords.numbers(50)));
+            assertThat(NumberedRecords.read(node.kafka(), "all", 1), is(NumberedRecords.numbers(50)));
+        } finally {
+            node.close();
+        }
     }
 }

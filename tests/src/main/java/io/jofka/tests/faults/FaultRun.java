@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +41,52 @@ public final class FaultRun {
     /** A fault. Returns when it is over and all nodes run and reach each other again. */
     @FunctionalInterface
     public interface Fault {
-        void happen();
+        void happen(Clients clients);
+    }
+
+    /** Lets a fault last until the load has met it. */
+    public static final class Clients {
+        private static final int SOME = 100;
+
+        private final String topic;
+        private final Workload workload;
+        private final History history;
+
+        private Clients(String topic, Workload workload, History history) {
+            this.topic = topic;
+            this.workload = workload;
+            this.history = history;
+        }
+
+        /** Waits until every producer has got another acknowledgement. */
+        public void awaitAllServed() {
+            Map<String, Long> before = history.pace().acknowledged();
+            await(
+                    () -> "new acknowledgements for every producer; before " + before + ", now "
+                            + history.pace().acknowledged(),
+                    () -> history.pace().acknowledged().entrySet().stream()
+                            .allMatch(now -> now.getValue() > before.getOrDefault(now.getKey(), 0L)));
+        }
+
+        /** Waits until a hundred more records are acknowledged, to whichever producers. */
+        public void awaitSomeServed() {
+            long before = history.acked();
+            await(() -> "more acknowledgements than " + before, () -> history.acked() > before + SOME);
+        }
+
+        /** Waits until a producer has had no acknowledgement for this long. */
+        public void awaitStalled(Duration duration) {
+            await(
+                    () -> "a producer waits for " + duration,
+                    () -> history.pace().silence().compareTo(duration) > 0);
+        }
+
+        private void await(Supplier<String> what, BooleanSupplier condition) {
+            Await.until(SERVED, () -> topic + ": " + what.get(), () -> {
+                workload.check();
+                return condition.getAsBoolean();
+            });
+        }
     }
 
     /**
@@ -106,31 +153,20 @@ public final class FaultRun {
         Workload started = null;
         try (StallWatch _ = new StallWatch(cluster, history.pace())) {
             cluster.createTopic(topic, PARTITIONS, REPLICAS, CONFIGS);
+            cluster.awaitInSync(topic, REPLICAS);
             Target target = new Target(cluster.rest(), cluster.bootstrap(), topic, PARTITIONS, history);
             Workload workload = new Workload(target, topic, Load.moderate(100));
             started = workload;
-            Await.until(
-                    SERVED,
-                    () -> topic + ": acknowledgements for every producer before the fault; only for "
+            Clients clients = new Clients(topic, workload, history);
+            clients.await(
+                    () -> "acknowledgements for every producer before the fault; only for "
                             + history.pace().clients() + " of " + workload.producers(),
-                    () -> {
-                        workload.check();
-                        return history.acked() > WARM
-                                && workload.producers().equals(history.pace().clients());
-                    });
+                    () -> history.acked() > WARM
+                            && workload.producers().equals(history.pace().clients()));
             history.pace().mark();
-            fault.happen();
+            fault.happen(clients);
             long healed = System.nanoTime();
-            Map<String, Long> before = history.pace().acknowledged();
-            Await.until(
-                    SERVED,
-                    () -> topic + ": new acknowledgements for every producer; at the end of the fault " + before
-                            + ", now " + history.pace().acknowledged(),
-                    () -> {
-                        workload.check();
-                        return history.pace().acknowledged().entrySet().stream()
-                                .allMatch(now -> now.getValue() > before.getOrDefault(now.getKey(), 0L));
-                    });
+            clients.awaitAllServed();
             long served = System.nanoTime();
             Map<String, Long> gaps = history.pace().longestMs();
             history.pace()

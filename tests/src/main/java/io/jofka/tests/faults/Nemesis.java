@@ -85,29 +85,17 @@ final class Nemesis {
     }
 
     private int target(Step step) {
-        int leader = leader();
+        int leader = cluster.leader(topic, 0);
         return switch (step.who()) {
             case LEADER -> leader;
-            case CONTROLLER -> cluster.controller(cluster.ids(), cluster.ids());
-            case FOLLOWER -> others(leader).get(step.other() % others(leader).size());
+            case CONTROLLER -> cluster.controller();
+            case FOLLOWER ->
+                cluster.others(leader).get(step.other() % cluster.others(leader).size());
         };
     }
 
-    private int leader() {
-        int[] leader = {-1};
-        io.jofka.tests.harness.Await.until(Duration.ofSeconds(60), topic + "/0 has a leader", () -> {
-            leader[0] = cluster.leader(cluster.ids().getFirst(), topic, 0);
-            return leader[0] >= 0;
-        });
-        return leader[0];
-    }
-
-    private List<Integer> others(int node) {
-        return cluster.ids().stream().filter(other -> other != node).toList();
-    }
-
     private String begin(Step step, int node, SplittableRandom random) {
-        int other = others(node).get(step.other() % others(node).size());
+        int other = cluster.others(node).get(step.other() % cluster.others(node).size());
         switch (step.kind()) {
             case KILL -> kill(node);
             case KILL_ALL -> cluster.ids().forEach(this::kill);

@@ -7,7 +7,11 @@ import java.util.function.Supplier;
 
 /** Waits for conditions with a deadline, so that no test needs a fixed sleep. */
 public final class Await {
-    private static final Duration PAUSE = Duration.ofMillis(5);
+    private static final long MIN_PAUSE_NANOS = Duration.ofMillis(5).toNanos();
+    private static final long MAX_PAUSE_NANOS = Duration.ofMillis(50).toNanos();
+
+    /** Pauses grow to this fraction of the time waited, since checks take CPU time from the nodes. */
+    private static final int PAUSE_DIVISOR = 20;
 
     private Await() {}
 
@@ -25,12 +29,13 @@ public final class Await {
 
     /** Whether the condition became true within the deadline. */
     public static boolean within(Duration deadline, BooleanSupplier condition) {
-        long end = System.nanoTime() + deadline.toNanos();
+        long start = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - end > 0) {
+            long waited = System.nanoTime() - start;
+            if (waited > deadline.toNanos()) {
                 return false;
             }
-            LockSupport.parkNanos(PAUSE.toNanos());
+            LockSupport.parkNanos(Math.clamp(waited / PAUSE_DIVISOR, MIN_PAUSE_NANOS, MAX_PAUSE_NANOS));
         }
         return true;
     }

@@ -46,10 +46,13 @@ public final class ClusterSupervisor implements AutoCloseable {
         return script.toString();
     }
 
-    /** Starts serving requests for this cluster. */
-    public void supervise(TestCluster nodes) {
+    /** Serves requests for this cluster from now on. */
+    public synchronized void supervise(TestCluster nodes) {
+        boolean first = cluster == null;
         cluster = nodes;
-        watcher.start();
+        if (first) {
+            watcher.start();
+        }
     }
 
     private void watch() {

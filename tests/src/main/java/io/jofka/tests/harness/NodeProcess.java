@@ -26,12 +26,14 @@ public final class NodeProcess implements Server {
     private final ServerProcess server;
     private final URI rest;
     private final String kafka;
+    private final Rest api;
 
     private NodeProcess(NodeOptions options, ServerProcess server, URI rest, String kafka) {
         this.options = options;
         this.server = server;
         this.rest = rest;
         this.kafka = kafka;
+        this.api = new Rest(rest);
     }
 
     /** Starts a node with an empty data folder and waits for its ready line. */
@@ -116,6 +118,11 @@ public final class NodeProcess implements Server {
         return settings;
     }
 
+    /** JVM options that start the build under test quickly, for nodes that a launcher starts. */
+    public static List<String> quickStart() {
+        return StartCache.options(jar());
+    }
+
     /** The build under test. */
     public static Path jar() {
         String given = System.getProperty("jofka.node.jar");
@@ -135,9 +142,9 @@ public final class NodeProcess implements Server {
         return rest;
     }
 
-    /** A client for the REST API of the node. */
+    /** A client for the REST API of the node, which keeps its connections. */
     public Rest api() {
-        return new Rest(rest);
+        return api;
     }
 
     @Override

@@ -54,15 +54,23 @@ public final class Ports {
     }
 
     /** Returns the first of so many consecutive ports that are free at the time of the call. */
-    public static synchronized int range(int length) {
+    public static int range(int length) {
+        return first(IntStream.range(0, length).boxed().toList());
+    }
+
+    /** Returns the first of so many free pairs of ports, each ten above the one before, as the launcher assigns them. */
+    public static int pairsTenApart(int count) {
+        return first(
+                IntStream.range(0, 2 * count).mapToObj(i -> i / 2 * 10 + i % 2).toList());
+    }
+
+    private static synchronized int first(List<Integer> distances) {
         for (int i = 0; i < TRIES; i++) {
             int first = RANDOM.nextInt(FIRST, END);
-            boolean free = true;
-            for (int port = first; port < first + length && free; port++) {
-                free = !GIVEN.contains(port) && isFree(port);
-            }
-            if (free) {
-                IntStream.range(first, first + length).forEach(GIVEN::add);
+            List<Integer> ports =
+                    distances.stream().map(distance -> first + distance).toList();
+            if (ports.stream().allMatch(port -> port < END && !GIVEN.contains(port) && isFree(port))) {
+                GIVEN.addAll(ports);
                 return first;
             }
         }

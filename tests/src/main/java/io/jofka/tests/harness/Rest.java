@@ -70,6 +70,16 @@ public final class Rest {
             return Optional.ofNullable(headers.get(name.toLowerCase(java.util.Locale.ROOT)));
         }
 
+        /** Whether the status is 503 or 504, with which a node reports a transient problem. */
+        public boolean unavailable() {
+            return status == 503 || status == 504;
+        }
+
+        /** Whether the status is 2xx; false for a transient problem. Fails for any other status. */
+        public boolean served() {
+            return !unavailable() && orFail().status() / 100 == 2;
+        }
+
         /** Returns this response; fails if its status is not 2xx. */
         public Answer orFail() {
             if (status / 100 != 2) {

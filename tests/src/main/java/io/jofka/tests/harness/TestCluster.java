@@ -5,13 +5,17 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -189,48 +193,139 @@ public final class TestCluster implements AutoCloseable {
         return new TreeMap<>(nodes).values().stream().map(NodeProcess::rest).toList();
     }
 
-    /** Creates a topic as soon as the cluster can place all its replicas. */
+    /** Creates a topic as soon as the cluster can place all its replicas. Fails if it exists. */
     public void createTopic(String topic, int partitions, int replicas, Map<String, String> configs) {
         var body = Rest.JSON.createObjectNode();
         body.put("name", topic).put("partitions", partitions).put("replicationFactor", replicas);
         configs.forEach(body.putObject("configs")::put);
-        Await.until(ANSWERED, "topic " + topic + " can be created", () -> {
-            try {
-                Rest.Answer answer = node(ids().getFirst()).api().post("/topics", Rest.text(body));
-                if (answer.status() == 409) {
-                    // the response to an earlier attempt was lost
-                    return true;
-                }
-                return answer.status() != 422
-                        && answer.status() < 500
-                        && answer.orFail().status() / 100 == 2;
-            } catch (UncheckedIOException e) {
-                return false;
-            }
-        });
+        change("create topic " + topic, 409, api -> api.post("/topics", Rest.text(body)));
+        awaitSameMetadata();
+    }
+
+    /** Creates a topic with one partition on these nodes, the first of which leads, and waits until all are in sync. */
+    public void createTopicOn(String topic, List<Integer> replicas, Map<String, String> configs) {
+        var body = Rest.JSON.createObjectNode().put("name", topic);
+        var assigned =
+                body.putArray("assignment").addObject().put("partition", 0).putArray("replicas");
+        replicas.forEach(assigned::add);
+        configs.forEach(body.putObject("configs")::put);
+        awaitOnline();
+        change("create topic " + topic, 409, api -> api.post("/topics", Rest.text(body)));
+        awaitInSync(topic, replicas.size());
     }
 
     /** Deletes a topic as soon as a node can do so. */
     public void deleteTopic(String topic) {
-        Await.until(ANSWERED, "topic " + topic + " can be deleted", () -> {
-            try {
-                int status =
-                        node(ids().getFirst()).api().delete("/topics/" + topic).status();
-                return status / 100 == 2 || status == 404;
-            } catch (UncheckedIOException e) {
-                return false;
-            }
+        change("delete topic " + topic, 404, api -> api.delete("/topics/" + topic));
+    }
+
+    /**
+     * Repeats a request while the cluster cannot serve it.
+     *
+     * @param done the status which shows that an earlier attempt with an unknown outcome has succeeded
+     */
+    private void change(String what, int done, Function<Rest, Rest.Answer> request) {
+        List<Rest.Answer> answers = new ArrayList<>();
+        Await.until(ANSWERED, () -> what + ": " + answers.getLast().text(), () -> {
+            Rest.Answer answer = request.apply(anyApi());
+            boolean repeated = answers.stream().anyMatch(Rest.Answer::unavailable);
+            answers.add(answer);
+            return (repeated && answer.status() == done)
+                    || (!answer.problem().equals("invalid-replication-factor") && answer.served());
         });
+    }
+
+    private Rest anyApi() {
+        return node(ids().stream().filter(this::runs).findFirst().orElseThrow()).api();
+    }
+
+    /** All nodes but this one. */
+    public List<Integer> others(int id) {
+        return ids().stream().filter(other -> other != id).toList();
+    }
+
+    /** Sends SIGKILL to all nodes at the same time. */
+    public void killAll() {
+        Background.forEach(ids(), id -> node(id).kill());
+    }
+
+    /** Waits until a partition has a leader, and returns it. */
+    public int leader(String topic, int partition) {
+        return awaitNode(anyApi(), "/topics/" + topic + "/partitions/" + partition, "leader");
+    }
+
+    /** Waits until a resource such as {@code /groups/x} or {@code /transactions/x} has a coordinator, and returns it. */
+    public int coordinator(String path) {
+        return awaitNode(anyApi(), path, "coordinator");
+    }
+
+    /** Kills the node that coordinates all of these groups, and returns it. */
+    public int killCoordinator(List<String> groups) {
+        List<Integer> found = new ArrayList<>();
+        // leadership may move between two requests
+        Await.until(ANSWERED, () -> groups + " have one coordinator, not " + found, () -> {
+            found.clear();
+            groups.forEach(group -> found.add(coordinator("/groups/" + group)));
+            return Set.copyOf(found).size() == 1;
+        });
+        node(found.getFirst()).kill();
+        return found.getFirst();
+    }
+
+    private static int awaitNode(Rest api, String path, String field) {
+        int[] found = {-1};
+        Await.until(ANSWERED, path + " has a " + field, () -> {
+            Rest.Answer answer = api.get(path);
+            found[0] = answer.served() ? answer.json().path(field).asInt(-1) : -1;
+            return found[0] >= 0;
+        });
+        return found[0];
     }
 
     /** The leader of a partition as this node sees it; -1 if there is none or the node does not respond. */
     public int leader(int asked, String topic, int partition) {
-        try {
-            Rest.Answer answer = node(asked).api().get("/topics/" + topic + "/partitions/" + partition);
-            return answer.status() == 200 ? answer.json().path("leader").asInt(-1) : -1;
-        } catch (UncheckedIOException e) {
-            return -1;
+        return read(asked, "/topics/" + topic + "/partitions/" + partition)
+                .path("leader")
+                .asInt(-1);
+    }
+
+    /** Waits until a node sees that another one leads no partition. Reads only metadata, so the other may be silent. */
+    public void awaitDeposed(int asked, int deposed) {
+        Await.until(
+                ANSWERED,
+                "node " + asked + " sees that node " + deposed + " leads nothing",
+                () -> read(asked, "/nodes/" + deposed).path("leaders").asInt(-1) == 0);
+    }
+
+    /** Waits until every node sees all nodes registered and not fenced. */
+    public void awaitOnline() {
+        for (int asked : ids()) {
+            Await.until(
+                    HEALED,
+                    () -> "node " + asked + " sees all nodes online; it reports " + read(asked, "/nodes"),
+                    () -> read(asked, "/nodes")
+                            .path("items")
+                            .findValuesAsText("fenced")
+                            .equals(Collections.nCopies(ids().size(), "false")));
         }
+    }
+
+    /** Waits until every running node has applied the changes of metadata that any of them has applied. */
+    public void awaitSameMetadata() {
+        List<Integer> running = ids().stream().filter(this::runs).toList();
+        long newest = running.stream().mapToLong(this::appliedIndex).max().orElseThrow();
+        for (int id : running) {
+            Await.until(ANSWERED, "node " + id + " has metadata index " + newest, () -> appliedIndex(id) >= newest);
+        }
+    }
+
+    private long appliedIndex(int id) {
+        return read(id, "/raft").path("appliedIndex").asLong(-1);
+    }
+
+    /** Waits until all nodes agree on an active controller, and returns it. */
+    public int controller() {
+        return controller(ids(), ids());
     }
 
     /** Waits until the given nodes agree on an active controller out of {@code among}, and returns it. */
@@ -246,12 +341,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     private int controllerAsSeenBy(int id) {
-        try {
-            Rest.Answer answer = node(id).api().get("/raft");
-            return answer.status() == 200 ? answer.json().path("leader").asInt(-1) : -1;
-        } catch (UncheckedIOException e) {
-            return -1;
-        }
+        return read(id, "/raft").path("leader").asInt(-1);
     }
 
     /** Waits until every node sees all replicas of the topic in sync. */
@@ -274,9 +364,14 @@ public final class TestCluster implements AutoCloseable {
     }
 
     private JsonNode partitions(int id, String topic) {
+        return read(id, "/topics/" + topic + "/partitions");
+    }
+
+    /** A resource, or a text that says why the node cannot show it yet. Fails for any other problem. */
+    private JsonNode read(int id, String path) {
         try {
-            Rest.Answer answer = node(id).api().get("/topics/" + topic + "/partitions");
-            return answer.status() == 200
+            Rest.Answer answer = node(id).api().get(path);
+            return answer.status() != 404 && answer.served()
                     ? answer.json()
                     : Rest.JSON.getNodeFactory().textNode(answer.text());
         } catch (UncheckedIOException e) {

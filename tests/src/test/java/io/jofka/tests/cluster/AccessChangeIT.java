@@ -3,7 +3,7 @@ package io.jofka.tests.cluster;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
-import io.jofka.tests.harness.Folders;
+import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -13,10 +13,11 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What a change takes away is refused on every node as soon as the change is answered. */
 @Tag("cluster")
@@ -27,28 +28,25 @@ class AccessChangeIT {
     private static final int ACLS = 60;
     private static final String ADMIN = "admin:password of admin";
 
+    @TempDir
     @SuppressWarnings("NullAway.Init")
-    private Path folder;
+    static Path folder;
 
-    @SuppressWarnings("NullAway.Init")
-    private TestCluster cluster;
+    @RegisterExtension
+    static final SharedCluster SHARED = SharedCluster.ofClass(() -> TestCluster.start(
+            "access",
+            3,
+            options -> options.withProperty("jofka.security.mode", "enforce")
+                    .withProperty("jofka.security.super-users", "User:admin")
+                    .withProperty(
+                            "jofka.security.bootstrap-file",
+                            folder.resolve("users").toString())));
 
-    @BeforeEach
-    void start() throws IOException {
-        folder = Folders.temporary("access");
-        Path users = Files.writeString(folder.resolve("users"), ADMIN + "\n");
-        cluster = TestCluster.start(
-                "access",
-                3,
-                options -> options.withProperty("jofka.security.mode", "enforce")
-                        .withProperty("jofka.security.super-users", "User:admin")
-                        .withProperty("jofka.security.bootstrap-file", users.toString()));
-    }
+    private final TestCluster cluster = SHARED.get();
 
-    @AfterEach
-    void stop() {
-        cluster.close();
-        Folders.delete(folder);
+    @BeforeAll
+    static void writeUsers() throws IOException {
+        Files.writeString(folder.resolve("users"), ADMIN + "\n");
     }
 
     private int status(int node, String login, String method, String path, String body) {

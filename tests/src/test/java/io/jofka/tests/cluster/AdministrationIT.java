@@ -13,60 +13,52 @@ import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Ports;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What an operator does to a running cluster of three, asked at nodes that have to hand it on; and Kafka's Admin. */
 @Tag("cluster")
 class AdministrationIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
-    private static TestCluster cluster;
 
-    @BeforeAll
-    static void start() {
-        cluster = TestCluster.start("admin", 3);
-    }
+    @RegisterExtension
+    static final SharedCluster SHARED = SharedCluster.ofClass(() -> TestCluster.start("admin", 3));
 
-    @AfterAll
-    static void close() {
-        cluster.close();
-    }
+    private final TestCluster cluster = SHARED.get();
 
-    private static Rest api(int node) {
+    private Rest api(int node) {
         return cluster.node(node).api();
     }
 
-    private static int controller() {
-        return cluster.controller(cluster.ids(), cluster.ids());
-    }
-
     /** A node that is none of these. */
-    private static int other(int... not) {
+    private int other(int... not) {
         return cluster.ids().stream()
                 .filter(id -> java.util.Arrays.stream(not).noneMatch(n -> n == id))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private static JsonNode partition(int asked, String topic) {
+    private JsonNode partition(int asked, String topic) {
         return api(asked).get("/topics/" + topic + "/partitions/0").orFail().json();
     }
 
-    private static String replicas(int asked, String topic) {
+    private String replicas(int asked, String topic) {
         StringBuilder nodes = new StringBuilder();
         partition(asked, topic)
                 .path("replicas")
@@ -74,26 +66,24 @@ class AdministrationIT {
         return nodes.toString().strip();
     }
 
-    private static void create(String topic, int... replicas) {
-        StringBuilder nodes = new StringBuilder();
-        for (int node : replicas) {
-            nodes.append(nodes.isEmpty() ? "" : ",").append(node);
-        }
-        String body = "{\"name\":\"" + topic + "\",\"assignment\":[{\"partition\":0,\"replicas\":[" + nodes + "]}]}";
-        Await.until(DEADLINE, topic + " can be created", () -> {
-            int status = api(1).post("/topics", body).status();
-            return status == 201 || status == 409;
-        });
-        cluster.awaitInSync(topic, replicas.length);
+    private void create(String topic, Integer... replicas) {
+        cluster.createTopicOn(topic, List.of(replicas), Map.of());
     }
 
-    private static void produce(int at, String topic, int records) {
+    /** The keys make it safe to repeat a request. */
+    private void produce(int at, String topic, int records) {
         for (int i = 0; i < records; i++) {
-            String body = "{\"records\":[{\"value\":\"record " + i + "\"}]}";
+            byte[] body = ("{\"records\":[{\"value\":\"record " + i + "\"}]}").getBytes(StandardCharsets.UTF_8);
+            Map<String, String> headers = Map.of(
+                    "Content-Type",
+                    "application/json",
+                    "Idempotency-Key",
+                    UUID.randomUUID().toString());
             Await.until(
                     DEADLINE,
                     "a record for " + topic,
-                    () -> api(at).post("/topics/" + topic + "/records", body).status() == 200);
+                    () -> api(at).post("/topics/" + topic + "/records", body, headers)
+                            .served());
         }
     }
 
@@ -114,7 +104,7 @@ class AdministrationIT {
     @Test
     void replicasMoveAndThePartitionShowsEveryReplica() {
         create("moved", 1, 2);
-        int asked = other(controller(), 1);
+        int asked = other(cluster.controller(), 1);
         produce(asked, "moved", 20);
         String move = "{\"moves\":[{\"topic\":\"moved\",\"partition\":0,\"replicas\":[3,2]}],"
                 + "\"throttleBytesPerSecond\":1000000}";
@@ -146,7 +136,7 @@ class AdministrationIT {
     @Test
     void aDrainedNodeLeadsNothingAndPreferredLeadersComeBack() {
         create("drained", 1, 2, 3);
-        int asked = other(controller(), 1);
+        int asked = other(cluster.controller(), 1);
         JsonNode node = api(asked).post("/nodes/1/drain", "").orFail().json();
         assertThat(node.path("draining").asBoolean(), is(true));
         assertThat(node.path("leaders").asInt(), is(0));
@@ -168,7 +158,7 @@ class AdministrationIT {
 
     @Test
     void theLeadOfTheQuorumGoesToTheVoterThatIsNamed() {
-        int before = controller();
+        int before = cluster.controller();
         int wanted = other(before);
         int asked = other(before, wanted);
         JsonNode raft = api(asked)
@@ -176,7 +166,7 @@ class AdministrationIT {
                 .orFail()
                 .json();
         assertThat(raft.path("leader").asInt(), is(wanted));
-        assertThat(controller(), is(wanted));
+        assertThat(cluster.controller(), is(wanted));
         Await.until(DEADLINE, "the new leader knows where the voters are", () -> {
             JsonNode voters = api(asked).get("/raft").orFail().json().path("voters");
             return voters.size() == 3 && voters.findValues("logEndOffset").size() == 3;
@@ -196,7 +186,7 @@ class AdministrationIT {
                         cluster.options(1).properties().getOrDefault("server.cluster.peers", ""))
                 .withProperty("jofka.cluster.id", "admin")
                 .withProperty("jofka.peer.port", Integer.toString(Ports.pair()));
-        int asked = other(controller());
+        int asked = other(cluster.controller());
         try (NodeProcess fourth = NodeProcess.start(options)) {
             Await.until(DEADLINE, "node 4 is online", () -> {
                 Rest.Answer answer = api(asked).get("/nodes/4");
@@ -229,7 +219,7 @@ class AdministrationIT {
 
     @Test
     void aLossIsAcceptedWhereTheOnlyReplicaInSyncIsDead() {
-        int stays = controller();
+        int stays = cluster.controller();
         int behind = other(stays);
         int only = other(stays, behind);
         create("lossy", only, behind);
@@ -268,7 +258,7 @@ class AdministrationIT {
             try (Admin admin =
                     Admin.create(Map.of("bootstrap.servers", cluster.node(node).kafka()))) {
                 QuorumInfo quorum = admin.describeMetadataQuorum().quorumInfo().get(30, TimeUnit.SECONDS);
-                assertThat(quorum.leaderId(), is(controller()));
+                assertThat(quorum.leaderId(), is(cluster.controller()));
                 assertThat(quorum.voters().size(), is(3));
                 quorum.voters().forEach(v -> assertThat(v.logEndOffset(), is(greaterThanOrEqualTo(0L))));
                 List<Integer> target = node == 2 ? List.of(2, 1) : List.of(1, 2);

@@ -1,13 +1,20 @@
 package io.jofka.tests.cluster;
 
-import io.jofka.tests.harness.Await;
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.is;
+
+import io.jofka.tests.harness.Background;
+import io.jofka.tests.harness.NumberedRecords;
+import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.Map;
+import java.util.concurrent.Future;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * A cluster of three under load (kafka-clients, kcat, REST plain, with sequences and with keys) loses processes in every
@@ -16,52 +23,46 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("cluster")
 class FailoverIT {
-    private static TestCluster cluster;
+    private static final Map<String, String> TWO_IN_SYNC = Map.of("min.insync.replicas", "2");
 
-    @BeforeAll
-    static void start() {
-        cluster = TestCluster.start("failover", 3);
-    }
+    @RegisterExtension
+    static final SharedCluster SHARED = SharedCluster.common();
 
-    @AfterAll
-    static void close() {
-        cluster.close();
-    }
-
-    private static List<Integer> others(int id) {
-        return cluster.ids().stream().filter(other -> other != id).toList();
-    }
+    private final TestCluster cluster = SHARED.get();
 
     @Test
+    @Tag("smoke")
     void leaderKilled() {
-        UnderLoad.run(cluster, "killed", () -> {
-            int leader = cluster.leader(1, "killed", 0);
+        UnderLoad.run(cluster, "killed", clients -> {
+            int leader = cluster.leader("killed", 0);
             cluster.node(leader).kill();
+            cluster.awaitDeposed(cluster.others(leader).getFirst(), leader);
+            clients.awaitAllServed();
             cluster.start(leader);
         });
     }
 
     @Test
     void controllerLeaderKilled() {
-        UnderLoad.run(cluster, "controller-killed", () -> {
-            int controller = cluster.controller(cluster.ids(), cluster.ids());
+        UnderLoad.run(cluster, "controller-killed", _ -> {
+            int controller = cluster.controller();
             cluster.node(controller).kill();
-            cluster.controller(others(controller), others(controller));
+            cluster.controller(cluster.others(controller), cluster.others(controller));
             cluster.start(controller);
         });
     }
 
     @Test
     void allKilledAtOnce() {
-        UnderLoad.run(cluster, "all-killed", () -> {
-            cluster.ids().forEach(id -> cluster.node(id).kill());
+        UnderLoad.run(cluster, "all-killed", _ -> {
+            cluster.killAll();
             cluster.startAll();
         });
     }
 
     @Test
     void nodeWiped() {
-        UnderLoad.run(cluster, "wiped", () -> {
+        UnderLoad.run(cluster, "wiped", _ -> {
             cluster.node(3).kill();
             cluster.wipe(3);
             cluster.start(3);
@@ -73,7 +74,7 @@ class FailoverIT {
         UnderLoad.run(
                 cluster,
                 "rolling",
-                () -> cluster.ids().forEach(id -> {
+                _ -> cluster.ids().forEach(id -> {
                     cluster.node(id).stop();
                     cluster.start(id);
                     cluster.awaitInSync("rolling", 3);
@@ -82,15 +83,97 @@ class FailoverIT {
 
     @Test
     void leaderPaused() {
-        UnderLoad.run(cluster, "paused", () -> {
-            int leader = cluster.leader(1, "paused", 0);
-            int other = others(leader).getFirst();
+        UnderLoad.run(cluster, "paused", _ -> {
+            int leader = cluster.leader("paused", 0);
             cluster.node(leader).pause();
-            Await.until(
-                    Duration.ofSeconds(30),
-                    "the others have elected another leader",
-                    () -> cluster.leader(other, "paused", 0) != leader);
+            cluster.awaitDeposed(cluster.others(leader).getFirst(), leader);
             cluster.node(leader).resume();
         });
+    }
+
+    @Test
+    void aBurstIsStoredOnceWhenItsLeaderIsKilledInTheMiddle() throws Exception {
+        cluster.createTopicOn("burst", cluster.ids(), TWO_IN_SYNC);
+        int leader = cluster.leader("burst", 0);
+        try (var producer = NumberedRecords.producer(cluster.bootstrap(), "all")) {
+            NumberedRecords.await(NumberedRecords.send(producer, "burst", 0, 500, "a"));
+            List<Future<RecordMetadata>> burst =
+                    new ArrayList<>(NumberedRecords.send(producer, "burst", 500, 8_000, "b"));
+            burst.getFirst().get();
+            burst.addAll(NumberedRecords.send(producer, "burst", 8_000, 10_000, "b"));
+            cluster.node(leader).kill();
+            burst.addAll(NumberedRecords.send(producer, "burst", 10_000, 10_500, "b"));
+            NumberedRecords.await(burst);
+        }
+        assertThat(NumberedRecords.read(cluster.bootstrap(), "burst", 1), is(NumberedRecords.numbers(10_500)));
+        cluster.start(leader);
+        cluster.awaitInSync("burst", 3);
+    }
+
+    @Test
+    void recordsSurviveAKillOfTheLeaderRightAfterTheirAcknowledgement() throws Exception {
+        cluster.createTopicOn("acknowledged", cluster.ids().reversed(), TWO_IN_SYNC);
+        int leader = cluster.leader("acknowledged", 0);
+        try (var producer = NumberedRecords.producer(cluster.bootstrap(), "all")) {
+            NumberedRecords.await(NumberedRecords.send(producer, "acknowledged", 0, 6_000, "a"));
+            cluster.node(leader).kill();
+        }
+        assertThat(NumberedRecords.read(cluster.bootstrap(), "acknowledged", 1), is(NumberedRecords.numbers(6_000)));
+        cluster.start(leader);
+        cluster.awaitInSync("acknowledged", 3);
+    }
+
+    @Test
+    void producingGoesOnWithoutANodeThatIsNotTheControllerAndItCatchesUp() throws Exception {
+        cluster.createTopic("broker", 3, 3, TWO_IN_SYNC);
+        int killed = cluster.others(cluster.controller()).getFirst();
+        try (var producer = NumberedRecords.producer(cluster.bootstrap(), "all")) {
+            NumberedRecords.await(NumberedRecords.send(producer, "broker", 0, 100, "a"));
+            cluster.node(killed).kill();
+            NumberedRecords.await(NumberedRecords.send(producer, "broker", 100, 1_100, "b"));
+        }
+        cluster.start(killed);
+        cluster.awaitInSync("broker", 3);
+        assertThat(NumberedRecords.read(cluster.node(killed).kafka(), "broker", 3), is(NumberedRecords.numbers(1_100)));
+    }
+
+    @Test
+    void allRecordsSurviveAStopAndAKillOfTheWholeCluster() throws Exception {
+        cluster.createTopic("whole", 3, 3, TWO_IN_SYNC);
+        try (var producer = NumberedRecords.producer(cluster.bootstrap(), "all")) {
+            NumberedRecords.await(NumberedRecords.send(producer, "whole", 0, 1_000, "a"));
+            Background.forEach(cluster.ids(), id -> cluster.node(id).stop());
+            cluster.startAll();
+            cluster.awaitInSync("whole", 3);
+            NumberedRecords.await(NumberedRecords.send(producer, "whole", 1_000, 2_000, "b"));
+            cluster.killAll();
+            cluster.startAll();
+            cluster.awaitInSync("whole", 3);
+            NumberedRecords.await(NumberedRecords.send(producer, "whole", 2_000, 3_000, "c"));
+        }
+        assertThat(NumberedRecords.read(cluster.bootstrap(), "whole", 3), is(NumberedRecords.numbers(3_000)));
+    }
+
+    /** From the second kill on, the majority needs the controller that was restarted before. */
+    @Test
+    void topicsAreCreatedAfterEachKillOfTheActiveControllerAndARestartedOneVotes() {
+        int asked = -1;
+        for (int i = 0; i < 3; i++) {
+            int controller = cluster.controller();
+            List<Integer> left = cluster.others(controller);
+            cluster.node(controller).kill();
+            cluster.controller(left, left);
+            String topic = "after-" + i;
+            cluster.node(left.contains(asked) ? asked : left.getFirst())
+                    .api()
+                    .post("/topics", "{\"name\":\"" + topic + "\",\"partitions\":3,\"replicationFactor\":2}")
+                    .orFail();
+            cluster.start(controller);
+            cluster.awaitInSync(topic, 2);
+            cluster.awaitOnline();
+            asked = controller;
+        }
+        cluster.createTopic("all", 3, 3, Map.of());
+        cluster.awaitInSync("all", 3);
     }
 }

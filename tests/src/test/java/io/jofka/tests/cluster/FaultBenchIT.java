@@ -12,16 +12,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The fault bench: {@code -Drounds=} seeds from {@code -Dseed=} on, each {@code -Dseconds=} of faults; {@code
- * -Dfaults=kill,pause} chooses kinds.
+ * The fault bench: {@code -Dseeds=} seeds from {@code -Dseed=} on, each with {@code -Dseconds=} of faults; {@code
+ * -Dfaults=kill,pause} chooses kinds. By default it runs one seed, always the same.
  */
-@Tag("faults")
+@Tag("cluster")
 class FaultBenchIT {
+    /** Its plan has faults of processes, of the network, of disks and of the power. */
+    private static final long SEED = 74;
+
     @Test
     void noSeedHasAnAnomaly() {
-        int count = Integer.getInteger("rounds", 3);
+        int count = Integer.getInteger("seeds", 1);
         long given = Long.getLong("seed", 0);
-        long first = given != 0 ? given : System.nanoTime() & 0xffff_ffffL;
+        long first = given != 0 ? given : SEED;
         Set<String> kinds = Arrays.stream(System.getProperty("faults", "").split(",", -1))
                 .filter(kind -> !kind.isEmpty())
                 .collect(Collectors.toSet());

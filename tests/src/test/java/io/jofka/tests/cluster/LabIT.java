@@ -6,20 +6,23 @@ import static org.hamcrest.Matchers.greaterThanOrEqualTo;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThanOrEqualTo;
 import static org.hamcrest.Matchers.not;
+import static org.hamcrest.Matchers.oneOf;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.ClusterSupervisor;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
+import io.jofka.tests.harness.TimeGoal;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The failure lab of the REST API on three nodes under load, every verb; and what an isolated leader still does. */
 @Tag("cluster")
@@ -27,109 +30,87 @@ class LabIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final int ISOLATED_S = 10;
 
-    /** A session of 1.5 s, and an election; one run on any machine. The median is the benchmark's. */
-    private static final long OTHERS_GO_ON_MS = 3_000;
+    /** A session of 1.5 s, and an election. The benchmarks measure the median. */
+    private static final long OTHERS_GO_ON_MS = TimeGoal.millis(3_000);
 
     private static final ClusterSupervisor SUPERVISOR = new ClusterSupervisor();
-    private static TestCluster cluster;
 
-    @BeforeAll
-    static void start() {
-        cluster = TestCluster.start(
+    @RegisterExtension
+    static final SharedCluster SHARED = SharedCluster.ofClass(LabIT::start);
+
+    private final TestCluster cluster = SHARED.get();
+
+    private static TestCluster start() {
+        TestCluster started = TestCluster.start(
                 "lab",
                 3,
                 options -> options.withProperty("jofka.lab.enabled", "true")
                         .withProperty("jofka.lab.supervisor", SUPERVISOR.program()));
-        SUPERVISOR.supervise(cluster);
+        SUPERVISOR.supervise(started);
+        return started;
     }
 
     @AfterAll
     static void close() {
         SUPERVISOR.close();
-        cluster.close();
     }
 
-    private static Rest api(int node) {
+    private Rest api(int node) {
         return cluster.node(node).api();
     }
 
-    private static JsonNode lab(int asked, String verb, int node, String body) {
+    private JsonNode lab(int asked, String verb, int node, String body) {
         return api(asked).post("/lab/nodes/" + node + "/" + verb, body).orFail().json();
     }
 
-    private static void awaitNoFault(int asked) {
+    private void awaitNoFault(int asked) {
         Await.until(DEADLINE, "all faults have ended", () -> {
             JsonNode lab = api(asked).get("/lab").orFail().json();
             return lab.path("faults").isEmpty() && lab.path("silent").isEmpty();
         });
     }
 
-    /** By the metadata alone; to look at a partition is to ask its leader, who may be silent. */
-    private static void awaitDeposed(int asked, int leader) {
-        Await.until(
-                DEADLINE,
-                "others lead all partitions of node " + leader,
-                () -> api(asked)
-                                .get("/nodes/" + leader)
-                                .orFail()
-                                .json()
-                                .path("leaders")
-                                .asInt()
-                        == 0);
-    }
-
     private static long sinceMs(long nanos) {
         return Duration.ofNanos(System.nanoTime() - nanos).toMillis();
     }
 
-    private static Rest.Answer produce(int at, String value, String acks) {
+    private Rest.Answer produce(int at, String value, String acks) {
         return api(at).post(
                         "/topics/probe/partitions/0/records?timeoutMs=1000&acks=" + acks,
                         "{\"records\":[{\"value\":\"" + value + "\"}]}");
     }
 
-    /** A topic beside the load, whose history knows every record, led by this node. */
-    private static void createProbe(int leader, List<Integer> others) {
-        String replicas = leader + "," + others.getFirst() + "," + others.getLast();
-        api(leader)
-                .post(
-                        "/topics",
-                        "{\"name\":\"probe\",\"configs\":{\"min.insync.replicas\":2},"
-                                + "\"assignment\":[{\"partition\":0,\"replicas\":[" + replicas + "]}]}")
-                .orFail();
-        cluster.awaitInSync("probe", 3);
-        assertThat(cluster.leader(leader, "probe", 0), is(leader));
-    }
-
-    private static List<Integer> others(int node) {
-        return cluster.ids().stream().filter(id -> id != node).toList();
-    }
-
     @Test
     void aLeaderThatIsIsolatedForTenSecondsAcknowledgesNothingAndIsReplaced() {
-        UnderLoad.run(cluster, "isolated", () -> {
+        UnderLoad.run(cluster, "isolated", _ -> {
             // else the quorum elects first, and that takes its time too
-            int other = cluster.controller(cluster.ids(), cluster.ids());
-            int leader = others(other).getFirst();
-            createProbe(leader, others(leader));
+            int other = cluster.controller();
+            int leader = cluster.others(other).getFirst();
+            // a topic beside the load, whose history knows every record
+            cluster.createTopicOn(
+                    "probe",
+                    List.of(leader, other, cluster.others(other).getLast()),
+                    Map.of("min.insync.replicas", "2"));
+            assertThat(cluster.leader("probe", 0), is(leader));
             long began = System.nanoTime();
             lab(other, "isolate", leader, "{\"ttlSeconds\":" + ISOLATED_S + "}");
-            awaitDeposed(other, leader);
+            cluster.awaitDeposed(other, leader);
             long electedMs = sinceMs(began);
             Await.until(
                     DEADLINE,
                     "the others acknowledge",
-                    () -> produce(other, "of the others", "all").status() == 200);
+                    () -> produce(other, "of the others", "all").served());
             long goneOnMs = sinceMs(began);
             System.out.println("another led after " + electedMs + " ms, and acknowledged after " + goneOnMs + " ms");
 
             Rest.Answer alone = produce(leader, "of the isolated node", "all");
-            assertThat(alone.text(), alone.status(), greaterThanOrEqualTo(500));
+            assertThat(alone.text(), alone.unavailable(), is(true));
             // what it took without asking anybody it must not show
-            produce(leader, "taken alone", "1");
-            String read = api(leader)
-                    .get("/topics/probe/partitions/0/records?offset=earliest")
-                    .text();
+            Rest.Answer taken = produce(leader, "taken alone", "1");
+            assertThat(taken.text(), taken.status(), oneOf(200, 503, 504));
+            Rest.Answer page = api(leader).get("/topics/probe/partitions/0/records?offset=earliest");
+            assertThat(page.text(), page.status(), oneOf(200, 503, 504));
+            String read = page.text();
             assertThat(read, not(containsString("taken alone")));
             assertThat(read, not(containsString("of the isolated node")));
             assertThat(
@@ -146,11 +127,11 @@ class LabIT {
 
     @Test
     void anIsolatedNodeIsHealedAtItsOwnPortAndDisturbedLinksByAnybody() {
-        UnderLoad.run(cluster, "links", () -> {
-            int leader = cluster.leader(1, "links", 0);
-            List<Integer> others = others(leader);
+        UnderLoad.run(cluster, "links", _ -> {
+            int leader = cluster.leader("links", 0);
+            List<Integer> others = cluster.others(leader);
             lab(leader, "isolate", leader, "{\"ttlSeconds\":600}");
-            awaitDeposed(others.getFirst(), leader);
+            cluster.awaitDeposed(others.getFirst(), leader);
             assertThat(lab(leader, "heal", leader, "").path("faults").size(), is(0));
 
             String link = "/lab/links/" + leader + "/" + others.getFirst();
@@ -163,7 +144,7 @@ class LabIT {
             api(others.getLast())
                     .send("PUT", link, BodyPublishers.ofString(thin), json)
                     .orFail();
-            int slow = cluster.leader(leader, "links", 1);
+            int slow = cluster.leader("links", 1);
             assertThat(
                     lab(leader, "slow-disk", slow, "{\"delayMs\":100,\"ttlSeconds\":4}")
                             .path("faults")
@@ -187,8 +168,8 @@ class LabIT {
 
     @Test
     void processesStandStillAndGoOnDieAndComeBack() {
-        UnderLoad.run(cluster, "processes", () -> {
-            int leader = cluster.leader(1, "processes", 0);
+        UnderLoad.run(cluster, "processes", _ -> {
+            int leader = cluster.leader("processes", 0);
             int other = leader == 1 ? 2 : 1;
             JsonNode paused = lab(other, "pause", leader, "{\"ttlSeconds\":4}");
             assertThat(paused.path("faults").path(0).path("verb").asText(), is("pause"));

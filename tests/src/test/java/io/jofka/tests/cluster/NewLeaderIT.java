@@ -1,28 +1,32 @@
 package io.jofka.tests.cluster;
 
 import static org.hamcrest.MatcherAssert.assertThat;
-import static org.hamcrest.Matchers.empty;
-import static org.hamcrest.Matchers.greaterThan;
+import static org.hamcrest.Matchers.greaterThanOrEqualTo;
 import static org.hamcrest.Matchers.is;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.Background;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What REST readers see while a new leader does not know the high watermark yet. */
 @Tag("cluster")
 class NewLeaderIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final int PARTITIONS = 6;
+    private static final int PAGES = 100;
+
+    @RegisterExtension
+    static final SharedCluster SHARED = SharedCluster.common();
 
     private static Rest.Answer post(Rest rest, String topicAndQuery, int partition) {
         return rest.post("/topics/" + topicAndQuery, "{\"records\":[{\"partition\":" + partition + ",\"value\":1}]}");
@@ -30,61 +34,51 @@ class NewLeaderIT {
 
     @Test
     void aReadCoversEveryAcknowledgedRecordWhileOtherNodesRestart() {
-        try (TestCluster cluster = TestCluster.start("new-leader", 3)) {
-            cluster.createTopic("t", PARTITIONS, 3, Map.of());
-            cluster.awaitInSync("t", 3);
-            Rest rest = cluster.node(1).api();
-            AtomicBoolean over = new AtomicBoolean();
-            List<CompletableFuture<List<String>>> clients = new ArrayList<>();
-            for (int i = 0; i < PARTITIONS; i++) {
-                int partition = i;
-                clients.add(CompletableFuture.supplyAsync(
-                        () -> writeAndRead(rest, partition, over),
-                        task -> Thread.ofVirtual().start(task)));
+        TestCluster cluster = SHARED.get();
+        cluster.createTopic("t", PARTITIONS, 3, Map.of());
+        cluster.awaitInSync("t", 3);
+        Rest rest = cluster.node(1).api();
+        try (Background clients = new Background()) {
+            IntStream.range(0, PARTITIONS)
+                    .forEach(partition ->
+                            clients.start("client " + partition, () -> writeAndRead(rest, partition, clients)));
+            for (int id : List.of(2, 3, 2, 3)) {
+                cluster.node(id).stop();
+                clients.slowWhile(() -> cluster.start(id));
+                cluster.awaitInSync("t", 3);
             }
-            try {
-                for (int id : List.of(2, 3, 2, 3)) {
-                    cluster.node(id).stop();
-                    cluster.start(id);
-                    cluster.awaitInSync("t", 3);
-                }
-            } finally {
-                over.set(true);
-            }
-            assertThat(
-                    clients.stream().flatMap(client -> client.join().stream()).toList(), empty());
+            clients.finish();
         }
     }
 
-    /** Returns the responses that end before a record that was acknowledged earlier. */
-    private static List<String> writeAndRead(Rest rest, int partition, AtomicBoolean over) {
-        List<String> early = new ArrayList<>();
+    /** Fails for a response that ends before a record that was acknowledged earlier. */
+    private static void writeAndRead(Rest rest, int partition, Background clients) {
         long acknowledged = 0;
         int pages = 0;
-        while (!over.get()) {
-            acknowledged += post(rest, "t/records", partition).status() == 200 ? 1 : 0;
+        while (clients.running() || pages <= PAGES) {
+            acknowledged += post(rest, "t/records", partition).served() ? 1 : 0;
             for (String offset : List.of("0&maxRecords=1", "latest", "-1")) {
                 Rest.Answer answer = rest.get("/topics/t/partitions/" + partition + "/records?offset=" + offset);
-                if (answer.status() == 200) {
+                if (answer.served()) {
                     pages++;
-                    if (answer.json().get("highWatermark").asLong() < acknowledged) {
-                        early.add("after " + acknowledged + " records: " + answer.text());
-                    }
+                    assertThat(
+                            answer.text(),
+                            answer.json().get("highWatermark").asLong(),
+                            greaterThanOrEqualTo(acknowledged));
                 }
             }
         }
-        assertThat(pages, is(greaterThan(100)));
-        return early;
     }
 
     @Test
     void aLeaderWithoutEnoughReplicasServesOlderRecordsAndReportsNoEnd() {
-        try (TestCluster cluster = TestCluster.start("new-leader-alone", 3)) {
-            cluster.createTopic("t", 1, 3, Map.of("min.insync.replicas", "3"));
-            cluster.awaitInSync("t", 3);
-            int leader = cluster.leader(1, "t", 0);
-            int next = leader % 3 + 1;
-            int missing = next % 3 + 1;
+        // leadership must not return to the preferred leader by itself
+        try (TestCluster cluster = TestCluster.start(
+                "new-leader", 3, options -> options.withProperty("jofka.controller.balance-interval", "1h"))) {
+            int leader = 1;
+            int next = 2;
+            int missing = 3;
+            cluster.createTopicOn("t", List.of(leader, next, missing), Map.of("min.insync.replicas", "3"));
             Rest rest = cluster.node(next).api();
             for (int i = 0; i < 5; i++) {
                 post(rest, "t/records", 0).orFail();
@@ -107,7 +101,7 @@ class NewLeaderIT {
             Await.until(
                     DEADLINE,
                     "the partition can be read",
-                    () -> rest.get(remainder).status() == 200);
+                    () -> rest.get(remainder).served());
             page = rest.get(remainder).json();
             assertThat(page.get("records").size(), is(2));
             assertThat(page.get("atEnd").asBoolean(), is(true));

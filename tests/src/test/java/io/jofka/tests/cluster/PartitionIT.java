@@ -1,15 +1,14 @@
 package io.jofka.tests.cluster;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * The network between three nodes under load is cut in every way, while clients reach all of them: what was acknowledged
@@ -17,104 +16,101 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("cluster")
 class PartitionIT {
-    private static TestCluster cluster;
+    private static final Duration DEADLINE = Duration.ofSeconds(60);
 
-    @BeforeAll
-    static void start() {
-        cluster = TestCluster.startRelayed("partition", 3);
-    }
+    /** Longer than a session, than a follower may lag, and than Kafka's producers wait for a response. */
+    private static final Duration ALL_TIMEOUTS = Duration.ofSeconds(6);
 
-    @AfterAll
-    static void close() {
-        cluster.close();
-    }
+    /** Followers leave the in-sync replicas sooner than by default, so that short cuts have this effect too. */
+    @RegisterExtension
+    static final SharedCluster SHARED = SharedCluster.ofClass(() ->
+            TestCluster.startRelayed("partition", 3, options -> options.withProperty("jofka.replica.lag-max", "3s")));
 
-    private static List<Integer> others(int id) {
-        return cluster.ids().stream().filter(other -> other != id).toList();
-    }
+    private final TestCluster cluster = SHARED.get();
 
-    private static void awaitAnotherLeader(String topic, int asked, int deposed) {
-        Await.until(Duration.ofSeconds(60), "node " + asked + " sees another leader than " + deposed, () -> {
-            int leader = cluster.leader(asked, topic, 0);
-            return leader >= 0 && leader != deposed;
+    /** Waits until a node sees that a cut has taken a replica out of the in-sync replicas. */
+    private void awaitUnderReplicated(String topic, int asked) {
+        Await.until(DEADLINE, "node " + asked + " sees that " + topic + " lacks a replica", () -> {
+            JsonNode seen =
+                    cluster.node(asked).api().get("/topics/" + topic).orFail().json();
+            return seen.path("underReplicatedPartitions").asInt()
+                            + seen.path("offlinePartitions").asInt()
+                    > 0;
         });
     }
 
-    /** How long the cut lasts is the fault itself. */
-    private static void last(Duration duration) {
-        long end = System.nanoTime() + duration.toNanos();
-        while (System.nanoTime() - end < 0) {
-            LockSupport.parkNanos(end - System.nanoTime());
-        }
-    }
-
     @Test
-    void leaderIsolatedForTenSeconds() {
-        UnderLoad.run(cluster, "isolated", () -> {
-            int leader = cluster.leader(1, "isolated", 0);
+    void leaderIsolatedBeyondAllTimeouts() {
+        UnderLoad.run(cluster, "isolated", clients -> {
+            int leader = cluster.leader("isolated", 0);
             cluster.links().isolate(leader);
-            last(Duration.ofSeconds(10));
-            awaitAnotherLeader("isolated", others(leader).getFirst(), leader);
+            long isolated = System.nanoTime();
+            cluster.awaitDeposed(cluster.others(leader).getFirst(), leader);
+            clients.awaitSomeServed();
+            Await.until(DEADLINE, "all timeouts", () -> System.nanoTime() - isolated > ALL_TIMEOUTS.toNanos());
             cluster.links().heal();
         });
     }
 
     @Test
     void controllerLeaderIsolated() {
-        UnderLoad.run(cluster, "controller-isolated", () -> {
-            int controller = cluster.controller(cluster.ids(), cluster.ids());
+        UnderLoad.run(cluster, "controller-isolated", _ -> {
+            int controller = cluster.controller();
             cluster.links().isolate(controller);
-            cluster.controller(others(controller), others(controller));
-            last(Duration.ofSeconds(5));
+            int successor = cluster.controller(cluster.others(controller), cluster.others(controller));
+            cluster.awaitDeposed(successor, controller);
             cluster.links().heal();
         });
     }
 
     @Test
     void minorityCutOffFromMajority() {
-        UnderLoad.run(cluster, "split", () -> {
-            int leader = cluster.leader(1, "split", 0);
+        UnderLoad.run(cluster, "split", _ -> {
+            int leader = cluster.leader("split", 0);
             cluster.links().split(Set.of(leader));
-            awaitAnotherLeader("split", others(leader).getFirst(), leader);
+            cluster.awaitDeposed(cluster.others(leader).getFirst(), leader);
             cluster.links().healWithNewConnections();
         });
     }
 
     @Test
     void everybodyCutOffFromEverybody() {
-        UnderLoad.run(cluster, "scattered", () -> {
+        UnderLoad.run(cluster, "scattered", clients -> {
             cluster.ids().forEach(id -> cluster.links().isolate(id));
-            last(Duration.ofSeconds(5));
+            clients.awaitStalled(Duration.ofSeconds(4));
             cluster.links().heal();
         });
     }
 
     @Test
     void oneWayCutFromTheLeader() {
-        UnderLoad.run(cluster, "one-way", () -> {
-            int leader = cluster.leader(1, "one-way", 0);
-            cluster.links().cutOneWay(leader, others(leader).getFirst());
-            last(Duration.ofSeconds(8));
+        UnderLoad.run(cluster, "one-way", clients -> {
+            int leader = cluster.leader("one-way", 0);
+            cluster.links().cutOneWay(leader, cluster.others(leader).getFirst());
+            awaitUnderReplicated("one-way", cluster.others(leader).getLast());
+            clients.awaitSomeServed();
             cluster.links().heal();
         });
     }
 
     @Test
     void oneWayCutToTheLeader() {
-        UnderLoad.run(cluster, "one-way-back", () -> {
-            int leader = cluster.leader(1, "one-way-back", 0);
-            others(leader).forEach(other -> cluster.links().cutOneWay(other, leader));
-            last(Duration.ofSeconds(8));
+        UnderLoad.run(cluster, "one-way-back", clients -> {
+            int leader = cluster.leader("one-way-back", 0);
+            cluster.others(leader).forEach(other -> cluster.links().cutOneWay(other, leader));
+            awaitUnderReplicated("one-way-back", cluster.others(leader).getLast());
+            clients.awaitSomeServed();
             cluster.links().heal();
         });
     }
 
     @Test
     void twoNodesThatOnlyAThirdSees() {
-        UnderLoad.run(cluster, "bridge", () -> {
-            int leader = cluster.leader(1, "bridge", 0);
-            cluster.links().cut(leader, others(leader).getFirst());
-            last(Duration.ofSeconds(8));
+        UnderLoad.run(cluster, "bridge", clients -> {
+            int leader = cluster.leader("bridge", 0);
+            cluster.links().cut(leader, cluster.others(leader).getFirst());
+            awaitUnderReplicated("bridge", cluster.others(leader).getLast());
+            clients.awaitSomeServed();
             cluster.links().heal();
         });
     }

@@ -27,9 +27,8 @@ class PowerLossClusterIT {
                 TestCluster cluster = TestCluster.start("powerloss", 3, options -> disks.watched(options))) {
             for (int round = 0; round < rounds.count(); round++) {
                 SplittableRandom random = rounds.random(round);
-                UnderLoad.run(cluster, "power-" + rounds.seed(round), () -> {
-                    cluster.ids().parallelStream()
-                            .forEach(id -> cluster.node(id).kill());
+                UnderLoad.run(cluster, "power-" + rounds.seed(round), _ -> {
+                    cluster.killAll();
                     for (int id : cluster.ids()) {
                         System.out.println("node " + id + ": " + disks.cut(cluster.options(id), random));
                         cluster.reconfigure(id, disks::watched);

@@ -10,6 +10,7 @@ import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.ClusterSupervisor;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestCluster;
+import io.jofka.tests.harness.TimeGoal;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class RecoveryIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     /** From the kill, which comes a moment after its answer, until every node shows the other one dead. */
-    private static final long SHOWN_DEAD_MS = 2_300;
+    private static final long SHOWN_DEAD_MS = TimeGoal.millis(2_300);
 
     private static JsonNode newest(Rest api) {
         return api.get("/metrics/live").orFail().json().path("items").path(0);
@@ -43,7 +44,7 @@ class RecoveryIT {
                 options -> options.withProperty("jofka.lab.enabled", "true")
                         .withProperty("jofka.lab.supervisor", supervisor.program()))) {
             supervisor.supervise(cluster);
-            int victim = cluster.controller(cluster.ids(), cluster.ids());
+            int victim = cluster.controller();
             Rest one = cluster.node(victim % 3 + 1).api();
             Rest other = cluster.node((victim + 1) % 3 + 1).api();
             Await.until(DEADLINE, "all answer", () -> answers(one, victim) && answers(other, victim));
@@ -71,7 +72,7 @@ class RecoveryIT {
             System.out.println("recovery: " + over);
             assertThat(over.path("cause").asText(), is("kill"));
             assertThat(over.path("wasController").asBoolean(), is(true));
-            assertThat(over.path("detectedMs").asLong(), lessThan(2_000L));
+            assertThat(over.path("detectedMs").asLong(), lessThan(TimeGoal.millis(2_000)));
             assertThat(
                     over.path("inSyncMs").asLong(),
                     greaterThan(over.path("ledMs").asLong()));

@@ -2,11 +2,11 @@ package io.jofka.tests.cluster;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsString;
-import static org.hamcrest.Matchers.greaterThan;
-import static org.hamcrest.Matchers.hasItems;
+import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.Background;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeOptions;
@@ -24,11 +24,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -45,11 +42,12 @@ import org.junit.jupiter.api.Test;
 class SecureSwitchIT {
     private static final String CLUSTER = "switch";
     private static final Duration DEADLINE = Duration.ofSeconds(60);
+    private static final Duration BETWEEN_RECORDS = Duration.ofMillis(10);
 
     private final Path keys = Folders.temporary("switch-keys");
 
     @Test
-    void everyClientIsServedUntilAllHaveChanged() throws Exception {
+    void everyClientIsServedUntilAllHaveChanged() {
         createCertificates();
         try (TestCluster cluster = TestCluster.start(CLUSTER, 3)) {
             prepare(cluster.node(1).api());
@@ -57,26 +55,18 @@ class SecureSwitchIT {
             UnderLoad.run(
                     cluster,
                     "plain",
-                    () -> restart(
+                    _ -> restart(
                             cluster,
                             options -> options.withProperty("jofka.security.mode", "observe")
                                     .withProperty("jofka.peer.tls", "optional")));
 
-            AtomicBoolean changed = new AtomicBoolean();
-            try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-                Future<Set<String>> acknowledged = threads.submit(produce(cluster.bootstrap(), changed));
-                try {
-                    restart(
+            withSecureClients(
+                    cluster,
+                    "enforced",
+                    () -> restart(
                             cluster,
                             options -> options.withProperty("jofka.security.mode", "enforce")
-                                    .withProperty("jofka.peer.tls", "true"));
-                } finally {
-                    changed.set(true);
-                }
-                assertThat(acknowledged.get().size(), greaterThan(100));
-                assertThat(
-                        read(cluster.bootstrap()), hasItems(acknowledged.get().toArray(String[]::new)));
-            }
+                                    .withProperty("jofka.peer.tls", "true")));
             replaceAuthority(cluster);
             String anonymous = Commands.run(
                             DEADLINE,
@@ -95,7 +85,6 @@ class SecureSwitchIT {
 
     private void createCertificates(String... options) {
         List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp",
                 NodeProcess.jar().toString(),
                 "io.jofka.node.boot.CertificateCommand",
@@ -106,29 +95,21 @@ class SecureSwitchIT {
                 "--cluster",
                 CLUSTER));
         command.addAll(List.of(options));
-        Commands.run(DEADLINE, command).orFail();
+        Commands.run(DEADLINE, Commands.java(command)).orFail();
     }
 
     /** Clients that know the old and the new authority are served throughout. */
-    private void replaceAuthority(TestCluster cluster) throws Exception {
+    private void replaceAuthority(TestCluster cluster) {
         replaceCertificates(cluster, 1);
-        AtomicBoolean replaced = new AtomicBoolean();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            Future<Set<String>> acknowledged = threads.submit(produce(cluster.bootstrap(), replaced));
-            try {
-                replaceCertificates(cluster, 2);
-                // nodes connect to each other anew, with certificates of the new authority
-                cluster.node(1).stop();
-                cluster.start(1);
-                replaceCertificates(cluster, 3);
-                cluster.node(2).stop();
-                cluster.start(2);
-            } finally {
-                replaced.set(true);
-            }
-            String[] all = acknowledged.get().toArray(String[]::new);
-            assertThat(read(cluster.bootstrap()), hasItems(all));
-        }
+        withSecureClients(cluster, "replaced", () -> {
+            replaceCertificates(cluster, 2);
+            // nodes connect to each other anew, with certificates of the new authority
+            cluster.node(1).stop();
+            cluster.start(1);
+            replaceCertificates(cluster, 3);
+            cluster.node(2).stop();
+            cluster.start(2);
+        });
     }
 
     /** Takes the next step, and waits until all nodes use the new files. */
@@ -194,20 +175,29 @@ class SecureSwitchIT {
         return client;
     }
 
-    /** Returns what was acknowledged; fails if a record was rejected. */
-    private Callable<Set<String>> produce(String bootstrap, AtomicBoolean isOver) {
-        return () -> {
-            Set<String> acknowledged = new HashSet<>();
-            try (KafkaProducer<String, String> producer =
-                    new KafkaProducer<>(client(bootstrap), new StringSerializer(), new StringSerializer())) {
-                while (!isOver.get() || acknowledged.size() <= 100) {
-                    String value = "record " + acknowledged.size();
-                    producer.send(new ProducerRecord<>("secure", value)).get();
-                    acknowledged.add(value);
+    /** Makes a change while a producer logs in over TLS. No record may be rejected, and none may be lost. */
+    private void withSecureClients(TestCluster cluster, String name, Runnable change) {
+        Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+        try (Background load = new Background()) {
+            load.start("producer", () -> {
+                try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                        client(cluster.bootstrap()), new StringSerializer(), new StringSerializer())) {
+                    while (load.running()) {
+                        String value = name + " " + acknowledged.size();
+                        producer.send(new ProducerRecord<>("secure", value)).get();
+                        acknowledged.add(value);
+                        LockSupport.parkNanos(BETWEEN_RECORDS.toNanos());
+                    }
                 }
-            }
-            return acknowledged;
-        };
+            });
+            load.await(DEADLINE, () -> "a record before the change", () -> !acknowledged.isEmpty());
+            change.run();
+            int before = acknowledged.size();
+            load.await(DEADLINE, () -> "records after the change", () -> acknowledged.size() > Math.max(before, 100));
+            load.finish();
+        }
+        acknowledged.removeAll(read(cluster.bootstrap()));
+        assertThat("acknowledged and not read", acknowledged, empty());
     }
 
     private Set<String> read(String bootstrap) {

@@ -19,7 +19,7 @@ class UpgradeIT {
     void nodesAreUpgradedOneByOneAndOneGoesBack() {
         Path earlier = Path.of(Objects.requireNonNull(System.getProperty("jofka.earlier.jar")));
         try (TestCluster cluster = TestCluster.start("upgrade", 3, earlier)) {
-            UnderLoad.run(cluster, "upgraded", () -> {
+            UnderLoad.run(cluster, "upgraded", _ -> {
                 replace(cluster, 1, NodeProcess.jar());
                 replace(cluster, 2, NodeProcess.jar());
                 replace(cluster, 2, earlier);

@@ -1,131 +1,160 @@
 package io.jofka.tests.groups;
 
 import static org.hamcrest.MatcherAssert.assertThat;
-import static org.hamcrest.Matchers.hasSize;
+import static org.hamcrest.Matchers.greaterThanOrEqualTo;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.Background;
+import io.jofka.tests.harness.NumberedRecords;
+import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Queue;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Three nodes, three members under load; the node that coordinates their group is killed and comes back, twice. */
+/**
+ * Three nodes, and for each protocol a group of three members under load. The node that coordinates the groups is killed and
+ * comes back, twice.
+ */
 @Tag("cluster")
 class CoordinatorKilledIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final int PARTITIONS = 12;
-    private static final int RATE_PAUSE_MS = 20;
+    private static final int BURST = 5 * PARTITIONS;
 
-    private final AtomicBoolean ended = new AtomicBoolean();
+    /** Every member commits after each burst, and must leave CPU time to the node that starts. */
+    private static final Duration BETWEEN_BURSTS = Duration.ofMillis(100);
+
+    private static final List<String> PROTOCOLS = List.of("consumer", "Range", "Sticky", "CooperativeSticky");
+
+    @RegisterExtension
+    static final SharedCluster SHARED = SharedCluster.common();
+
+    private final TestCluster cluster = SHARED.get();
     private final AtomicInteger sent = new AtomicInteger();
 
-    @ParameterizedTest
-    @ValueSource(strings = {"consumer", "Range", "Sticky", "CooperativeSticky"})
-    void everyRecordIsReadAndCommittedOffsetsNeverGoBack(String protocol) throws Exception {
-        try (TestCluster cluster = TestCluster.start("groups", 3)) {
-            cluster.createTopic("work", PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
-            Map<String, Object> config = Member.config(cluster.bootstrap(), "workers", protocol);
-            Queue<String> seen = Member.nothingSeen();
-            try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()));
-                    Member first = new Member("first", config, "work", seen);
-                    Member second = new Member("second", config, "work", seen);
-                    Member third = new Member("third", config, "work", seen)) {
-                Member.awaitShared(DEADLINE, PARTITIONS, first, second, third);
-                Thread load = Thread.ofPlatform().start(() -> produce(cluster.bootstrap()));
-                long committed = 0;
-                for (int round = 0; round < 2; round++) {
-                    committed = awaitMore(admin, committed, 1_000);
-                    int coordinator = coordinator(admin);
-                    cluster.node(coordinator).kill();
-                    long killed = System.nanoTime();
-                    committed = awaitMore(admin, committed, 1);
-                    System.out.println(protocol + ": commits " + (System.nanoTime() - killed) / 1_000_000
+    @Test
+    void everyRecordIsReadAndCommittedOffsetsNeverGoBack() {
+        cluster.createTopic("work", PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
+        List<Group> groups = new ArrayList<>();
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()));
+                Background load = new Background()) {
+            PROTOCOLS.forEach(protocol -> groups.add(new Group(admin, protocol)));
+            groups.forEach(Group::awaitShared);
+            load.start("producer", () -> produce(load));
+            for (int round = 0; round < 2; round++) {
+                Background.forEach(groups, group -> group.awaitMoreCommitted(1_000));
+                int coordinator = cluster.killCoordinator(
+                        groups.stream().map(group -> group.name).toList());
+                long killed = System.nanoTime();
+                Background.forEach(groups, group -> {
+                    group.awaitMoreCommitted(1);
+                    System.out.println(group + ": commits " + (System.nanoTime() - killed) / 1_000_000
                             + " ms after their coordinator was killed");
-                    Member.awaitShared(DEADLINE, PARTITIONS, first, second, third);
-                    cluster.start(coordinator);
-                    cluster.awaitInSync("__consumer_offsets", 3);
-                }
-                ended.set(true);
-                load.join();
-                Await.until(
-                        DEADLINE,
-                        () -> sent + " records, not " + new HashSet<>(seen).size(),
-                        () -> new HashSet<>(seen).size() >= sent.get());
-                Await.until(DEADLINE, "all to be committed", () -> sum(committed(admin)) == sent.get());
+                    group.awaitShared();
+                });
+                cluster.start(coordinator);
+                cluster.awaitInSync("__consumer_offsets", 3);
             }
-            System.out.println(
-                    protocol + ": " + sent + " records, read again: " + (seen.size() - new HashSet<>(seen).size()));
-            assertThat(new HashSet<>(seen), hasSize(sent.get()));
+            load.finish();
+            groups.forEach(Group::awaitAll);
+        } finally {
+            Background.forEach(
+                    groups.stream().flatMap(group -> group.members.stream()).toList(), Member::close);
+        }
+        for (Group group : groups) {
+            Set<String> different = new HashSet<>(group.seen);
+            System.out.println(group + ": " + sent + " records, read again: " + (group.seen.size() - different.size()));
+            assertThat(group.name, different.size(), is(sent.get()));
         }
     }
 
-    private void produce(String bootstrap) {
+    private void produce(Background load) throws Exception {
         try (var producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", bootstrap), new ByteArraySerializer(), new ByteArraySerializer())) {
-            while (!ended.get()) {
-                for (int i = 0; i < PARTITIONS; i++) {
-                    var _ = producer.send(new ProducerRecord<>("work", i, null, new byte[10]), (place, failure) -> {
-                        if (failure == null) {
-                            sent.incrementAndGet();
-                        }
-                    });
-                }
-                producer.flush();
-                Await.within(Duration.ofMillis(RATE_PAUSE_MS), ended::get);
+                Map.of("bootstrap.servers", cluster.bootstrap()),
+                new ByteArraySerializer(),
+                new ByteArraySerializer())) {
+            while (load.running()) {
+                NumberedRecords.await(IntStream.range(0, BURST)
+                        .mapToObj(i -> producer.send(new ProducerRecord<>("work", i % PARTITIONS, null, new byte[10])))
+                        .toList());
+                sent.addAndGet(BURST);
+                LockSupport.parkNanos(BETWEEN_BURSTS.toNanos());
             }
         }
     }
 
-    private static int coordinator(Admin admin) throws Exception {
-        return Objects.requireNonNull(admin.describeConsumerGroups(List.of("workers"))
-                        .describedGroups()
-                        .get("workers"))
-                .get()
-                .coordinator()
-                .id();
-    }
+    /** Three members, and the offsets that they have committed so far. */
+    private final class Group {
+        private final Admin admin;
+        private final String name;
+        private final Queue<String> seen = Member.nothingSeen();
+        private final List<Member> members;
+        private final long[] offsets = new long[PARTITIONS];
 
-    private static Map<TopicPartition, OffsetAndMetadata> committed(Admin admin) {
-        try {
-            return admin.listConsumerGroupOffsets("workers")
-                    .partitionsToOffsetAndMetadata()
-                    .get();
-        } catch (InterruptedException | ExecutionException e) {
-            throw new AssertionError(e);
+        Group(Admin admin, String protocol) {
+            this.admin = admin;
+            this.name = SharedCluster.colocated(protocol);
+            Map<String, Object> config = Member.config(cluster.bootstrap(), name, protocol);
+            this.members = Stream.of("first", "second", "third")
+                    .map(member -> new Member(protocol + " " + member, config, "work", seen))
+                    .toList();
         }
-    }
 
-    private static long sum(Map<TopicPartition, OffsetAndMetadata> offsets) {
-        return offsets.values().stream().mapToLong(OffsetAndMetadata::offset).sum();
-    }
+        void awaitShared() {
+            Member.awaitShared(DEADLINE, PARTITIONS, members.toArray(Member[]::new));
+        }
 
-    /** Waits until so many more are committed, and sees to it that no partition goes back meanwhile. */
-    private static long awaitMore(Admin admin, long before, int more) {
-        long[] last = new long[PARTITIONS];
-        Await.until(DEADLINE, "commits to go on from " + before, () -> {
-            var now = committed(admin);
-            now.forEach((partition, offset) -> {
-                assertThat(partition + " went back", offset.offset() >= last[partition.partition()], is(true));
-                last[partition.partition()] = offset.offset();
-            });
-            return sum(now) >= before + more;
-        });
-        return sum(committed(admin));
+        void awaitMoreCommitted(int more) {
+            long before = committed();
+            Await.until(DEADLINE, name + ": commits go on from " + before, () -> committed() >= before + more);
+        }
+
+        void awaitAll() {
+            Await.until(
+                    DEADLINE,
+                    () -> name + ": " + sent + " records, not " + new HashSet<>(seen).size(),
+                    () -> new HashSet<>(seen).size() >= sent.get());
+            Await.until(DEADLINE, name + ": all are committed", () -> committed() == sent.get());
+        }
+
+        /** The sum of the committed offsets. Fails if one of them has gone back, or a member has failed. */
+        private long committed() {
+            members.forEach(Member::assigned);
+            long[] now = new long[PARTITIONS];
+            admin.listConsumerGroupOffsets(name)
+                    .partitionsToOffsetAndMetadata()
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .join()
+                    .forEach((partition, offset) -> now[partition.partition()] = offset.offset());
+            for (int i = 0; i < PARTITIONS; i++) {
+                assertThat(name + ": offset of partition " + i, now[i], greaterThanOrEqualTo(offsets[i]));
+                offsets[i] = now[i];
+            }
+            return Arrays.stream(now).sum();
+        }
+
+        @Override
+        public String toString() {
+            return name;
+        }
     }
 }

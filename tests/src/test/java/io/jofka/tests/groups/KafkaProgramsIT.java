@@ -7,13 +7,17 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.Background;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
+import io.jofka.tests.harness.NumberedRecords;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
 import io.jofka.tests.tools.ConnectWorker;
 import io.jofka.tests.tools.KafkaProgram;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -34,12 +38,11 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Apache Kafka's own programs on three nodes: Connect, Streams, the verifiable consumer, the groups command; kcat beside
@@ -53,80 +56,69 @@ class KafkaProgramsIT {
     private static final Pattern PARTITION = Pattern.compile("\"partition\":(\\d+)");
     private static final Pattern OFFSET = Pattern.compile("\"offset\":(\\d+)");
 
-    @SuppressWarnings("NullAway.Init")
-    private static TestCluster cluster;
+    private static final List<String> PROTOCOLS = List.of("classic", "consumer");
 
+    @RegisterExtension
+    static final SharedCluster SHARED = SharedCluster.common();
+
+    private final TestCluster cluster = SHARED.get();
+
+    @TempDir
     @SuppressWarnings("NullAway.Init")
-    private static Path scratch;
+    private Path scratch;
 
     @BeforeAll
-    static void start() {
+    static void needKafkasPrograms() {
         assumeTrue(KafkaProgram.isThere(), "Kafka's programs are not there (tests/bench/prepare): they are not run");
-        scratch = Folders.temporary("programs");
-        cluster = TestCluster.start("programs", 3);
-    }
-
-    @AfterAll
-    static void stop() {
-        if (cluster != null) {
-            cluster.close();
-            Folders.delete(scratch);
-        }
     }
 
     /** Line i has the words i mod 7 and i mod 11. */
-    private static void lines(String topic, int from, int end) {
+    private void lines(String topic, int from, int end) throws Exception {
         try (var producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", cluster.bootstrap()), new StringSerializer(), new StringSerializer())) {
-            for (int i = from; i < end; i++) {
-                var _ = producer.send(new ProducerRecord<>(topic, "a" + i % 7 + " b" + i % 11));
-            }
+            NumberedRecords.await(IntStream.range(from, end)
+                    .mapToObj(i -> producer.send(new ProducerRecord<>(topic, "a" + i % 7 + " b" + i % 11)))
+                    .toList());
         }
     }
 
-    private static void killCoordinator(String group) {
-        int coordinator = cluster.node(1)
-                .api()
-                .get("/groups/" + group)
-                .orFail()
-                .json()
-                .path("coordinator")
-                .asInt();
-        cluster.node(coordinator).kill();
-        cluster.start(coordinator);
+    private void killCoordinator(String... groups) {
+        cluster.start(cluster.killCoordinator(List.of(groups)));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"at_least_once", "exactly_once_v2"})
-    void streamsCountsWords(String guarantee) throws Exception {
-        String lines = "lines-" + guarantee;
-        String counts = "counts-" + guarantee;
-        cluster.createTopic(lines, PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
-        cluster.createTopic(counts, PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
+    /** Two applications read the same lines. Each has the name of the topic to which it writes. */
+    @Test
+    void streamsCountsWordsWithBothGuarantees() throws Exception {
+        String atLeastOnce = SharedCluster.colocated("at-least-once");
+        String exactlyOnce = SharedCluster.colocated("exactly-once");
+        for (String topic : List.of("lines", atLeastOnce, exactlyOnce)) {
+            cluster.createTopic(topic, PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
+        }
+        try (KafkaProgram lenient = wordCount("at_least_once", atLeastOnce);
+                KafkaProgram exact = wordCount("exactly_once_v2", exactlyOnce)) {
+            lines("lines", 0, LINES);
+            assertThat("exact while nothing fails", counts(lenient, atLeastOnce, LINES), is(expected(LINES)));
+            assertThat("exact while nothing fails", counts(exact, exactlyOnce, LINES), is(expected(LINES)));
+            killCoordinator(atLeastOnce, exactlyOnce);
+            lines("lines", LINES, 2 * LINES);
+            System.out.println("at least once: word count after a node was killed is exact: "
+                    + counts(lenient, atLeastOnce, 2 * LINES).equals(expected(2 * LINES)));
+            assertThat("exact after a kill", counts(exact, exactlyOnce, 2 * LINES), is(expected(2 * LINES)));
+            lines("lines", 2 * LINES, 3 * LINES);
+            exact.kill();
+        }
+        // without its files, it restores the counts from its changelog
+        Folders.delete(scratch.resolve(exactlyOnce));
+        try (KafkaProgram exact = wordCount("exactly_once_v2", exactlyOnce)) {
+            lines("lines", 3 * LINES, 4 * LINES);
+            assertThat("exact after a restore", counts(exact, exactlyOnce, 4 * LINES), is(expected(4 * LINES)));
+        }
+    }
+
+    private KafkaProgram wordCount(String guarantee, String name) throws IOException {
         String source = Folders.root().resolve("tests/data/WordCount.java").toString();
-        String state = scratch.resolve(guarantee).toString();
-        try (KafkaProgram streams =
-                KafkaProgram.start(guarantee, source, cluster.bootstrap(), state, guarantee, lines, counts)) {
-            lines(lines, 0, LINES);
-            assertThat("exact while nothing fails", counts(streams, counts, LINES), is(expected(LINES)));
-            killCoordinator(counts);
-            lines(lines, LINES, 2 * LINES);
-            Map<String, Long> after = counts(streams, counts, 2 * LINES);
-            boolean exact = after.equals(expected(2 * LINES));
-            System.out.println(guarantee + ": word count after a node was killed is exact: " + exact);
-            assertThat(after.toString(), exact || guarantee.equals("at_least_once"), is(true));
-            lines(lines, 2 * LINES, 3 * LINES);
-            streams.kill();
-        }
-        if (guarantee.equals("exactly_once_v2")) {
-            // without its files, it restores the counts from its changelog
-            Folders.delete(Path.of(state));
-            try (KafkaProgram streams =
-                    KafkaProgram.start(guarantee, source, cluster.bootstrap(), state, guarantee, lines, counts)) {
-                lines(lines, 3 * LINES, 4 * LINES);
-                assertThat("exact after a restore", counts(streams, counts, 4 * LINES), is(expected(4 * LINES)));
-            }
-        }
+        String state = scratch.resolve(name).toString();
+        return KafkaProgram.start(guarantee, source, cluster.bootstrap(), state, guarantee, "lines", name);
     }
 
     private static Map<String, Long> expected(int lines) {
@@ -139,7 +131,7 @@ class KafkaProgramsIT {
     }
 
     /** The newest counts, when each word has been counted so often at least. */
-    private static Map<String, Long> counts(KafkaProgram streams, String topic, int lines) {
+    private Map<String, Long> counts(KafkaProgram streams, String topic, int lines) {
         Map<String, Long> words = new HashMap<>();
         List<TopicPartition> all = IntStream.range(0, PARTITIONS)
                 .mapToObj(i -> new TopicPartition(topic, i))
@@ -197,7 +189,7 @@ class KafkaProgramsIT {
             try {
                 return Files.exists(out) && new HashSet<>(Files.readAllLines(out)).size() == lines;
             } catch (IOException e) {
-                return false;
+                throw new UncheckedIOException(e);
             }
         });
     }
@@ -206,7 +198,7 @@ class KafkaProgramsIT {
     void theVerifiableConsumerCountsAllAndTheGroupsCommandResetsThem() throws Exception {
         cluster.createTopic("verified", PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
         lines("verified", 0, LINES);
-        for (String protocol : List.of("classic", "consumer")) {
+        Background.forEach(PROTOCOLS, protocol -> {
             String out = KafkaProgram.run(
                     DEADLINE,
                     "org.apache.kafka.tools.VerifiableConsumer",
@@ -223,7 +215,7 @@ class KafkaProgramsIT {
                         : 0;
             }
             assertThat(protocol, count, is(LINES));
-        }
+        });
         assertThat(groups("--list"), containsString("verifiers-classic"));
         killCoordinator("verifiers-classic");
         assertThat(groups("--describe", "--group", "verifiers-classic"), containsString("verified"));
@@ -240,39 +232,46 @@ class KafkaProgramsIT {
     @Test
     void theVerifiableConsumerGoesOnWhenANodeIsKilledInTheMiddle() throws Exception {
         cluster.createTopic("interrupted", PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
-        for (String protocol : List.of("classic", "consumer")) {
-            String group = "interrupted-" + protocol;
+        String classicGroup = SharedCluster.colocated("interrupted-classic");
+        String consumerGroup = SharedCluster.colocated("interrupted-consumer");
+        lines("interrupted", 0, LINES);
+        try (KafkaProgram classic = verifier(classicGroup, "classic");
+                KafkaProgram consumer = verifier(consumerGroup, "consumer")) {
+            awaitConsumed(classic, LINES);
+            awaitConsumed(consumer, LINES);
+            killCoordinator(classicGroup, consumerGroup);
             lines("interrupted", 0, LINES);
-            try (KafkaProgram verifier = KafkaProgram.start(
-                    group,
-                    "org.apache.kafka.tools.VerifiableConsumer",
-                    "--bootstrap-server=" + cluster.bootstrap(),
-                    "--topic=interrupted",
-                    "--group-id=" + group,
-                    "--group-protocol=" + protocol,
-                    "--verbose")) {
-                int before = awaitConsumed(verifier, LINES);
-                killCoordinator(group);
-                lines("interrupted", 0, LINES);
-                awaitConsumed(verifier, before + LINES);
-            }
+            awaitConsumed(classic, 2 * LINES);
+            awaitConsumed(consumer, 2 * LINES);
         }
     }
 
-    /** Different records that it says it has read, at least so many. */
-    private static int awaitConsumed(KafkaProgram verifier, int records) {
+    private KafkaProgram verifier(String group, String protocol) throws IOException {
+        return KafkaProgram.start(
+                group,
+                "org.apache.kafka.tools.VerifiableConsumer",
+                "--bootstrap-server=" + cluster.bootstrap(),
+                "--topic=interrupted",
+                "--group-id=" + group,
+                "--group-protocol=" + protocol,
+                "--verbose");
+    }
+
+    /** Waits until it says that it has read so many different records. */
+    private static void awaitConsumed(KafkaProgram verifier, int records) {
         Set<String> seen = new HashSet<>();
+        Set<String> parsed = new HashSet<>();
         Await.until(DEADLINE, () -> records + " records, not " + seen.size() + ": " + verifier.tail(), () -> {
             for (String line : verifier.lines()) {
-                Matcher partition = PARTITION.matcher(line);
-                Matcher offset = OFFSET.matcher(line);
-                if (line.contains("record_data") && partition.find() && offset.find()) {
+                if (line.contains("record_data") && line.endsWith("}") && parsed.add(line)) {
+                    Matcher partition = PARTITION.matcher(line);
+                    Matcher offset = OFFSET.matcher(line);
+                    assertThat(line, partition.find() && offset.find());
                     seen.add(partition.group(1) + ":" + offset.group(1));
                 }
             }
             return seen.size() >= records;
         });
-        return seen.size();
     }
 
     private static String[] append(String[] all, String last) {
@@ -281,7 +280,7 @@ class KafkaProgramsIT {
         return more.toArray(String[]::new);
     }
 
-    private static String groups(String... options) {
+    private String groups(String... options) {
         List<String> program = new ArrayList<>(List.of(
                 "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand",
                 "--bootstrap-server",

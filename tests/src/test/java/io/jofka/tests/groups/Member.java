@@ -165,12 +165,13 @@ public final class Member implements AutoCloseable {
         leave();
     }
 
-    /** Ends; once more it does nothing. */
+    /** Ends the member, unless it has ended. Fails if it has met an error. */
     public void leave() {
         leaving = true;
         if (!Await.within(Duration.ofSeconds(20), () -> !thread.isAlive())) {
             consumer.wakeup();
             throw new AssertionError(name + " does not end");
         }
+        var _ = assigned();
     }
 }

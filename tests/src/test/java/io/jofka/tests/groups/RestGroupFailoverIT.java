@@ -7,16 +7,20 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 
 import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.NumberedRecords;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Members over REST behind a balancer over three nodes, of which one is killed in the middle: the one that coordinates
@@ -28,45 +32,43 @@ class RestGroupFailoverIT {
     private static final int PARTITIONS = 6;
     private static final int RECORDS = 12_000;
 
-    private static void produce(String kafka, int from, int to) {
+    @RegisterExtension
+    static final SharedCluster SHARED = SharedCluster.common();
+
+    private final TestCluster cluster = SHARED.get();
+
+    private static void produce(String kafka, int from, int to) throws Exception {
         Map<String, Object> config = Map.of("bootstrap.servers", kafka, "acks", "all", "linger.ms", 5);
         try (var producer = new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer())) {
-            for (int i = from; i < to; i++) {
-                var _ = producer.send(new ProducerRecord<>("work", i % PARTITIONS, null, new byte[10]));
-            }
+            NumberedRecords.await(IntStream.range(from, to)
+                    .mapToObj(i -> producer.send(new ProducerRecord<>("work", i % PARTITIONS, null, new byte[10])))
+                    .toList());
         }
     }
 
     @Test
     void membersGoOnAtOtherNodesWhenTheirCoordinatorIsKilled() throws Exception {
-        try (TestCluster cluster = TestCluster.start("rest-group", 3)) {
-            cluster.createTopic("work", PARTITIONS, 3, Map.of());
-            List<Rest> nodes = cluster.rest().stream()
-                    .map(uri -> new Rest(uri, Duration.ofSeconds(20)))
-                    .toList();
-            Progress progress = new Progress();
-            try (RestConsumer one = new RestConsumer(nodes, "workers", "one", "work", progress);
-                    RestConsumer two = new RestConsumer(nodes, "workers", "two", "work", progress)) {
-                produce(cluster.bootstrap(), 0, RECORDS / 2);
-                Await.until(DEADLINE, "both have partitions", () -> one.assigned() == 3 && two.assigned() == 3);
-                int coordinator = nodes.getFirst()
-                        .get("/groups/workers")
-                        .orFail()
-                        .json()
-                        .path("coordinator")
-                        .asInt();
-                int alive = coordinator == 1 ? 2 : 1;
-                cluster.awaitInSync("__consumer_offsets", 3);
-                long killed = System.nanoTime();
-                cluster.node(coordinator).kill();
-                produce(cluster.node(alive).kafka(), RECORDS / 2, RECORDS);
-                Await.until(DEADLINE, progress::toString, () -> progress.records() == RECORDS);
-                System.out.println("REST members over a kill of their coordinator: all read after "
-                        + (System.nanoTime() - killed) / 1_000_000 + " ms, " + progress);
-            }
-            assertThat(progress.lateRepeats(), empty());
-            assertThat(progress.rejoined(), not(hasItem("unknown-member-id")));
-            assertThat(progress.records(), is(RECORDS));
+
+        cluster.createTopic("work", PARTITIONS, 3, Map.of());
+        List<Rest> nodes = cluster.rest().stream()
+                .map(uri -> new Rest(uri, Duration.ofSeconds(20)))
+                .toList();
+        Progress progress = new Progress();
+        try (RestConsumer one = new RestConsumer(nodes, "workers", "one", "work", progress);
+                RestConsumer two = new RestConsumer(nodes, "workers", "two", "work", progress)) {
+            produce(cluster.bootstrap(), 0, RECORDS / 2);
+            Await.until(DEADLINE, "both have partitions", () -> one.assigned() == 3 && two.assigned() == 3);
+            cluster.awaitInSync("__consumer_offsets", 3);
+            int coordinator = cluster.killCoordinator(List.of("workers"));
+            long killed = System.nanoTime();
+            produce(cluster.node(cluster.others(coordinator).getFirst()).kafka(), RECORDS / 2, RECORDS);
+            Await.until(DEADLINE, progress::toString, () -> progress.records() == RECORDS);
+            System.out.println("REST members over a kill of their coordinator: all read after "
+                    + (System.nanoTime() - killed) / 1_000_000 + " ms, " + progress);
+            cluster.start(coordinator);
         }
+        assertThat(progress.lateRepeats(), empty());
+        assertThat(progress.rejoined(), not(hasItem("unknown-member-id")));
+        assertThat(progress.records(), is(RECORDS));
     }
 }

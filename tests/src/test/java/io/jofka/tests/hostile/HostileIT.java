@@ -1,28 +1,42 @@
 package io.jofka.tests.hostile;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.anyOf;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.greaterThanOrEqualTo;
+import static org.hamcrest.Matchers.instanceOf;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThan;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.Rest;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.InvalidPartitionsException;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -31,6 +45,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each row of the two hostile tables is answered clearly or cut off, and the node is well after it. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -87,6 +103,72 @@ class HostileIT {
                             .post("/topics/box/records", "{\"value\":1}".getBytes(StandardCharsets.UTF_8), headers)
                             .problem(),
                     is("invalid-parameter"));
+        }
+    }
+
+    @Test
+    @Order(2)
+    void recordsForAPartitionThatDoesNotExistAreRefused() {
+        String record = "{\"records\":[{\"value\":1}]}";
+        assertThat(
+                node.api().post("/topics/small/partitions/99/records", record).status(), is(404));
+        assertThat(
+                node.api()
+                        .post("/topics/small/records", "{\"records\":[{\"value\":1,\"partition\":99}]}")
+                        .status(),
+                is(422));
+        try (var producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", node.kafka(), "max.block.ms", 1_000),
+                new StringSerializer(),
+                new StringSerializer())) {
+            ExecutionException refused = assertThrows(
+                    ExecutionException.class,
+                    () -> producer.send(new ProducerRecord<>("small", 99, "k", "v"))
+                            .get());
+            assertThat(refused.getCause(), instanceOf(TimeoutException.class));
+        }
+        node.api().post("/topics/small/partitions/0/records", record).orFail();
+        assertWell();
+    }
+
+    @ParameterizedTest
+    @Order(2)
+    @CsvSource({"1, 0", "1, -2", "1, 999", "0, 1", "-2, 1", "1000000000, 1"})
+    void absurdNumbersOfPartitionsAndReplicasAreRefusedOnBothPorts(int partitions, short replicas) {
+        Rest.Answer answer = node.api()
+                .post(
+                        "/topics",
+                        "{\"name\":\"absurd\",\"partitions\":" + partitions + ",\"replicationFactor\":" + replicas
+                                + "}");
+        assertThat(answer.text(), answer.status(), is(422));
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.kafka()))) {
+            NewTopic topic = new NewTopic("absurd", Optional.of(partitions), Optional.of(replicas));
+            ExecutionException refused = assertThrows(
+                    ExecutionException.class,
+                    () -> admin.createTopics(List.of(topic)).all().get());
+            Class<?> expected =
+                    partitions == 1 ? InvalidReplicationFactorException.class : InvalidPartitionsException.class;
+            assertThat(refused.getCause(), anyOf(instanceOf(expected), instanceOf(PolicyViolationException.class)));
+        }
+        assertThat(node.api().get("/topics/absurd").status(), is(404));
+        node.api().createTopic("sound-" + partitions + "-" + replicas, 2, Map.of());
+    }
+
+    @Test
+    @Order(2)
+    void badTopicNamesAreRefusedAndCreateNoFiles() {
+        for (String name : List.of("../../x", "", "x".repeat(300), ".", "..", "a\u0001b", "a/b", "a b", "\u00e9")) {
+            var body = Rest.JSON.createObjectNode().put("name", name).put("partitions", 1);
+            Rest.Answer answer = node.api().post("/topics", Rest.text(body));
+            assertThat(name + " " + answer.text(), answer.status(), is(422));
+        }
+        Rest.Answer clash = node.api().post("/topics", "{\"name\":\"dot_ted\",\"partitions\":1}");
+        assertThat(clash.text(), clash.status() / 100, is(4));
+        node.api()
+                .post("/topics/dot.ted/records", "{\"records\":[{\"value\":1}]}")
+                .orFail();
+        for (String place : List.of("log", ".", "..", "../..")) {
+            assertThat(place, Files.exists(node.options().data().resolve(place).resolve("x")), is(false));
         }
     }
 
@@ -170,7 +252,8 @@ class HostileIT {
 
     private static void assertWell() {
         assertThat(node.alive(), is(true));
-        assertThat(node.api().get("/topics/box").status(), is(200));
+        // over a new connection
+        assertThat(new Rest(node.rest()).get("/topics/box").status(), is(200));
         assertThat(node.api().get("//health/ready").status(), is(200));
         try (Admin admin = Admin.create(Map.of(
                 "bootstrap.servers", node.kafka(), "request.timeout.ms", 8_000, "default.api.timeout.ms", 10_000))) {

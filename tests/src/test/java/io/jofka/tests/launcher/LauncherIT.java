@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.not;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.Background;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.Ports;
@@ -20,11 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,9 +32,11 @@ import org.junit.jupiter.api.Test;
 @Tag("cluster")
 class LauncherIT {
     private static final Duration DEADLINE = Duration.ofMinutes(6);
+    private static final int MAX_NODES = 6;
 
     private final Path scratch = Folders.temporary("launcher");
     private final Path folder = scratch.resolve("cluster");
+    private final Checkout checkout = new Checkout(scratch.resolve("checkout"));
     private int rest;
     private int kafka;
     private int peer;
@@ -45,25 +44,25 @@ class LauncherIT {
     @BeforeEach
     void choosePorts() {
         assumeTrue(Commands.find("curl").isPresent(), "the launcher needs curl to see whether a node is ready");
-        rest = Ports.free();
-        kafka = Ports.free();
-        peer = Ports.pair();
+        rest = Ports.pairsTenApart(MAX_NODES);
+        kafka = Ports.pairsTenApart(MAX_NODES);
+        peer = Ports.pairsTenApart(MAX_NODES);
     }
 
     @AfterEach
     void down() {
         if (Files.exists(folder.resolve("id"))) {
-            jofka("down", "--wipe");
+            jofka("down", "--wipe").orFail();
         }
         Folders.delete(scratch);
     }
 
     private Commands.Result jofka(String... arguments) {
         List<String> command = new ArrayList<>();
-        command.add(Folders.root().resolve("jofka").toString());
+        command.add(checkout.launcher().toString());
         command.addAll(Arrays.asList(arguments));
         command.addAll(List.of("--dir", folder.toString()));
-        return Commands.run(DEADLINE, command, new byte[0], Map.of("JOFKA_HEAP", "256m"), Folders.root());
+        return checkout.run(command);
     }
 
     private Commands.Result up(String... shape) {
@@ -104,26 +103,24 @@ class LauncherIT {
 
         node(0).post("/topics", "{\"name\":\"t\",\"partitions\":6,\"replicationFactor\":3}")
                 .orFail();
-        AtomicBoolean running = new AtomicBoolean(true);
         AtomicInteger done = new AtomicInteger();
-        Queue<String> failed = new ConcurrentLinkedQueue<>();
-        CompletableFuture<Void> load = CompletableFuture.runAsync(() -> {
+        try (Background load = new Background()) {
             // the node that is restarted is not called by itself, but leads a third of the partitions
-            for (int i = 0; running.get(); i++) {
-                Rest.Answer answer = node(i % 2 == 0 ? 0 : 2)
-                        .post("/topics/t/records", "{\"records\":[{\"key\":\"" + i + "\",\"value\":" + i + "}]}");
-                if (answer.status() != 200) {
-                    failed.add(answer.status() + " " + answer.text());
+            List<Rest> called = List.of(node(0), node(2));
+            load.start("producer", () -> {
+                for (int i = 0; load.running(); i++) {
+                    Rest.Answer answer = called.get(i % 2)
+                            .post("/topics/t/records", "{\"records\":[{\"key\":\"" + i + "\",\"value\":" + i + "}]}");
+                    assertThat(answer.text(), answer.status(), is(200));
+                    done.incrementAndGet();
                 }
-                done.incrementAndGet();
-            }
-        });
-        jofka("restart", "2").orFail();
-        int restarted = done.get();
-        Await.until(DEADLINE, "calls after the restart", () -> done.get() > restarted + 100 || load.isDone());
-        running.set(false);
-        load.join();
-        assertThat(failed.toString(), failed.isEmpty(), is(true));
+            });
+            load.await(DEADLINE, () -> "calls before the restart", () -> done.get() > 10);
+            jofka("restart", "2").orFail();
+            int restarted = done.get();
+            load.await(DEADLINE, () -> "calls after the restart", () -> done.get() > restarted + 100);
+            load.finish();
+        }
 
         jofka("pause", "3").orFail();
         assertThat(state(3), is("paused"));
@@ -160,9 +157,9 @@ class LauncherIT {
     @Test
     void theLauncherIsAlsoTheCommandLine() {
         up("--nodes", "1").orFail();
-        List<String> line = List.of(
-                Folders.root().resolve("jofka").toString(), "node", "list", "--server", "http://127.0.0.1:" + rest);
-        assertThat(Commands.run(DEADLINE, line).orFail(), containsString("127.0.0.1:" + kafka));
+        List<String> line =
+                List.of(checkout.launcher().toString(), "node", "list", "--server", "http://127.0.0.1:" + rest);
+        assertThat(checkout.run(line).orFail(), containsString("127.0.0.1:" + kafka));
     }
 
     @Test

@@ -10,9 +10,7 @@ import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.Ports;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -21,10 +19,10 @@ import org.junit.jupiter.api.Test;
 /** {@code ./jofka up --secure}: the commands that it prints are run as they are. */
 @Tag("cluster")
 class SecureIT {
-    private static final Duration DEADLINE = Duration.ofMinutes(6);
 
     private final Path scratch = Folders.temporary("secure");
     private final Path folder = scratch.resolve("a cluster");
+    private final Checkout checkout = new Checkout(scratch.resolve("checkout"));
 
     @BeforeEach
     void needCurl() {
@@ -37,9 +35,8 @@ class SecureIT {
         Folders.delete(scratch);
     }
 
-    private static Commands.Result sh(String command) {
-        return Commands.run(
-                DEADLINE, List.of("sh", "-c", command), new byte[0], Map.of("JOFKA_HEAP", "256m"), Folders.root());
+    private Commands.Result sh(String command) {
+        return checkout.run(List.of("sh", "-c", command));
     }
 
     /** The command that was printed after this word. */
@@ -72,9 +69,9 @@ class SecureIT {
 
     @Test
     void everyPrintedCommandWorksAndNothingWorksWithoutALogin() {
-        int rest = Ports.free();
+        int rest = Ports.pairsTenApart(3);
         Commands.Result up = sh("./jofka up --secure --nodes 3 --dir '" + folder + "' --rest-port " + rest
-                + " --kafka-port " + Ports.free() + " --peer-port " + Ports.pair());
+                + " --kafka-port " + Ports.pairsTenApart(3) + " --peer-port " + Ports.pairsTenApart(3));
         assertThat(up.toString(), up.exit(), is(0));
         String text = up.err();
 

@@ -19,10 +19,13 @@ final class Ledger {
     private final AtomicInteger seen = new AtomicInteger();
     private final AtomicInteger again = new AtomicInteger();
     private final List<String> wrong = new ArrayList<>();
+    private int records;
+    private int highest;
 
     /** Record {@code n} has the key {@code n % keys}, so that the numbers of a key rise. */
     Ledger(int records, int keys) {
         this.keys = keys;
+        this.records = records;
         this.acknowledged = new AtomicLongArray(records);
         this.read = new AtomicLongArray(records);
         for (int i = 0; i < records; i++) {
@@ -31,8 +34,22 @@ final class Ledger {
         }
     }
 
-    int records() {
-        return read.length();
+    synchronized int records() {
+        return records;
+    }
+
+    /** Whether the record with this number is to be sent. */
+    synchronized boolean admit(int number) {
+        if (number >= records) {
+            return false;
+        }
+        highest = Math.max(highest, number);
+        return true;
+    }
+
+    /** Lowers the number of records as far as those that were admitted allow. */
+    synchronized void shortenTo(int wanted) {
+        records = Math.max(wanted, highest + 1);
     }
 
     String key(int number) {
@@ -83,7 +100,7 @@ final class Ledger {
         synchronized (wrong) {
             faults.addAll(wrong);
         }
-        for (int i = 0; i < read.length(); i++) {
+        for (int i = 0; i < records(); i++) {
             if (read.get(i) == NOWHERE) {
                 faults.add(i + " is lost; it was acknowledged at " + acknowledged.get(i));
             } else if (acknowledged.get(i) != NOWHERE && acknowledged.get(i) != read.get(i)) {

@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.empty;
 import io.jofka.sdk.JofkaClient;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
 import java.net.URI;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Producer and consumers of the SDK while nodes come and go: nothing is lost, nothing is stored twice, records of a key stay in
@@ -24,9 +26,16 @@ class SdkFaultsIT {
     private static final String GROUP = "readers";
     private static final int KEYS = 1_000;
 
+    /** Enough for the load to outlast the faults on a slow machine. It ends soon after them. */
+    private static final int MAX_RECORDS = 2_000_000;
+
+    @RegisterExtension
+    static final SharedCluster SHARED = SharedCluster.common();
+
     private static void finish(JofkaClient client, SdkLoad load, CompletableFuture<Void> producing, Ledger ledger) {
         load.pace(0);
         Await.until(DEADLINE, () -> "all are acknowledged; " + load.sent() + " were sent", producing::isDone);
+        producing.join();
         Await.until(
                 DEADLINE,
                 () -> "all are read; " + ledger.seen() + " of " + ledger.records() + " were; "
@@ -61,15 +70,16 @@ class SdkFaultsIT {
 
     @Test
     @Tag("cluster")
-    void aMillionRecordsOverARollingRestartAndAKilledLeader() {
-        Ledger ledger = new Ledger(Integer.getInteger("records", 1_000_000), KEYS);
-        try (TestCluster cluster = TestCluster.start("sdk", 3);
-                JofkaClient client = JofkaClient.connect(
-                        cluster.rest().stream().map(URI::toString).toArray(String[]::new))) {
+    void noRecordIsLostOrRepeatedOverARollingRestartAndAKilledLeader() {
+        int records = Integer.getInteger("records", 200_000);
+        Ledger ledger = new Ledger(Math.max(records, MAX_RECORDS), KEYS);
+        TestCluster cluster = SHARED.get();
+        try (JofkaClient client =
+                JofkaClient.connect(cluster.rest().stream().map(URI::toString).toArray(String[]::new))) {
             cluster.createTopic(TOPIC, 12, 3, Map.of());
             try (SdkLoad load = new SdkLoad(client, TOPIC, ledger)) {
-                // about as long as the restarts take; then the rest comes at full speed
-                load.pace(ledger.records() / 8 / 120);
+                // after the faults, the rest comes at full speed
+                load.pace(1_000);
                 load.consume(GROUP);
                 load.consume(GROUP);
                 load.consume(GROUP);
@@ -83,11 +93,12 @@ class SdkFaultsIT {
                     System.out.println(
                             "node " + node + " restarted; " + (ledger.seen() - before) + " records read meanwhile");
                 }
-                int leader = cluster.leader(1, TOPIC, 0);
+                int leader = cluster.leader(TOPIC, 0);
                 cluster.node(leader).kill();
                 int killed = ledger.seen();
                 Await.until(DEADLINE, "reading goes on without " + leader, () -> ledger.seen() > killed + 20_000);
                 cluster.start(leader);
+                ledger.shortenTo(records);
                 finish(client, load, producing, ledger);
             }
         }

@@ -55,7 +55,7 @@ final class SdkLoad implements AutoCloseable {
     }
 
     private void send(Producer<String, String> producer, int first, int step) {
-        for (int number = first; number < ledger.records(); number += step) {
+        for (int number = first; ledger.admit(number); number += step) {
             int one = number;
             CompletableFuture<Void> told = producer.send(topic, ledger.key(one), Integer.toString(one))
                     .handle((stored, failure) -> {

@@ -15,10 +15,11 @@ import io.jofka.sdk.ProducerConfig;
 import io.jofka.sdk.Serde;
 import io.jofka.sdk.Transaction;
 import io.jofka.sdk.Transactions;
-import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.ProblemException;
 import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.Background;
 import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
 import java.net.URI;
 import java.time.Duration;
@@ -26,18 +27,19 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Transactions of the SDK, alone and in a loop that copies a topic while nodes are killed. */
 class SdkTransactionsIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final int RECORDS = 6_000;
 
-    private final AtomicBoolean ended = new AtomicBoolean();
-    private final AtomicInteger restarts = new AtomicInteger();
+    @RegisterExtension
+    static final SharedCluster SHARED = SharedCluster.common();
+
     private final AtomicInteger copied = new AtomicInteger();
 
     private static Consumer<String, String> reader(JofkaClient client, String group) {
@@ -149,25 +151,20 @@ class SdkTransactionsIT {
         return values;
     }
 
-    /** Restarts like a process whenever an exception says that this is necessary. */
-    private void copy(JofkaClient client, String id) {
-        while (!ended.get()) {
-            try (Transactions<String, String> transactions = client.transactions(id);
-                    Consumer<String, String> consumer = reader(client, "copiers")) {
-                consumer.subscribe("source");
-                while (!ended.get()) {
-                    List<ConsumerRecord<String, String>> records = consumer.poll(Duration.ofMillis(200));
-                    if (!records.isEmpty()
-                            && transactions.run(transaction -> {
-                                transaction.offsets(consumer);
-                                records.forEach(one -> transaction.send("copy", one.key(), one.value()));
-                            })) {
-                        copied.addAndGet(records.size());
-                    }
+    /** The SDK overcomes the loss of a node by itself, so any exception is a failure. */
+    private void copy(JofkaClient client, String id, Background copiers) {
+        try (Transactions<String, String> transactions = client.transactions(id);
+                Consumer<String, String> consumer = reader(client, "copiers")) {
+            consumer.subscribe("source");
+            while (copiers.running()) {
+                List<ConsumerRecord<String, String>> records = consumer.poll(Duration.ofMillis(200));
+                if (!records.isEmpty()
+                        && transactions.run(transaction -> {
+                            transaction.offsets(consumer);
+                            records.forEach(one -> transaction.send("copy", one.key(), one.value()));
+                        })) {
+                    copied.addAndGet(records.size());
                 }
-            } catch (JofkaException why) {
-                System.out.println(id + " restarts: " + why);
-                restarts.incrementAndGet();
             }
         }
     }
@@ -175,28 +172,29 @@ class SdkTransactionsIT {
     @Test
     @Tag("cluster")
     void eachRecordIsCopiedOnceWhileNodesAreKilled() throws Exception {
-        try (TestCluster cluster = TestCluster.start("sdk-copy", 3);
-                JofkaClient client = JofkaClient.connect(
-                        cluster.rest().stream().map(URI::toString).toArray(String[]::new))) {
+        TestCluster cluster = SHARED.get();
+        try (JofkaClient client = JofkaClient.connect(
+                        cluster.rest().stream().map(URI::toString).toArray(String[]::new));
+                Background copiers = new Background()) {
             cluster.createTopic("source", 6, 3, Map.of("min.insync.replicas", "2"));
             cluster.createTopic("copy", 6, 3, Map.of("min.insync.replicas", "2"));
-            List<Thread> copiers = new ArrayList<>();
+
             for (String id : List.of("copier-1", "copier-2")) {
-                copiers.add(Thread.ofPlatform().start(() -> copy(client, id)));
+                copiers.start(id, () -> copy(client, id, copiers));
             }
             try (Producer<String, String> producer =
                     client.producer(new ProducerConfig().linger(Duration.ofMillis(50)), Serde.text(), Serde.text())) {
                 int sent = 0;
                 for (int node : cluster.ids()) {
+                    int before = copied.get();
                     for (int i = 0; i < RECORDS / 3; i++, sent++) {
                         var _ = producer.send("source", "k" + sent % 100, Integer.toString(sent));
                     }
-                    int before = copied.get();
-                    Await.until(DEADLINE, "copying goes on", () -> copied.get() > before);
+                    copiers.await(DEADLINE, () -> "copying goes on", () -> copied.get() > before);
                     cluster.node(node).kill();
                     producer.flush();
                     int during = sent;
-                    Await.until(
+                    copiers.await(
                             DEADLINE,
                             () -> copied.get() + " of " + during + " are copied without node " + node,
                             () -> copied.get() >= during);
@@ -206,11 +204,7 @@ class SdkTransactionsIT {
                 }
             }
             Map<String, Integer> seen = read(client, "copy", RECORDS);
-            ended.set(true);
-            for (Thread copier : copiers) {
-                copier.join(DEADLINE);
-            }
-            System.out.println(seen.size() + " records copied, " + restarts.get() + " restarts of a copier");
+            copiers.finish();
             assertThat(seen.size(), is(RECORDS));
             assertThat("each once", seen.values(), everyItem(is(1)));
         }

@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.is;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,6 +37,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Kafka Streams with {@code group.protocol=streams}: the coordinator assigns the tasks (KIP-1071). */
 class StreamsGroupIT {
@@ -43,6 +45,9 @@ class StreamsGroupIT {
     private static final int PARTITIONS = 4;
     private static final int WORDS = 20;
     private static final int LINES = 200;
+
+    @RegisterExtension
+    static final SharedCluster SHARED = SharedCluster.common();
 
     private final Path scratch = Folders.temporary("word-count");
     private final List<ExampleProcess> instances = new ArrayList<>();
@@ -69,8 +74,8 @@ class StreamsGroupIT {
     @Tag("cluster")
     @Test
     void wordCountIsExactWhenItsCoordinatorIsKilled() throws Exception {
-        try (TestCluster cluster = TestCluster.start("streams-groups", 3);
-                Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
+        TestCluster cluster = SHARED.get();
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
             count(cluster.bootstrap(), admin, 3, () -> {
                 int coordinator = description(admin).coordinator().id();
                 cluster.node(coordinator).kill();

@@ -82,6 +82,19 @@ class StreamsViewIT {
                 DEADLINE,
                 () -> "the application is " + admin(0).get("word-count"),
                 () -> Objects.equals(MEMBERS.getFirst().get(counts, "to"), (long) WORDS));
+        // no task moves any more, and all words are counted
+        for (int node = 0; node < CLIENTS.size(); node++) {
+            StreamsAdmin admin = admin(node);
+            Await.until(DEADLINE, () -> "" + admin.get("word-count"), () -> isSettled(admin.get("word-count")));
+        }
+    }
+
+    private static boolean isSettled(StreamsApplication seen) {
+        return seen.members().size() == 2
+                && seen.tasks().size() == TASKS
+                && seen.tasks().stream().allMatch(task -> task.state().equals("running"))
+                && seen.tasks().stream().mapToLong(StreamsTask::rows).sum() > WORDS
+                && seen.summary().lag() == 0;
     }
 
     private static Topology wordCount() {
@@ -125,13 +138,7 @@ class StreamsViewIT {
     void everyNodeShowsTheApplicationWithTheMembersOfAllNodes() {
         for (int node = 0; node < CLIENTS.size(); node++) {
             StreamsAdmin admin = admin(node);
-            Await.until(DEADLINE, () -> "" + admin.get("word-count"), () -> {
-                StreamsApplication seen = admin.get("word-count");
-                return seen.members().size() == 2
-                        && seen.tasks().size() == TASKS
-                        && seen.tasks().stream().allMatch(task -> task.state().equals("running"))
-                        && seen.summary().lag() == 0;
-            });
+            Await.until(DEADLINE, () -> "" + admin.get("word-count"), () -> isSettled(admin.get("word-count")));
             StreamsApplication seen = admin.get("word-count");
             assertThat(seen.leftOut(), nullValue());
             assertThat(seen.summary().running(), is(TASKS));

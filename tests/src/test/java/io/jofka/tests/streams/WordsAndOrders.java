@@ -6,43 +6,43 @@ import io.jofka.streams.Streams;
 import io.jofka.streams.StreamsConfig;
 import io.jofka.streams.Topic;
 import io.jofka.streams.Topology;
+import java.time.Duration;
 import java.util.List;
 
 /** Numbers the occurrences of each word, and adds the names of customers to their orders. */
 final class WordsAndOrders {
-    static final String NAME = "words-and-orders";
-    static final Topic<String, String> LINES = Topic.of("lines", Serde.text(), Serde.text());
-    static final Topic<String, String> BY_WORD = Topic.own("by-word", Serde.text(), Serde.text());
-    static final Topic<String, Long> NUMBERS = Topic.of("numbers", Serde.text(), Serde.int64());
-    static final Topic<String, String> CUSTOMERS = Topic.of("customers", Serde.text(), Serde.text());
-    static final Topic<String, String> ORDERS = Topic.of("orders", Serde.text(), Serde.text());
-    static final Topic<String, String> BY_CUSTOMER = Topic.own("by-customer", Serde.text(), Serde.text());
-    static final Topic<String, String> NAMED = Topic.of("named-orders", Serde.text(), Serde.text());
-
     private WordsAndOrders() {}
 
-    static Topology topology() {
-        Topology topology = new Topology(NAME);
-        topology.stream(LINES)
+    private static Topic<String, String> text(String name) {
+        return Topic.of(name, Serde.text(), Serde.text());
+    }
+
+    /** The names of all topics begin with that of the application. */
+    private static Topology topology(String application) {
+        Topology topology = new Topology(application);
+        topology.stream(text(application + "-lines"))
                 .flatMap(line -> List.of(line.split(" ")))
-                .keyBy(BY_WORD, word -> word)
+                .keyBy(Topic.own("by-word", Serde.text(), Serde.text()), word -> word)
                 .count("count")
                 .changes()
                 .map(change -> change.after())
-                .to(NUMBERS);
+                .to(Topic.of(application + "-numbers", Serde.text(), Serde.int64()));
         // an order is its customer and its number
-        topology.stream(ORDERS)
-                .keyBy(BY_CUSTOMER, order -> order.substring(0, order.indexOf(' ')))
-                .leftJoin(topology.table(CUSTOMERS), (order, name) -> order + " " + name)
-                .to(NAMED);
+        topology.stream(text(application + "-orders"))
+                .keyBy(
+                        Topic.own("by-customer", Serde.text(), Serde.text()),
+                        order -> order.substring(0, order.indexOf(' ')))
+                .leftJoin(topology.table(text(application + "-customers")), (order, name) -> order + " " + name)
+                .to(text(application + "-named-orders"));
         return topology;
     }
 
-    /** Arguments: addresses of nodes, and whether each commit is a transaction. */
+    /** Arguments: addresses of nodes, whether each commit is a transaction, and the name of the application. */
     public static void main(String[] args) throws InterruptedException {
-        StreamsConfig config = new StreamsConfig().exactlyOnce(Boolean.parseBoolean(args[1]));
+        StreamsConfig config =
+                new StreamsConfig().exactlyOnce(Boolean.parseBoolean(args[1])).sessionTimeout(Duration.ofSeconds(6));
         try (JofkaClient client = JofkaClient.connect(args[0]);
-                Streams app = Streams.start(client, topology(), config)) {
+                Streams app = Streams.start(client, topology(args[2]), config)) {
             app.join();
         }
     }

@@ -1,9 +1,12 @@
 package io.jofka.tests.tools;
 
+import static org.hamcrest.MatcherAssert.assertThat;
+
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Ports;
 import io.jofka.tests.harness.Rest;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -15,10 +18,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** A worker of Kafka Connect. */
 public final class ConnectWorker implements AutoCloseable {
     private static final Duration DEADLINE = Duration.ofSeconds(90);
+
+    /** What a worker answers while it starts and rebalances. */
+    private static final Set<Integer> NOT_READY = Set.of(404, 409, 503);
 
     private final KafkaProgram program;
     private final URI rest;
@@ -37,6 +44,10 @@ public final class ConnectWorker implements AutoCloseable {
                 "key.converter=org.apache.kafka.connect.storage.StringConverter",
                 "value.converter=org.apache.kafka.connect.storage.StringConverter",
                 "offset.flush.interval.ms=500",
+                // scanning all classes for plugins takes many seconds
+                "plugin.discovery=service_load",
+                "session.timeout.ms=6000",
+                "heartbeat.interval.ms=500",
                 "listeners=" + rest));
         for (String what : List.of("offset", "config", "status")) {
             settings.add(what + ".storage.topic=" + group + "-" + what);
@@ -58,17 +69,20 @@ public final class ConnectWorker implements AutoCloseable {
                 .POST(BodyPublishers.ofString(spec.toString()))
                 .build();
         String[] answer = {""};
-        Await.until(DEADLINE, () -> "connector " + name + ": " + answer[0] + ", " + program, () -> {
-            try (HttpClient client = HttpClient.newHttpClient()) {
-                var response = client.send(request, BodyHandlers.ofString());
-                answer[0] = response.body();
-                return response.statusCode() == 201;
-            } catch (IOException starting) {
-                return false;
-            } catch (InterruptedException e) {
-                throw new AssertionError(e);
-            }
-        });
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            Await.until(DEADLINE, () -> "connector " + name + ": " + answer[0] + ", " + program, () -> {
+                try {
+                    var response = client.send(request, BodyHandlers.ofString());
+                    answer[0] = response.body();
+                    assertThat(answer[0], response.statusCode() == 201 || NOT_READY.contains(response.statusCode()));
+                    return response.statusCode() == 201;
+                } catch (ConnectException starting) {
+                    return false;
+                } catch (IOException | InterruptedException e) {
+                    throw new AssertionError(e);
+                }
+            });
+        }
     }
 
     /** Sends SIGKILL. */

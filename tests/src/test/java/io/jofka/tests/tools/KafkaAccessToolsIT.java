@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
 import java.io.IOException;
 import java.util.Map;
@@ -17,22 +18,24 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Kafka's own tools manage ACLs and quotas. */
 @Tag("cluster")
 @Timeout(120)
 class KafkaAccessToolsIT {
-    @SuppressWarnings("NullAway.Init")
-    private static TestCluster cluster;
+    @RegisterExtension
+    static final SharedCluster SHARED = SharedCluster.ofClass(() -> TestCluster.start("access-tools", 1));
 
     @SuppressWarnings("NullAway.Init")
     private static KafkaTools tools;
 
+    private final TestCluster cluster = SHARED.get();
+
     @BeforeAll
     static void start() throws Exception {
         assumeTrue(KafkaProgram.isThere(), "Kafka's tools are not there (tests/bench/prepare): they are not run");
-        cluster = TestCluster.start("access-tools", 1);
-        tools = new KafkaTools(cluster.bootstrap());
+        tools = new KafkaTools(SHARED);
     }
 
     @AfterAll
@@ -40,12 +43,9 @@ class KafkaAccessToolsIT {
         if (tools != null) {
             tools.close();
         }
-        if (cluster != null) {
-            cluster.close();
-        }
     }
 
-    private static int quotas() {
+    private int quotas() {
         return cluster.node(1).api().get("/quotas").json().path("total").asInt();
     }
 

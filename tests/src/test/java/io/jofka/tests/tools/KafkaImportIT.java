@@ -7,10 +7,10 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.KafkaNode;
 import io.jofka.tests.harness.NodeProcess;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 /** {@code ./jofka import kafka} copies from a real Kafka. */
 @Tag("cluster")
 class KafkaImportIT {
-    private static final int HEAP_MIB = 256;
+
     private static final AclBinding READ = acl("User:ann", PatternType.PREFIXED, "orders-", AclPermissionType.ALLOW);
     private static final AclBinding DENY = acl("User:*", PatternType.LITERAL, "*", AclPermissionType.DENY);
     private static final ClientQuotaEntity ANN = new ClientQuotaEntity(Map.of("user", "ann"));
@@ -54,7 +54,6 @@ class KafkaImportIT {
 
     private static String copy(String from, String to, String... options) {
         List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp",
                 NodeProcess.jar().toString(),
                 "io.jofka.node.kafka.migration.ImportCommand",
@@ -64,7 +63,7 @@ class KafkaImportIT {
                 "--to",
                 to));
         command.addAll(List.of(options));
-        return Commands.run(Duration.ofMinutes(2), command).orFail();
+        return Commands.run(Duration.ofMinutes(2), Commands.java(command)).orFail();
     }
 
     private static Collection<AclBinding> acls(Admin admin) throws Exception {
@@ -79,7 +78,7 @@ class KafkaImportIT {
                 "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "super.users",
                 "User:ANONYMOUS");
-        try (KafkaNode kafka = KafkaNode.start(HEAP_MIB, settings);
+        try (KafkaNode kafka = KafkaNode.startQuickly(settings);
                 NodeProcess jofka = NodeProcess.start("import");
                 Admin source = admin(kafka.kafka());
                 Admin target = admin(jofka.kafka())) {
@@ -95,6 +94,16 @@ class KafkaImportIT {
                             "ann", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096), "secret")))
                     .all()
                     .get();
+            // Kafka applies changes after it has answered; this one is the last
+            Await.until(
+                    Duration.ofMinutes(1),
+                    "Kafka knows the user",
+                    () -> !source.describeUserScramCredentials()
+                            .users()
+                            .toCompletionStage()
+                            .toCompletableFuture()
+                            .join()
+                            .isEmpty());
             target.alterClientQuotas(List.of(new ClientQuotaAlteration(
                             ANN, List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 5.0)))))
                     .all()

@@ -10,6 +10,7 @@ import static org.hamcrest.Matchers.startsWith;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What operators change with Kafka's command line tools beside topics: groups, metrics of clients, loggers and nodes. */
 @Tag("cluster")
@@ -25,26 +27,24 @@ import org.junit.jupiter.api.Timeout;
 class KafkaOperationsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
-    @SuppressWarnings("NullAway.Init")
-    private static TestCluster cluster;
+    @RegisterExtension
+    static final SharedCluster SHARED = SharedCluster.ofClass(() -> TestCluster.start("operations", 3));
 
     @SuppressWarnings("NullAway.Init")
     private static KafkaTools tools;
 
+    private final TestCluster cluster = SHARED.get();
+
     @BeforeAll
     static void start() throws Exception {
         assumeTrue(KafkaProgram.isThere(), "Kafka's tools are not there (tests/bench/prepare): they are not run");
-        cluster = TestCluster.start("operations", 3);
-        tools = new KafkaTools(cluster.bootstrap());
+        tools = new KafkaTools(SHARED);
     }
 
     @AfterAll
     static void stop() throws IOException {
         if (tools != null) {
             tools.close();
-        }
-        if (cluster != null) {
-            cluster.close();
         }
     }
 
@@ -95,16 +95,14 @@ class KafkaOperationsIT {
                 () -> cluster.node(1)
                         .api()
                         .get("/nodes/3")
+                        .orFail()
                         .json()
                         .path("fenced")
                         .asBoolean());
         assertThat(tools.run("kafka-cluster unregister --id 3"), is("Broker 3 is no longer registered.\n"));
         assertThat(cluster.node(1).api().get("/nodes/3").status(), is(404));
         cluster.start(3);
-        Await.until(
-                DEADLINE,
-                "node 3 is back",
-                () -> cluster.node(1).api().get("/nodes/3").status() == 200);
+        cluster.awaitOnline();
     }
 
     @Test

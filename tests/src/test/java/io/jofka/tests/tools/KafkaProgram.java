@@ -31,9 +31,8 @@ public final class KafkaProgram implements AutoCloseable {
     }
 
     private static List<String> command(String... program) {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return Stream.concat(Stream.of(java, "-Xmx256m", "-cp", LIBRARIES + "/*"), Stream.of(program))
-                .toList();
+        return Commands.java(Stream.concat(Stream.of("-Xmx256m", "-cp", LIBRARIES + "/*"), Stream.of(program))
+                .toList());
     }
 
     /** Runs it to its end. */
@@ -83,9 +82,6 @@ public final class KafkaProgram implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroy();
-        if (!Await.within(Duration.ofSeconds(30), () -> !process.isAlive())) {
-            process.destroyForcibly();
-        }
+        kill();
     }
 }

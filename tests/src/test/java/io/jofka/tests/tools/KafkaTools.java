@@ -3,6 +3,7 @@ package io.jofka.tests.tools;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.tests.harness.SharedCluster;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +55,8 @@ final class KafkaTools implements AutoCloseable {
     /** Its options come behind the name of what it is to do. */
     private static final String SUBCOMMAND_FIRST = "kafka-cluster";
 
-    private final String bootstrap;
+    private final Supplier<String> bootstrap;
+    private final Runnable afterCommand;
     private final URLClassLoader libraries;
     /** What a tool does when its process ends, as sending the last records. */
     private final List<Runnable> hooks = new ArrayList<>();
@@ -85,7 +88,17 @@ final class KafkaTools implements AutoCloseable {
     }
 
     KafkaTools(String bootstrap) throws Exception {
+        this(() -> bootstrap, () -> {});
+    }
+
+    /** Tools for a cluster. Each command returns when all nodes know its changes, since the next one may ask any. */
+    KafkaTools(SharedCluster cluster) throws Exception {
+        this(() -> cluster.get().bootstrap(), () -> cluster.get().awaitSameMetadata());
+    }
+
+    private KafkaTools(Supplier<String> bootstrap, Runnable afterCommand) throws Exception {
         this.bootstrap = bootstrap;
+        this.afterCommand = afterCommand;
         List<URL> jars = new ArrayList<>();
         try (var files = Files.list(KafkaProgram.LIBRARIES)) {
             for (Path jar :
@@ -150,7 +163,7 @@ final class KafkaTools implements AutoCloseable {
     private Run end(String input, String command) throws Exception {
         List<String> words = new ArrayList<>(List.of(command.split(" ")));
         String tool = words.removeFirst();
-        words.addAll(tool.equals(SUBCOMMAND_FIRST) ? 1 : 0, List.of("--bootstrap-server", bootstrap));
+        words.addAll(tool.equals(SUBCOMMAND_FIRST) ? 1 : 0, List.of("--bootstrap-server", bootstrap.get()));
         Run run = new Run();
         running = run;
         PrintStream out = System.out;
@@ -172,6 +185,7 @@ final class KafkaTools implements AutoCloseable {
             System.setIn(in);
             self.setContextClassLoader(before);
         }
+        afterCommand.run();
         return run;
     }
 

@@ -17,8 +17,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.Await;
-import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,10 +30,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka's command line tools at three nodes: what they print, how they end, and what REST sees of it. */
 @Tag("cluster")
@@ -42,25 +45,25 @@ class KafkaToolsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final int RECORDS = 30;
 
-    @SuppressWarnings("NullAway.Init")
-    private static TestCluster cluster;
+    /** Leadership moves only when a tool asks for it. */
+    @RegisterExtension
+    static final SharedCluster SHARED = SharedCluster.ofClass(() ->
+            TestCluster.start("tools", 3, options -> options.withProperty("jofka.controller.balance-interval", "1h")));
 
     @SuppressWarnings("NullAway.Init")
     private static KafkaTools tools;
 
-    @SuppressWarnings("NullAway.Init")
-    private static OtherFaces seen;
+    private final TestCluster cluster = SHARED.get();
+    private final OtherFaces seen = new OtherFaces(cluster);
 
+    @TempDir
     @SuppressWarnings("NullAway.Init")
-    private static Path scratch;
+    private Path scratch;
 
     @BeforeAll
     static void start() throws Exception {
         assumeTrue(KafkaProgram.isThere(), "Kafka's tools are not there (tests/bench/prepare): they are not run");
-        scratch = Folders.temporary("tools");
-        cluster = TestCluster.start("tools", 3);
-        tools = new KafkaTools(cluster.bootstrap());
-        seen = new OtherFaces(cluster);
+        tools = new KafkaTools(SHARED);
     }
 
     @AfterAll
@@ -68,20 +71,21 @@ class KafkaToolsIT {
         if (tools != null) {
             tools.close();
         }
-        if (cluster != null) {
-            seen.close();
-            cluster.close();
-            Folders.delete(scratch);
-        }
     }
 
-    private static Path file(String name, String text) throws IOException {
+    @AfterEach
+    void closeClient() {
+        seen.close();
+    }
+
+    private Path file(String name, String text) throws IOException {
         return Files.writeString(scratch.resolve(name), text);
     }
 
     /** A topic with three partitions, and records "k0:v0" and so on, spread over them by key. */
-    private static void filled(String topic) throws Exception {
+    private void filled(String topic) throws Exception {
         cluster.createTopic(topic, 3, 3, Map.of());
+        cluster.awaitInSync(topic, 3);
         String records = IntStream.range(0, RECORDS)
                 .mapToObj(i -> "k" + i + ":v" + i + "\n")
                 .collect(Collectors.joining());
@@ -237,7 +241,7 @@ class KafkaToolsIT {
 
     private static final List<String> NO_THROTTLES = List.of(Long.toString(Long.MAX_VALUE), "", "");
 
-    private static List<String> throttles() {
+    private List<String> throttles() {
         return List.of(
                 seen.config("/nodes/3", "follower.replication.throttled.rate"),
                 seen.config("/topics/moved", "leader.replication.throttled.replicas"),
@@ -277,6 +281,7 @@ class KafkaToolsIT {
                 .api()
                 .post("/topics/led/partitions/0/elect-leader", "{\"node\":3}")
                 .orFail();
+        cluster.awaitSameMetadata();
         assertThat(
                 tools.run(elect + 0), is("Successfully completed leader election (PREFERRED) for partitions led-0\n"));
         assertThat(seen.rest("/topics/led/partitions/0").path("leader").asInt(), is(1));
@@ -303,7 +308,7 @@ class KafkaToolsIT {
 
     @Test
     void metadataQuorum() throws Exception {
-        int leader = cluster.controller(cluster.ids(), cluster.ids());
+        int leader = cluster.controller();
         assertThat(
                 tools.run("kafka-metadata-quorum describe --status"),
                 allOf(

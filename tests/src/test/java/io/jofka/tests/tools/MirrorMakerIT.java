@@ -6,9 +6,11 @@ import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.Background;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.KafkaNode;
 import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.NumberedRecords;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,6 +33,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -45,7 +49,7 @@ class MirrorMakerIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final int PARTITIONS = 2;
     private static final int RECORDS = 200;
-    private static final int HEAP_MIB = 256;
+
     private static final Pattern FILE = Pattern.compile("```properties\n(.*?)```", Pattern.DOTALL);
 
     @SuppressWarnings("NullAway.Init")
@@ -66,7 +70,8 @@ class MirrorMakerIT {
                 KafkaProgram.isThere() && KafkaNode.prepared(),
                 "Kafka is not there (tests/bench/prepare): MirrorMaker is not run");
         scratch = Folders.temporary("mirror");
-        kafka = KafkaNode.start(HEAP_MIB, Map.of());
+        kafka = KafkaNode.startQuickly(
+                Map.of("group.initial.rebalance.delay.ms", "0", "offsets.topic.num.partitions", "3"));
         jofka = NodeProcess.start("mirror");
         create(kafka.kafka(), "orders", Map.of("retention.ms", "100000000"));
         create(jofka.kafka(), "bills", Map.of("retention.ms", "100000000", "durability", "forced"));
@@ -91,7 +96,9 @@ class MirrorMakerIT {
         assertThat("the page has the file", file.find());
         return Files.writeString(
                 scratch.resolve("mirror.properties"),
-                file.group(1).replace("kafka-1:9092", kafka.kafka()).replace("jofka-1:9092", jofka.kafka()));
+                file.group(1).replace("kafka-1:9092", kafka.kafka()).replace("jofka-1:9092", jofka.kafka())
+                        // scanning all classes for plugins takes many seconds
+                        + "kafka.plugin.discovery=service_load\njofka.plugin.discovery=service_load\n");
     }
 
     @AfterAll
@@ -117,13 +124,12 @@ class MirrorMakerIT {
     }
 
     @Test
-    void fromKafka() throws Exception {
-        isMirrored("orders", kafka.kafka(), jofka.kafka());
-    }
-
-    @Test
-    void toKafka() throws Exception {
-        isMirrored("bills", jofka.kafka(), kafka.kafka());
+    void recordsConfigurationsAndOffsetsAreMirroredBothWays() {
+        try (Background both = new Background()) {
+            both.start("from Kafka", () -> isMirrored("orders", kafka.kafka(), jofka.kafka()));
+            both.start("to Kafka", () -> isMirrored("bills", jofka.kafka(), kafka.kafka()));
+            both.finish();
+        }
     }
 
     private static void isMirrored(String topic, String source, String target) throws Exception {
@@ -169,15 +175,17 @@ class MirrorMakerIT {
         return "\n" + String.join("\n", faults()) + "\n" + mirror.tail();
     }
 
-    private static void produce(String at, String topic) {
+    private static void produce(String at, String topic) throws Exception {
+        List<Future<RecordMetadata>> sent = new ArrayList<>();
         try (var producer =
                 new KafkaProducer<>(Map.of("bootstrap.servers", at), new StringSerializer(), new StringSerializer())) {
             for (int i = 0; i < RECORDS; i++) {
                 var record = new ProducerRecord<>(topic, "key " + i, "value " + i);
                 record.headers().add("number", Integer.toString(i).getBytes(StandardCharsets.UTF_8));
-                var _ = producer.send(record);
+                sent.add(producer.send(record));
             }
         }
+        NumberedRecords.await(sent);
     }
 
     /** All records with all that is to arrive with them; as the group that has the name of the topic. */

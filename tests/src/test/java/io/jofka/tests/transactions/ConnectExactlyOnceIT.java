@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Folders;
+import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
 import io.jofka.tests.tools.ConnectWorker;
 import io.jofka.tests.tools.KafkaProgram;
@@ -23,6 +24,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A source of Kafka Connect with {@code exactly.once.support=required}, whose worker and whose node are killed. */
 @Tag("cluster")
@@ -30,11 +32,15 @@ class ConnectExactlyOnceIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final int LINES = 2_000;
 
+    @RegisterExtension
+    static final SharedCluster SHARED = SharedCluster.common();
+
     @Test
     void eachLineIsThereOnce() throws IOException {
         assumeTrue(KafkaProgram.isThere(), "Kafka's programs are not there (tests/bench/prepare): they are not run");
         Path folder = Folders.temporary("connect-once");
-        try (TestCluster cluster = TestCluster.start("connect-once", 3)) {
+        TestCluster cluster = SHARED.get();
+        try {
             cluster.createTopic("lines", 1, 3, Map.of("min.insync.replicas", "2"));
             Path file = Files.createFile(folder.resolve("in"));
             List<String> seen = new ArrayList<>();
@@ -59,13 +65,7 @@ class ConnectExactlyOnceIT {
                 write(file, 1);
                 try (ConnectWorker second = worker(cluster, folder)) {
                     awaitLines(second, reader, seen, LINES + LINES / 2);
-                    int leader = cluster.node(1)
-                            .api()
-                            .get("/topics/lines/partitions/0")
-                            .orFail()
-                            .json()
-                            .get("leader")
-                            .asInt();
+                    int leader = cluster.leader("lines", 0);
                     cluster.node(leader).kill();
                     cluster.start(leader);
                     write(file, 2);

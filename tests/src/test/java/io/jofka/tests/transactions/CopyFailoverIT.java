@@ -4,6 +4,9 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.Background;
+import io.jofka.tests.harness.NumberedRecords;
+import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,27 +16,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * A program copies a topic in transactions, with the offsets that it has read, while each node is killed once and the
- * program fails three times. It goes on for {@code -Dseconds=}.
+ * program fails three times. It goes on for {@code -Dsoak.seconds=}.
  */
 @Tag("cluster")
 class CopyFailoverIT {
@@ -41,8 +46,11 @@ class CopyFailoverIT {
     private static final int PARTITIONS = 3;
     private static final int COPIES = 5;
 
-    private final AtomicBoolean full = new AtomicBoolean();
-    private final AtomicBoolean ended = new AtomicBoolean();
+    @RegisterExtension
+    static final SharedCluster SHARED = SharedCluster.common();
+
+    private final TestCluster cluster = SHARED.get();
+
     /** Makes the program fail within its next transaction. */
     private final AtomicBoolean fails = new AtomicBoolean();
 
@@ -64,23 +72,26 @@ class CopyFailoverIT {
         return new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer());
     }
 
-    private void write(String bootstrap) {
-        try (KafkaProducer<String, String> producer = producer(bootstrap, Map.of())) {
-            for (int i = 0; !full.get(); i++) {
-                int number = i;
-                var _ = producer.send(
-                        new ProducerRecord<>("in", i % PARTITIONS, null, Integer.toString(i)), (_, failure) -> {
-                            if (failure == null) {
-                                written.add(number);
-                            }
-                        });
+    /** The failure of the program that the test asks for. */
+    private static final class PlannedFailure extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
+    private void write(Background writer) throws Exception {
+        List<Future<RecordMetadata>> sent = new ArrayList<>();
+        try (KafkaProducer<String, String> producer = producer(cluster.bootstrap(), Map.of())) {
+            for (int i = 0; writer.running(); i++) {
+                sent.add(producer.send(new ProducerRecord<>("in", i % PARTITIONS, null, Integer.toString(i))));
+                written.add(i);
                 LockSupport.parkNanos(5_000_000);
             }
         }
+        NumberedRecords.await(sent);
     }
 
-    private void copy(String bootstrap) {
-        while (!ended.get()) {
+    private void copy(Background copier) {
+        String bootstrap = cluster.bootstrap();
+        while (copier.running()) {
             try (KafkaProducer<String, String> producer = producer(bootstrap, Map.of("transactional.id", "copier"));
                     KafkaConsumer<String, String> consumer = consumer(
                             bootstrap,
@@ -95,15 +106,15 @@ class CopyFailoverIT {
                                     10_000))) {
                 producer.initTransactions();
                 consumer.subscribe(List.of("in"));
-                while (!ended.get()) {
+                while (copier.running()) {
                     ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(200));
                     if (!records.isEmpty()) {
                         transact(producer, consumer, records);
                         transactions.incrementAndGet();
                     }
                 }
-            } catch (KafkaException failure) {
-                // as a program that ends and is started again
+            } catch (PlannedFailure | CommitFailedException failure) {
+                // the second means that its session has expired; it starts again, as a program would
                 restarts.incrementAndGet();
             }
         }
@@ -121,16 +132,9 @@ class CopyFailoverIT {
         }
         producer.sendOffsetsToTransaction(next, consumer.groupMetadata());
         if (fails.getAndSet(false)) {
-            throw new KafkaException("the program fails");
+            throw new PlannedFailure();
         }
-        for (boolean open = true; open; ) {
-            try {
-                producer.commitTransaction();
-                open = false;
-            } catch (TimeoutException unknown) {
-                // the client remembers the outcome that it has asked for
-            }
-        }
+        producer.commitTransaction();
     }
 
     private static List<Integer> copies(String bootstrap) {
@@ -138,37 +142,37 @@ class CopyFailoverIT {
                 .mapToObj(partition -> new TopicPartition("out", partition))
                 .toList();
         List<Integer> values = new ArrayList<>();
-        try (KafkaConsumer<String, String> consumer = consumer(bootstrap, Map.of())) {
+        try (KafkaConsumer<String, String> consumer = consumer(bootstrap, Map.of("max.poll.records", 100_000))) {
             consumer.assign(partitions);
             consumer.seekToBeginning(partitions);
             Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
-            while (partitions.stream().anyMatch(one -> consumer.position(one) < ends.getOrDefault(one, 0L))) {
+            Await.until(DEADLINE, "the reader reaches " + ends, () -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(one -> values.add(Integer.valueOf(one.value())));
-            }
+                return partitions.stream().allMatch(one -> consumer.position(one) >= ends.getOrDefault(one, 0L));
+            });
         }
         return values;
     }
 
     @Test
     void everyRecordIsCopiedOnceWhileNodesAreKilled() throws Exception {
-        try (TestCluster cluster = TestCluster.start("copy", 3)) {
+        try (Background writer = new Background();
+                Background copier = new Background()) {
             cluster.createTopic("in", PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
             cluster.createTopic("out", PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
-            Thread writer = Thread.ofPlatform().daemon().start(() -> write(cluster.bootstrap()));
-            Thread copier = Thread.ofPlatform().daemon().start(() -> copy(cluster.bootstrap()));
+            writer.start("writer", () -> write(writer));
+            copier.start("copier", () -> copy(copier));
             long end = System.nanoTime()
-                    + Duration.ofSeconds(Long.getLong("seconds", 0)).toNanos();
+                    + Duration.ofSeconds(Long.getLong("soak.seconds", 0)).toNanos();
             do {
-                killEach(cluster);
+                killEach(copier);
             } while (System.nanoTime() < end);
-            full.set(true);
-            writer.join();
-            Await.until(
+            writer.finish();
+            copier.await(
                     DEADLINE,
-                    "all records to be copied",
+                    () -> "all records to be copied",
                     () -> new HashSet<>(copies(cluster.bootstrap())).containsAll(written));
-            ended.set(true);
-            copier.join();
+            copier.finish();
             List<Integer> copied = copies(cluster.bootstrap());
             System.out.println(
                     copied.size() + " records in " + transactions + " transactions, " + restarts + " restarts");
@@ -176,15 +180,15 @@ class CopyFailoverIT {
         }
     }
 
-    private void killEach(TestCluster cluster) {
+    private void killEach(Background copier) {
         for (int node : cluster.ids()) {
             int before = transactions.get();
-            Await.until(DEADLINE, "more copies", () -> transactions.get() > before + COPIES);
+            copier.await(DEADLINE, () -> "more copies", () -> transactions.get() > before + COPIES);
             cluster.node(node).kill();
             fails.set(true);
             int during = transactions.get();
-            Await.until(DEADLINE, "copies without node " + node, () -> transactions.get() > during + COPIES);
-            cluster.start(node);
+            copier.await(DEADLINE, () -> "copies without node " + node, () -> transactions.get() > during + COPIES);
+            copier.slowWhile(() -> cluster.start(node));
             for (String topic : List.of("in", "out", "__transaction_state", "__consumer_offsets")) {
                 cluster.awaitInSync(topic, 3);
             }

@@ -9,26 +9,27 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 
 import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.Background;
+import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Three nodes, each killed once while a producer commits and aborts transactions over all partitions of a topic. */
 @Tag("cluster")
@@ -36,7 +37,10 @@ class TransactionFailoverIT {
     private static final Duration DEADLINE = Duration.ofSeconds(90);
     private static final int PARTITIONS = 6;
 
-    private final AtomicBoolean ended = new AtomicBoolean();
+    @RegisterExtension
+    static final SharedCluster SHARED = SharedCluster.common();
+
+    private final TestCluster cluster = SHARED.get();
     private final Set<Integer> committed = new ConcurrentSkipListSet<>();
     private final Set<Integer> aborted = new ConcurrentSkipListSet<>();
 
@@ -49,18 +53,13 @@ class TransactionFailoverIT {
         return producer;
     }
 
-    private void produce(String bootstrap) {
-        KafkaProducer<String, String> producer = producer(bootstrap);
-        for (int number = 0; !ended.get(); number++) {
-            try {
+    /** The client overcomes the loss of a node by itself, so any exception is a failure. */
+    private void produce(Background load) {
+        try (KafkaProducer<String, String> producer = producer(cluster.bootstrap())) {
+            for (int number = 0; load.running(); number++) {
                 transact(producer, number);
-            } catch (KafkaException failure) {
-                // the transaction may have any outcome; the next producer ends it
-                producer.close(Duration.ZERO);
-                producer = producer(bootstrap);
             }
         }
-        producer.close();
     }
 
     private void transact(KafkaProducer<String, String> producer, int number) {
@@ -73,15 +72,7 @@ class TransactionFailoverIT {
             aborted.add(number);
             return;
         }
-        boolean repeat = true;
-        while (repeat) {
-            try {
-                producer.commitTransaction();
-                repeat = false;
-            } catch (TimeoutException unknown) {
-                repeat = !ended.get();
-            }
-        }
+        producer.commitTransaction();
         committed.add(number);
     }
 
@@ -98,32 +89,37 @@ class TransactionFailoverIT {
             consumer.assign(partitions);
             consumer.seekToBeginning(partitions);
             Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
-            while (partitions.stream().anyMatch(one -> consumer.position(one) < ends.getOrDefault(one, 0L))) {
+            Await.until(DEADLINE, "the reader reaches " + ends, () -> {
                 for (ConsumerRecord<String, String> one : consumer.poll(Duration.ofMillis(100))) {
                     seen.merge(Integer.valueOf(one.value()), 1, Integer::sum);
                 }
-            }
+                return partitions.stream().allMatch(one -> consumer.position(one) >= ends.getOrDefault(one, 0L));
+            });
         }
         return seen;
     }
 
     @Test
     void transactionsStayWholeWhileNodesAreKilled() throws Exception {
-        try (TestCluster cluster = TestCluster.start("transactions", 3)) {
+        try (Background load = new Background()) {
             cluster.createTopic("transfers", PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
-            Thread load = Thread.ofPlatform().start(() -> produce(cluster.bootstrap()));
+            load.start("producer", () -> produce(load));
             for (int node : cluster.ids()) {
                 int before = committed.size();
-                Await.until(DEADLINE, "more transactions", () -> committed.size() > before + 20);
+                load.await(DEADLINE, () -> "more transactions", () -> committed.size() > before + 20);
                 cluster.node(node).kill();
                 int during = committed.size();
-                Await.until(DEADLINE, "transactions without node " + node, () -> committed.size() > during + 20);
-                cluster.start(node);
+                load.await(DEADLINE, () -> "transactions without node " + node, () -> committed.size() > during + 20);
+                load.slowWhile(() -> cluster.start(node));
                 cluster.awaitInSync("transfers", 3);
                 cluster.awaitInSync("__transaction_state", 3);
             }
-            ended.set(true);
-            load.join();
+            load.finish();
+            // a commit is acknowledged before its markers are written
+            Await.until(
+                    DEADLINE,
+                    "the last transaction is visible",
+                    () -> read(cluster.bootstrap()).getOrDefault(Collections.max(committed), 0) >= PARTITIONS);
             Map<Integer, Integer> seen = read(cluster.bootstrap());
             System.out.println(committed.size() + " committed, " + aborted.size() + " aborted");
             assertThat(committed.size(), greaterThan(100));
@@ -136,52 +132,45 @@ class TransactionFailoverIT {
     /** Clients that keep their epoch have to repeat the request over a new connection. */
     @Test
     void openTransactionIsCommittedByTheNextCoordinator() throws Exception {
-        try (TestCluster cluster = TestCluster.start("coordinator", 3)) {
-            cluster.createTopic("transfers", PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
-            try (KafkaProducer<String, String> producer = producer(cluster.bootstrap())) {
-                transact(producer, 1);
-                cluster.awaitInSync("__transaction_state", 3);
-                producer.beginTransaction();
-                for (int partition = 0; partition < PARTITIONS; partition++) {
-                    var _ = producer.send(new ProducerRecord<>("transfers", partition, null, "2"));
-                }
-                producer.flush();
-                int coordinator = cluster.node(1)
-                        .api()
-                        .get("/transactions/transfers")
-                        .orFail()
-                        .json()
-                        .path("coordinator")
-                        .asInt();
-                cluster.node(coordinator).kill();
-                producer.commitTransaction();
-                Await.until(
-                        DEADLINE,
-                        "the transaction to be visible",
-                        () -> read(cluster.bootstrap()).equals(Map.of(1, PARTITIONS, 2, PARTITIONS)));
+
+        cluster.createTopic("transfers", PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
+        try (KafkaProducer<String, String> producer = producer(cluster.bootstrap())) {
+            transact(producer, 1);
+            cluster.awaitInSync("__transaction_state", 3);
+            producer.beginTransaction();
+            for (int partition = 0; partition < PARTITIONS; partition++) {
+                var _ = producer.send(new ProducerRecord<>("transfers", partition, null, "2"));
             }
+            producer.flush();
+            int coordinator = cluster.coordinator("/transactions/transfers");
+            cluster.node(coordinator).kill();
+            producer.commitTransaction();
+            Await.until(
+                    DEADLINE,
+                    "the transaction to be visible",
+                    () -> read(cluster.bootstrap()).equals(Map.of(1, PARTITIONS, 2, PARTITIONS)));
+            cluster.start(coordinator);
         }
     }
 
     @Test
     void openTransactionIsCommittedAfterARestartOfAllNodes() throws Exception {
-        try (TestCluster cluster = TestCluster.start("restarted", 3)) {
-            cluster.createTopic("transfers", PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
-            try (KafkaProducer<String, String> producer = producer(cluster.bootstrap())) {
-                producer.beginTransaction();
-                for (int partition = 0; partition < PARTITIONS; partition++) {
-                    var _ = producer.send(new ProducerRecord<>("transfers", partition, null, "1"));
-                }
-                producer.flush();
-                cluster.ids().forEach(id -> cluster.node(id).kill());
-                cluster.startAll();
-                producer.commitTransaction();
-                transact(producer, 2);
-                Await.until(
-                        DEADLINE,
-                        "both transactions to be visible",
-                        () -> read(cluster.bootstrap()).equals(Map.of(1, PARTITIONS, 2, PARTITIONS)));
+
+        cluster.createTopic("transfers", PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
+        try (KafkaProducer<String, String> producer = producer(cluster.bootstrap())) {
+            producer.beginTransaction();
+            for (int partition = 0; partition < PARTITIONS; partition++) {
+                var _ = producer.send(new ProducerRecord<>("transfers", partition, null, "1"));
             }
+            producer.flush();
+            cluster.killAll();
+            cluster.startAll();
+            producer.commitTransaction();
+            transact(producer, 2);
+            Await.until(
+                    DEADLINE,
+                    "both transactions to be visible",
+                    () -> read(cluster.bootstrap()).equals(Map.of(1, PARTITIONS, 2, PARTITIONS)));
         }
     }
 }

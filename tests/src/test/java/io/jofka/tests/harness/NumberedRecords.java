@@ -1,4 +1,4 @@
-package io.jofka.tests.experiments;
+package io.jofka.tests.harness;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,13 +17,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Numbered records by Kafka's own clients. */
-final class Records {
+/** Writes and reads numbered records with Kafka's Java clients. */
+public final class NumberedRecords {
     private static final Duration DEADLINE = Duration.ofSeconds(90);
 
-    private Records() {}
+    private NumberedRecords() {}
 
-    static KafkaProducer<String, String> producer(String bootstrap, String acks) {
+    public static KafkaProducer<String, String> producer(String bootstrap, String acks) {
         return new KafkaProducer<>(
                 Map.of(
                         "bootstrap.servers",
@@ -45,7 +45,7 @@ final class Records {
     }
 
     /** Sends the numbers {@code from} to before {@code end} as values, without waiting. */
-    static List<Future<RecordMetadata>> send(
+    public static List<Future<RecordMetadata>> send(
             KafkaProducer<String, String> producer, String topic, int from, int end, String fill) {
         return IntStream.range(from, end)
                 .mapToObj(i -> producer.send(new ProducerRecord<>(topic, Integer.toString(i), i + ":" + fill)))
@@ -53,14 +53,14 @@ final class Records {
     }
 
     /** Waits until all are acknowledged. */
-    static void await(List<Future<RecordMetadata>> sent) throws InterruptedException, ExecutionException {
+    public static void await(List<Future<RecordMetadata>> sent) throws InterruptedException, ExecutionException {
         for (Future<RecordMetadata> one : sent) {
             one.get();
         }
     }
 
     /** The numbers in the topic; fails on one that is there twice, and when no more come before the end. */
-    static BitSet read(String bootstrap, String topic, int partitions) {
+    public static BitSet read(String bootstrap, String topic, int partitions) {
         BitSet numbers = new BitSet();
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
                 Map.of("bootstrap.servers", bootstrap, "enable.auto.commit", false),
@@ -91,7 +91,7 @@ final class Records {
         return numbers;
     }
 
-    static BitSet numbers(int end) {
+    public static BitSet numbers(int end) {
         BitSet numbers = new BitSet();
         numbers.set(0, end);
         return numbers;

@@ -1,0 +1,55 @@
+package io.jofka.tests.launcher;
+
+import io.jofka.tests.harness.Commands;
+import io.jofka.tests.harness.Folders;
+import io.jofka.tests.harness.NodeProcess;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A copy of the checkout's launcher that runs the build under test. In the checkout itself it would start Maven, and replace
+ * the jars that other tests are using.
+ */
+final class Checkout {
+    private static final Duration DEADLINE = Duration.ofMinutes(6);
+
+    private final Path home;
+
+    Checkout(Path home) {
+        this.home = home;
+        Path root = Folders.root();
+        try {
+            Path built = Files.createDirectories(home.resolve(".jofka"));
+            Files.copy(root.resolve("jofka"), launcher(), StandardCopyOption.COPY_ATTRIBUTES);
+            Files.createSymbolicLink(home.resolve("deploy"), root.resolve("deploy"));
+            Files.createSymbolicLink(built.resolve("dist"), NodeProcess.jar().resolveSibling(""));
+            Files.createSymbolicLink(built.resolve("cli"), root.resolve("sdk-java/cli/target"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    Path launcher() {
+        return home.resolve("jofka");
+    }
+
+    /** Runs a command in the folder of the launcher. */
+    Commands.Result run(List<String> command) {
+        Map<String, String> environment = Map.of(
+                "JAVA_HOME",
+                System.getProperty("java.home"),
+                "JOFKA_AS_BUILT",
+                "1",
+                "JOFKA_HEAP",
+                "256m",
+                "JOFKA_OPTS",
+                String.join(" ", NodeProcess.quickStart()));
+        return Commands.run(DEADLINE, command, new byte[0], environment, home);
+    }
+}
