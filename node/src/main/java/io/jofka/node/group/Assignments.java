@@ -1,5 +1,6 @@
 package io.jofka.node.group;
 
+import io.jofka.node.common.TopicPartition;
 import io.jofka.node.group.Assignor.Candidate;
 import io.jofka.node.group.GroupRecord.ConsumerGroup;
 import io.jofka.node.group.GroupRecord.Current;
@@ -13,8 +14,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /**
  * Assigns the partitions of consumer groups (KIP-848): computes the target assignment and moves each member towards it.
@@ -70,6 +73,16 @@ final class Assignments {
         Map<UUID, Topic> subscribed = new HashMap<>();
         group.members().forEach(member -> subscribed.putAll(subscriptions.of(member.self(), topics)));
         return subscribed;
+    }
+
+    /** Partitions of the topics that members subscribe to; all partitions if a subscription cannot be read. */
+    Predicate<TopicPartition> inUse(GroupTopics topics, Group group) {
+        boolean unknown = group.members().stream()
+                .map(GroupMember::self)
+                .anyMatch(member -> member.type() == GroupType.CLASSIC
+                        && ClassicMemberDecisions.subscription(member, topics).isEmpty());
+        Set<UUID> subscribed = subscribed(topics, group).keySet();
+        return partition -> unknown || subscribed.contains(partition.topicId());
     }
 
     /** Whether subscribed topics were created or deleted, or got partitions, since the last target assignment. */

@@ -9,10 +9,14 @@ import io.jofka.node.group.GroupRecord.Member;
 import io.jofka.node.group.GroupRequest.ClassicHeartbeat;
 import io.jofka.node.group.GroupRequest.JoinGroup;
 import io.jofka.node.group.GroupRequest.SyncGroup;
+import io.jofka.node.shard.Topics.Topic;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** Handles JoinGroup, SyncGroup and Heartbeat requests of classic groups. */
 final class ClassicDecisions {
@@ -24,13 +28,6 @@ final class ClassicDecisions {
 
     /** @param id of the member, which is already in the group or joins it now */
     void join(Step step, long ticket, JoinGroup request, Group group, String id) {
-        if (!fits(group, request, id)) {
-            step.refuse(
-                    ticket,
-                    Fault.INCONSISTENT_GROUP_PROTOCOL,
-                    "The members have no common assignor, or the protocol type differs");
-            return;
-        }
         Optional<Member> known = group.member(id).map(GroupMember::self);
         Member self = self(request, id, step.topics);
         GroupState state = group.state();
@@ -55,10 +52,6 @@ final class ClassicDecisions {
 
     /** A static member rejoins with a new member id, which causes no rebalance unless something else has changed. */
     void comeBack(Step step, long ticket, JoinGroup request, Group group, GroupMember old) {
-        if (!fits(group, request, old.id())) {
-            step.refuse(ticket, Fault.INCONSISTENT_GROUP_PROTOCOL, "The members have no common assignor");
-            return;
-        }
         List<String> topics = old.self().topics();
         String protocol = ClassicRebalance.head(group).protocol();
         String id = request.freshMember();
@@ -93,19 +86,6 @@ final class ClassicDecisions {
         member.presence.lateAtMs = MemberTimers.NEVER;
     }
 
-    /** Whether the member has the protocol type of the others and shares an assignor with all of them. */
-    private static boolean fits(Group group, JoinGroup request, String id) {
-        List<GroupMember> others = group.members().stream()
-                .filter(member -> !member.id().equals(id))
-                .toList();
-        return others.isEmpty()
-                || (ClassicRebalance.head(group).protocolType().equals(request.protocolType())
-                        && request.protocols().stream()
-                                .anyMatch(protocol -> others.stream()
-                                        .allMatch(other -> ClassicRebalance.names(other.self())
-                                                .contains(protocol.name()))));
-    }
-
     /** The member as it describes itself. Its topics are known only if the protocol type is {@code consumer}. */
     static Member self(JoinGroup request, String id, GroupTopics topics) {
         List<String> subscribed = request.protocolType().equals(ConsumerGroup.PROTOCOL_TYPE)
@@ -132,8 +112,11 @@ final class ClassicDecisions {
 
     void sync(Step step, long ticket, SyncGroup request, Group group, GroupMember member) {
         ClassicGroup head = ClassicRebalance.head(group);
-        Optional<GroupRefusal> refusal = generation(head, member, request.generation())
-                .or(() -> protocol(request, head.protocolType(), head.protocol()));
+        boolean checksProtocol =
+                request.generation() == head.epoch() && !head.protocol().isEmpty();
+        Optional<GroupRefusal> refusal = protocol(request, head.protocolType(), head.protocol())
+                .filter(_ -> checksProtocol)
+                .or(() -> generation(head, member, request.generation()));
         if (refusal.isPresent()) {
             refusal.get().answer(step, ticket);
             return;
@@ -155,10 +138,11 @@ final class ClassicDecisions {
     /**
      * Whether topics have more or fewer partitions than at the last assignment; the latter if a topic was deleted and
      * created again. A leader starts a rebalance for changes that it sees, but a static leader that returns sees only
-     * later ones: it must rejoin once more for what changed while it was away.
+     * later ones: it must rejoin once more for what changed while it was away. If the topics have never changed, its
+     * assignor has left partitions out on purpose.
      */
     private static boolean hasOtherPartitions(Group group, GroupTopics topics) {
-        Set<String> subscribed = new HashSet<>();
+
         Set<TopicPartition> assigned = new HashSet<>();
         for (GroupMember member : group.members()) {
             Optional<Assignment> assignment =
@@ -167,10 +151,14 @@ final class ClassicDecisions {
                 return false;
             }
             assigned.addAll(assignment.get().partitions().toList());
-            subscribed.addAll(member.self().topics());
+        }
+        List<Topic> subscribed = ClassicRebalance.subscribed(group, topics);
+        if (group.initialTopics.equals(OptionalLong.of(Subscriptions.hash(subscribed)))) {
+            // the leader may not have known a new topic yet
+            Set<UUID> known = assigned.stream().map(TopicPartition::topicId).collect(Collectors.toSet());
+            return subscribed.stream().anyMatch(topic -> !known.contains(topic.id()));
         }
         return subscribed.stream()
-                .flatMap(name -> topics.named(name).stream())
                 .anyMatch(topic -> !assigned.contains(new TopicPartition(topic.id(), topic.partitions() - 1))
                         || assigned.contains(new TopicPartition(topic.id(), topic.partitions())));
     }

@@ -8,7 +8,6 @@ import io.jofka.node.group.GroupRecord.ConsumerGroup;
 import io.jofka.node.group.GroupRecord.Current;
 import io.jofka.node.group.GroupRecord.Member;
 import io.jofka.node.group.GroupRequest.ClassicHeartbeat;
-import io.jofka.node.group.GroupRequest.JoinGroup;
 import io.jofka.node.group.GroupRequest.SyncGroup;
 import io.jofka.node.shard.PartitionSet;
 import java.util.List;
@@ -30,11 +29,9 @@ final class ClassicMemberDecisions {
      * @param self the member as it describes itself now
      * @param old the member as known so far, perhaps with another id; empty: it is new
      */
-    void join(Step step, long ticket, JoinGroup request, Group group, Member self, Optional<GroupMember> old) {
+    void join(Step step, long ticket, Group group, Member self, Optional<GroupMember> old) {
         Optional<Subscription> subscription = subscription(self, step.topics);
-        if (!request.protocolType().equals(ConsumerGroup.PROTOCOL_TYPE)
-                || subscription.isEmpty()
-                || AssignmentConversion.assignsForItself(self)) {
+        if (subscription.isEmpty() || AssignmentConversion.assignsForItself(self)) {
             step.refuse(
                     ticket,
                     Fault.INCONSISTENT_GROUP_PROTOCOL,

@@ -55,20 +55,48 @@ final class ClassicProtocol {
                     "The session timeout must be between " + settings.minSessionTimeoutMs() + " and "
                             + settings.maxSessionTimeoutMs() + " ms");
         }
-        return request.protocolType().isEmpty() || request.protocols().isEmpty()
-                ? MemberValidation.refusal(
-                        Fault.INCONSISTENT_GROUP_PROTOCOL, "A member needs a protocol type and an assignor")
-                : Optional.empty();
+        return Optional.empty();
+    }
+
+    /** Why the caller cannot be in one group with the members. It learns this before it gets a member id. */
+    private static Optional<GroupRefusal> misfit(JoinGroup request, Group group, String id) {
+        Fault fault = Fault.INCONSISTENT_GROUP_PROTOCOL;
+        if (request.protocolType().isEmpty() || request.protocols().isEmpty()) {
+            return MemberValidation.refusal(fault, "A member needs a protocol type and an assignor");
+        }
+        if (group.members().isEmpty()) {
+            return Optional.empty();
+        }
+        String type = group.head().orElseThrow().protocolType();
+        if (!type.equals(request.protocolType())) {
+            return MemberValidation.refusal(fault, "The members use the protocol type '" + type + "'");
+        }
+        return StreamsAssignments.refusal(group, fault)
+                .or(() -> isCoordinated(group) || sharesAssignor(request, group, id)
+                        ? Optional.empty()
+                        : MemberValidation.refusal(fault, "The members have no common assignor"));
+    }
+
+    private static boolean sharesAssignor(JoinGroup request, Group group, String id) {
+        return request.protocols().stream()
+                .anyMatch(protocol -> group.members().stream()
+                        .allMatch(other -> other.id().equals(id)
+                                || ClassicRebalance.names(other.self()).contains(protocol.name())));
     }
 
     private void join(Step step, long ticket, JoinGroup request, Group group) {
         Optional<GroupMember> instance = request.instance().flatMap(group::instance);
         boolean isKnown = group.member(request.member()).isPresent();
-        if (request.member().isEmpty() && instance.isPresent()) {
+        Optional<GroupRefusal> refusal = group.exists() || request.member().isEmpty()
+                ? misfit(request, group, instance.map(GroupMember::id).orElse(request.member()))
+                : MemberValidation.unknown(request.member());
+        if (refusal.isEmpty() && request.member().isEmpty() && instance.isPresent()) {
             enter(step, ticket, request, group, request.freshMember(), instance);
             return;
         }
-        Optional<GroupRefusal> refusal = MemberValidation.instance(group, request.member(), request.instance());
+        if (refusal.isEmpty() && !request.member().isEmpty()) {
+            refusal = MemberValidation.instance(group, request.member(), request.instance());
+        }
         if (refusal.isEmpty() && !isKnown) {
             refusal = request.member().isEmpty() || group.expected.containsKey(request.member())
                     ? MemberReplacement.tooMany(group, settings)
@@ -102,14 +130,10 @@ final class ClassicProtocol {
     }
 
     private void enter(Step step, long ticket, JoinGroup request, Group group, String id, Optional<GroupMember> known) {
-        Optional<GroupRefusal> other = StreamsAssignments.refusal(group, Fault.INCONSISTENT_GROUP_PROTOCOL);
-        if (other.isPresent()) {
-            other.get().answer(step, ticket);
-            return;
-        }
+
         StreamsAssignments.end(step, group);
         if (isCoordinated(group) && !group.members().isEmpty()) {
-            mixed.join(step, ticket, request, group, ClassicDecisions.self(request, id, step.topics), known);
+            mixed.join(step, ticket, group, ClassicDecisions.self(request, id, step.topics), known);
         } else if (known.isPresent() && !known.get().id().equals(id)) {
             classic.comeBack(step, ticket, request, group, known.get());
         } else {
@@ -151,22 +175,13 @@ final class ClassicProtocol {
             Optional<String> instance,
             BiConsumer<Group, GroupMember> serve) {
         Optional<Group> group = step.shard.group(request.group());
-        stranger(group, id, instance)
+        group.map(found -> MemberValidation.member(found, GroupType.CLASSIC, id, instance))
+                .orElseGet(() -> MemberValidation.unknown(id))
                 .ifPresentOrElse(
                         refusal -> refusal.answer(step, ticket),
                         () -> serve.accept(
                                 group.orElseThrow(),
                                 group.orElseThrow().member(id).orElseThrow()));
-    }
-
-    /** Why the caller is not a classic member of the group; empty: it is one. */
-    private static Optional<GroupRefusal> stranger(Optional<Group> group, String id, Optional<String> instance) {
-        return group.flatMap(found -> MemberValidation.instance(found, id, instance))
-                .or(() -> group.flatMap(found -> found.member(id))
-                                .filter(member -> member.self().type() == GroupType.CLASSIC)
-                                .isPresent()
-                        ? Optional.empty()
-                        : MemberValidation.unknown(id));
     }
 
     void leave(Step step, long ticket, LeaveGroup request) {

@@ -11,11 +11,13 @@ import io.jofka.node.group.GroupRequest.MemberAssignment;
 import io.jofka.node.group.GroupRequest.Protocol;
 import io.jofka.node.shard.ImmutableBytes;
 import io.jofka.node.shard.PartitionSet;
+import io.jofka.node.shard.Topics.Topic;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
@@ -128,6 +130,9 @@ final class ClassicRebalance {
             step.shard.wake(group, group.gatheredByMs);
             return;
         }
+        if (group.gatherUntilMs != MemberTimers.NEVER) {
+            group.initialTopics = OptionalLong.of(Subscriptions.hash(subscribed(group, step.topics)));
+        }
         group.gatheredByMs = MemberTimers.NEVER;
         group.gatherUntilMs = MemberTimers.NEVER;
         ClassicGroup head = new ClassicGroup(
@@ -146,6 +151,15 @@ final class ClassicRebalance {
                 isDue(step, group, member);
             }
         }
+    }
+
+    /** The existing topics that members subscribe to. */
+    static List<Topic> subscribed(Group group, GroupTopics topics) {
+        return group.members().stream()
+                .flatMap(member -> member.self().topics().stream())
+                .distinct()
+                .flatMap(name -> topics.named(name).stream())
+                .toList();
     }
 
     /** The member must request its assignment within its rebalance timeout. */

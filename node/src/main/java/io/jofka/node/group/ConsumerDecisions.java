@@ -47,9 +47,7 @@ final class ConsumerDecisions {
             return MemberValidation.refusal(
                     Fault.INVALID_PARAMETER, "The member id is empty, or the member epoch is below -2");
         }
-        if (request.rebalanceTimeoutMs().orElse(1) < 1) {
-            return MemberValidation.refusal(Fault.INVALID_PARAMETER, "The rebalance timeout must be above 0 ms");
-        }
+
         int session = request.sessionTimeoutMs().orElse(settings.minSessionTimeoutMs());
         if (session < settings.minSessionTimeoutMs() || session > settings.maxSessionTimeoutMs()) {
             return MemberValidation.refusal(
@@ -109,7 +107,7 @@ final class ConsumerDecisions {
         if (sameInstance.isPresent()
                 && !sameInstance.get().id().equals(request.member())
                 && sameInstance.get().self().type() == GroupType.CONSUMER
-                && sameInstance.get().current().epoch() != ConsumerHeartbeat.LEAVE_FOR_A_WHILE) {
+                && !sameInstance.get().isAway()) {
             return MemberValidation.refusal(
                     Fault.UNRELEASED_INSTANCE_ID,
                     "Member '" + sameInstance.get().id() + "' uses this instance id and has not left");
@@ -124,16 +122,11 @@ final class ConsumerDecisions {
 
     private void live(Step step, long ticket, ConsumerHeartbeat request) {
         Optional<Group> found = step.shard.group(request.group());
-        Optional<GroupRefusal> refusal =
-                found.flatMap(group -> MemberValidation.instance(group, request.member(), request.instance()));
-        Optional<GroupMember> known = found.flatMap(group -> group.member(request.member()))
-                .filter(member -> member.self().type() == GroupType.CONSUMER);
-        if (refusal.isEmpty()) {
-            refusal = known.isEmpty()
-                    ? MemberValidation.unknown(request.member())
-                    : MemberValidation.fenced(known.get().current(), request.epoch(), request.owned())
-                            .or(() -> matchesNothing(step, known.get().self(), request));
-        }
+        Optional<GroupMember> known = found.flatMap(group -> group.member(request.member()));
+        Optional<GroupRefusal> refusal = MemberValidation.heartbeats(
+                        found, GroupType.CONSUMER, request.member(), request.instance())
+                .or(() -> MemberValidation.fenced(known.orElseThrow().current(), request.epoch(), request.owned()))
+                .or(() -> matchesNothing(step, known.orElseThrow().self(), request));
         if (refusal.isPresent()) {
             refusal.get().answer(step, ticket);
             return;
@@ -188,9 +181,8 @@ final class ConsumerDecisions {
     private void leave(Step step, long ticket, ConsumerHeartbeat request) {
         Optional<Group> found = step.shard.group(request.group());
         Optional<GroupMember> known = found.flatMap(group -> group.member(request.member()));
-        Optional<GroupRefusal> refusal = found.flatMap(
-                        group -> MemberValidation.instance(group, request.member(), request.instance()))
-                .or(() -> known.isEmpty() ? MemberValidation.unknown(request.member()) : Optional.empty());
+        Optional<GroupRefusal> refusal =
+                MemberValidation.heartbeats(found, GroupType.CONSUMER, request.member(), request.instance());
         if (refusal.isPresent()) {
             refusal.get().answer(step, ticket);
             return;

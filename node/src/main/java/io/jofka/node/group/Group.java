@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -62,6 +63,8 @@ final class Group {
     long gatheredByMs = MemberTimers.NEVER;
     /** Classic groups: the latest end of the initial delay; never: there is none. */
     long gatherUntilMs = MemberTimers.NEVER;
+    /** Classic groups: hash of the subscribed topics when the first members joined; empty: this coordinator does not know. */
+    OptionalLong initialTopics = OptionalLong.empty();
     /** Member ids given to clients that must rejoin with them, and when each id expires. */
     final Map<String, Long> expected = new TreeMap<>();
     /** When a change of members or topics last changed the target assignment. */
@@ -138,13 +141,12 @@ final class Group {
         return owners.getOrDefault(partition, member).equals(member);
     }
 
-    /** Whether there is more to the group than clients that are expected to rejoin. */
     boolean exists() {
-        return head != null || !members.isEmpty() || !offsets.isEmpty() || !pending.isEmpty();
+        return head != null || !members.isEmpty() || !offsets.isEmpty() || !pending.isEmpty() || !expected.isEmpty();
     }
 
     boolean isGone() {
-        return !exists() && topology == null && expected.isEmpty() && looseCurrents.isEmpty() && looseTargets.isEmpty();
+        return !exists() && topology == null && looseCurrents.isEmpty() && looseTargets.isEmpty();
     }
 
     GroupState state() {
@@ -160,6 +162,13 @@ final class Group {
         return state;
     }
 
+    /** As in Kafka, a group is not shown as stable while a static member of the Kafka protocol is away. */
+    GroupState shownState() {
+        boolean waits = state() == GroupState.STABLE
+                && members.values().stream().anyMatch(member -> member.isAway() && !member.isRest());
+        return waits ? GroupState.RECONCILING : state();
+    }
+
     private GroupState state(Head coordinated) {
         if (members.isEmpty()) {
             return GroupState.EMPTY;
@@ -170,8 +179,7 @@ final class Group {
 
     private static boolean isSettled(GroupMember member, Head coordinated) {
         Current current = member.current();
-        boolean away = current.epoch() == GroupRequest.ConsumerHeartbeat.LEAVE_FOR_A_WHILE;
-        return away
+        return member.isAway()
                 || (current.epoch() == coordinated.assignmentEpoch()
                         && current.revoking().isEmpty()
                         && current.assigned().equals(member.target()));

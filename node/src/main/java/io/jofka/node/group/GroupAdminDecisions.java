@@ -16,11 +16,11 @@ import io.jofka.node.group.GroupRequest.ListGroups;
 import io.jofka.node.group.GroupRequest.Protocol;
 import io.jofka.node.group.streams.TaskAssignor;
 import io.jofka.node.shard.ImmutableBytes;
+import io.jofka.node.shard.PartitionSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.UUID;
+import java.util.function.Predicate;
 
 /** Handles administrative requests: list, describe and delete groups, and delete offsets. */
 final class GroupAdminDecisions {
@@ -35,7 +35,7 @@ final class GroupAdminDecisions {
                 ticket,
                 new GroupAnswer.Listing(step.shard.groups().stream()
                         .filter(Group::exists)
-                        .map(group -> new Listed(group.id(), type(group), group.state(), protocolType(group)))
+                        .map(group -> new Listed(group.id(), type(group), group.shownState(), protocolType(group)))
                         .filter(listed ->
                                 request.states().isEmpty() || request.states().contains(listed.state()))
                         .filter(listed ->
@@ -73,7 +73,7 @@ final class GroupAdminDecisions {
                 new Description(
                         id,
                         type(group),
-                        group.state(),
+                        group.shownState(),
                         group.epoch(),
                         group.head().map(Head::assignmentEpoch).orElse(0),
                         protocolType(group),
@@ -93,8 +93,7 @@ final class GroupAdminDecisions {
                 member.current().epoch(),
                 member.self().topics(),
                 TopicScope.expression(member.self().pattern()),
-                StreamsAssignments.partitions(
-                        step.topics, group, member.current().assigned()),
+                StreamsAssignments.partitions(step.topics, group, shownAssignment(member)),
                 StreamsAssignments.partitions(step.topics, group, member.target()),
                 member.self().protocols().stream()
                         .filter(known -> known.name().equals(protocol))
@@ -102,6 +101,13 @@ final class GroupAdminDecisions {
                         .findFirst()
                         .orElse(ImmutableBytes.EMPTY),
                 member.current().assignment());
+    }
+
+    /** As in Kafka, consumers are shown with the partitions that they still have to revoke. */
+    private static PartitionSet shownAssignment(GroupMember member) {
+        return member.isRest() || member.self().type() == GroupType.STREAMS
+                ? member.current().assigned()
+                : member.current().assigned().plus(member.current().revoking());
     }
 
     void delete(Step step, long ticket, DeleteGroup request) {
@@ -114,6 +120,7 @@ final class GroupAdminDecisions {
                     Fault.NON_EMPTY_GROUP,
                     "The group has " + group.get().members().size() + " members");
         } else {
+            group.get().expected.clear();
             List.copyOf(group.get().offsets().values()).forEach(offset -> step.remove(offset.key()));
             group.get().pending().forEach(offset -> step.remove(offset.key()));
             group.get().topology().ifPresent(_ -> step.remove(new GroupKey.OfTopology(request.group())));
@@ -136,15 +143,19 @@ final class GroupAdminDecisions {
             step.refuse(ticket, Fault.NON_EMPTY_GROUP, "The group has members whose subscriptions are unknown");
             return;
         }
-        Set<UUID> inUse = assignments.subscribed(step.topics, group).keySet();
+        Predicate<TopicPartition> inUse = assignments.inUse(step.topics, group);
         List<Optional<Fault>> results = new ArrayList<>();
         for (TopicPartition partition : request.partitions()) {
-            boolean subscribed = inUse.contains(partition.topicId());
+            boolean subscribed = inUse.test(partition);
+            if (!subscribed) {
+                PendingOffsets.overtake(step, group.id(), partition);
+            }
             if (!subscribed && group.offsets().containsKey(partition)) {
                 step.remove(new GroupKey.OfOffset(group.id(), partition));
             }
             results.add(subscribed ? Optional.of(Fault.GROUP_SUBSCRIBED_TO_TOPIC) : Optional.empty());
         }
+        step.keepGroup(group.id());
         step.done(ticket, new GroupAnswer.DeletedOffsets(results));
     }
 

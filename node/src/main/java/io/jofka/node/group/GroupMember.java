@@ -1,9 +1,12 @@
 package io.jofka.node.group;
 
+import io.jofka.node.common.TopicPartition;
 import io.jofka.node.group.GroupRecord.Current;
 import io.jofka.node.group.GroupRecord.Member;
 import io.jofka.node.shard.ImmutableBytes;
 import io.jofka.node.shard.PartitionSet;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * A member of a group: its stored state, and its timers, which only the current coordinator knows and which may be
@@ -13,6 +16,9 @@ final class GroupMember {
     private Member self;
     private Current current;
     private PartitionSet target = PartitionSet.NONE;
+    /** For each partition that the member owns or has to revoke, the epoch since which it has had it (KIP-1251). */
+    private Map<TopicPartition, Integer> ownedSince = Map.of();
+
     final MemberTimers presence = new MemberTimers();
     /** Of a member of a streams group. */
     final RestoredTasks restored = new RestoredTasks();
@@ -42,8 +48,29 @@ final class GroupMember {
         return current;
     }
 
+    /** Where compaction has removed the records in between, the member's partitions date from its previous epoch. */
     void replay(Current record) {
+        boolean follows = record.epoch() == current.epoch() || record.previousEpoch() == current.epoch();
+        Map<TopicPartition, Integer> since = new HashMap<>();
+        for (TopicPartition partition : record.assigned().plus(record.revoking())) {
+            since.put(partition, follows ? ownedSince.getOrDefault(partition, record.epoch()) : record.previousEpoch());
+        }
+        ownedSince = since;
         current = record;
+    }
+
+    /** Whether the member has had the partition without interruption since this epoch. */
+    boolean hasOwnedSince(int epoch, TopicPartition partition) {
+        return ownedSince.containsKey(partition) && ownedSince.get(partition) <= epoch;
+    }
+
+    boolean isRest() {
+        return self.client().isRest();
+    }
+
+    /** Whether it is a static member that has left for a while. */
+    boolean isAway() {
+        return current.epoch() == GroupRequest.ConsumerHeartbeat.LEAVE_FOR_A_WHILE;
     }
 
     PartitionSet target() {

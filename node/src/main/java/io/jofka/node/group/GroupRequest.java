@@ -23,8 +23,18 @@ public sealed interface GroupRequest<A extends GroupAnswer> {
      */
     String group();
 
-    /** The client id and address of the caller, for descriptions. */
-    record Client(String id, String host) {}
+    /** The client id and address of the caller. The address of a Kafka client begins with a slash. */
+    record Client(String id, String host) {
+        private static final String REST = "rest";
+
+        public static Client rest(String host) {
+            return new Client(REST, host);
+        }
+
+        boolean isRest() {
+            return id.equals(REST) && !host.startsWith("/");
+        }
+    }
 
     /**
      * A member of the consumer protocol (KIP-848) or of REST joins, stays alive, or leaves.

@@ -2,7 +2,9 @@ package io.jofka.node.group;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.group.GroupRecord.ClassicGroup;
+import io.jofka.node.group.GroupRecord.ConsumerGroup;
 import io.jofka.node.group.GroupRecord.Current;
+import io.jofka.node.group.GroupRecord.StreamsGroup;
 import io.jofka.node.group.GroupRequest.CommitOffsets;
 import io.jofka.node.group.GroupRequest.FetchOffsets;
 import io.jofka.node.shard.PartitionSet;
@@ -23,12 +25,14 @@ final class MemberValidation {
             return Optional.empty();
         }
         if (group.isEmpty()) {
-            return refusal(Fault.ILLEGAL_GENERATION, "Group '" + request.group() + "' no longer exists");
+            return refusal(Fault.GROUP_ID_NOT_FOUND, "Group '" + request.group() + "' no longer exists");
         }
         if (anonymous) {
             return refusal(Fault.UNKNOWN_MEMBER_ID, "The group has members, and only they can commit offsets");
         }
-        Optional<GroupRefusal> fenced = instance(group.get(), request.member(), request.instance());
+        boolean classic = group.get().head().orElse(null) instanceof ClassicGroup;
+        Optional<GroupRefusal> fenced =
+                instance(group.get(), request.member(), request.instance().filter(_ -> classic));
         if (fenced.isPresent()) {
             return fenced;
         }
@@ -36,12 +40,46 @@ final class MemberValidation {
         if (member.isEmpty()) {
             return unknown(request.member());
         }
+        if (commitsByPartition(member.get(), request.epoch())) {
+            return Optional.empty();
+        }
         return epoch(group.get(), member.get(), request.epoch())
                 .or(() -> group.get().state() == GroupState.COMPLETING_REBALANCE && !inTransaction
                         ? refusal(
                                 Fault.REBALANCE_IN_PROGRESS,
                                 "The group is rebalancing: its new assignment is not known yet")
                         : Optional.empty());
+    }
+
+    /** Whether a Kafka client commits with an older member epoch, which is valid for some partitions (KIP-1251). */
+    static boolean commitsByPartition(GroupMember member, int epoch) {
+        return member.self().type() != GroupType.CLASSIC
+                && !member.isRest()
+                && epoch < member.current().epoch();
+    }
+
+    /** Checks the sender of a heartbeat of the consumer or streams protocol that does not join. */
+    static Optional<GroupRefusal> heartbeats(
+            Optional<Group> group, GroupType type, String member, Optional<String> instance) {
+        // a group turns classic when its last other member expires: that member must learn that it can join again
+        boolean fits = group.flatMap(Group::head)
+                .filter(head -> head.protocolType()
+                        .equals(type == GroupType.STREAMS ? StreamsGroup.PROTOCOL_TYPE : ConsumerGroup.PROTOCOL_TYPE))
+                .isPresent();
+        if (!fits) {
+            return refusal(Fault.GROUP_ID_NOT_FOUND, "There is no group of this protocol with this id");
+        }
+        return member(group.orElseThrow(), type, member, instance);
+    }
+
+    /** Why the caller is not a member that uses this protocol; empty: it is one. */
+    static Optional<GroupRefusal> member(Group group, GroupType type, String member, Optional<String> instance) {
+        return instance(group, member, instance)
+                .or(() -> group.member(member)
+                                .filter(known -> known.self().type() == type)
+                                .isPresent()
+                        ? Optional.empty()
+                        : unknown(member));
     }
 
     /** Checks the member only if the coordinator assigns partitions: in other groups, any caller can read offsets. */
@@ -73,9 +111,12 @@ final class MemberValidation {
                 : refusal(Fault.FENCED_MEMBER_EPOCH, "The member epoch is " + current.epoch() + ", not " + epoch);
     }
 
-    /** Rejects a static member that another one has replaced. */
+    /** Rejects an instance id that the group does not have, and a static member that another one has replaced. */
     static Optional<GroupRefusal> instance(Group group, String member, Optional<String> instance) {
         Optional<GroupMember> known = instance.flatMap(group::instance);
+        if (instance.isPresent() && known.isEmpty()) {
+            return refusal(Fault.UNKNOWN_MEMBER_ID, "The group has no instance '" + instance.get() + "'");
+        }
         return known.isPresent() && !known.get().id().equals(member)
                 ? refusal(
                         Fault.FENCED_INSTANCE_ID,
@@ -104,10 +145,11 @@ final class MemberValidation {
                                 + member.current().epoch() + ", not " + epoch);
     }
 
-    /** During a rebalance, a member may know only the generation of its last assignment. */
+    /** When members take the assignment back from the coordinator, they know only their last member epochs. */
     static boolean isCurrent(ClassicGroup head, GroupMember member, int generation) {
         return generation == head.epoch()
                 || (head.state() == GroupState.PREPARING_REBALANCE
+                        && head.protocol().isEmpty()
                         && generation == member.current().epoch());
     }
 

@@ -3,8 +3,6 @@ package io.jofka.node.group;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.group.GroupAnswer.CommittedOffset;
-import io.jofka.node.group.GroupRecord.ClassicGroup;
-import io.jofka.node.group.GroupRecord.Current;
 import io.jofka.node.group.GroupRecord.Offset;
 import io.jofka.node.group.GroupRecord.StreamsGroup;
 import io.jofka.node.group.GroupRequest.CommitInTransaction;
@@ -50,7 +48,7 @@ final class OffsetDecisions {
     }
 
     private void commit(Step step, long ticket, CommitOffsets request, Optional<CommitInTransaction> transaction) {
-        if (request.group().isEmpty()) {
+        if (request.group().isEmpty() && transaction.isPresent()) {
             step.refuse(ticket, Fault.INVALID_GROUP_ID, "A group id must not be empty");
             return;
         }
@@ -60,17 +58,27 @@ final class OffsetDecisions {
             refusal.get().answer(step, ticket);
             return;
         }
-        Predicate<TopicPartition> mayCommit = mayCommit(step, group, request);
-        Optional<GroupMember> classic = group.flatMap(found -> found.member(request.member()))
-                .filter(member -> member.self().type() == GroupType.CLASSIC);
+        Optional<GroupMember> sender = group.flatMap(found -> found.member(request.member()));
+        Predicate<TopicPartition> mayCommit = sender.map(
+                        member -> mayCommit(step, group.orElseThrow(), member, request.epoch()))
+                .orElse(_ -> true);
+        // only REST members get a result for each partition
+        if (sender.filter(GroupMember::isRest).isEmpty()
+                && !request.offsets().stream().map(NewOffset::partition).allMatch(mayCommit)) {
+            step.refuse(
+                    ticket,
+                    Fault.STALE_MEMBER_EPOCH,
+                    "The member has not owned all of these partitions since epoch " + request.epoch());
+            return;
+        }
+        Optional<GroupMember> classic = sender.filter(member -> member.self().type() == GroupType.CLASSIC);
         // in the classic protocol, a commit counts as a heartbeat; a member with a waiting request is alive anyway
         classic.filter(member -> member.presence.waiting == MemberTimers.NOBODY)
                 .ifPresent(member -> ClassicRebalance.lives(step, group.orElseThrow(), member));
         List<Optional<Fault>> results = new ArrayList<>();
         for (NewOffset offset : request.offsets()) {
-            Optional<Fault> fault = mayCommit.test(offset.partition())
-                    ? problem(step, offset)
-                    : Optional.of(classic.isPresent() ? Fault.REBALANCE_IN_PROGRESS : Fault.STALE_MEMBER_EPOCH);
+            Optional<Fault> fault =
+                    mayCommit.test(offset.partition()) ? problem(step, offset) : Optional.of(Fault.STALE_MEMBER_EPOCH);
             if (fault.isEmpty() && !(request.forwardOnly() && isBehind(step, request.group(), offset))) {
                 transaction.ifPresentOrElse(
                         open -> PendingOffsets.keep(step, open, offset), () -> keep(step, request, offset));
@@ -92,23 +100,23 @@ final class OffsetDecisions {
     }
 
     /**
-     * Where the coordinator assigns, a member cannot commit offsets of partitions that another one owns, which it may
-     * not know yet. With its previous epoch, which it may not know to be over, it can commit only partitions that it
-     * has owned ever since.
+     * With its current epoch, a Kafka client can commit any partition, and a REST member those that no other member
+     * owns. With an older epoch, a member can commit only partitions that it has owned ever since.
      */
-    private static Predicate<TopicPartition> mayCommit(Step step, Optional<Group> group, CommitOffsets request) {
-        Optional<GroupMember> member = group.flatMap(found -> found.member(request.member()));
-        if (member.isEmpty() || group.orElseThrow().head().orElse(null) instanceof ClassicGroup) {
+    private static Predicate<TopicPartition> mayCommit(Step step, Group group, GroupMember member, int epoch) {
+        if (member.isRest()) {
+            return epoch == member.current().epoch()
+                    ? partition -> group.isFreeFor(member.id(), partition)
+                    : member.current().assigned()::contains;
+        }
+        if (!MemberValidation.commitsByPartition(member, epoch)) {
             return _ -> true;
         }
-        Current current = member.get().current();
-        Predicate<TopicPartition> owned = current.epoch() == request.epoch()
-                ? partition -> group.get().isFreeFor(request.member(), partition)
-                : current.assigned()::contains;
-        return group.get().head().orElse(null) instanceof StreamsGroup
-                ? partition -> StreamsAssignments.task(step.topics, group.get(), partition)
-                        .map(owned::test)
-                        .orElse(true)
+        Predicate<TopicPartition> owned = partition -> member.hasOwnedSince(epoch, partition);
+        return group.head().orElse(null) instanceof StreamsGroup
+                ? partition -> StreamsAssignments.task(step.topics, group, partition)
+                        .filter(owned)
+                        .isPresent()
                 : owned;
     }
 

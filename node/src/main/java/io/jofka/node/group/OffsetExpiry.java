@@ -5,8 +5,6 @@ import io.jofka.node.group.GroupRecord.ConsumerGroup;
 import io.jofka.node.group.GroupRecord.Head;
 import io.jofka.node.group.GroupRecord.Offset;
 import java.util.List;
-import java.util.Set;
-import java.util.UUID;
 import java.util.function.Predicate;
 
 /** Periodically deletes expired offsets, and groups that have neither members nor offsets. */
@@ -82,7 +80,6 @@ final class OffsetExpiry {
         if (!group.head().map(Head::protocolType).orElse("").equals(ConsumerGroup.PROTOCOL_TYPE)) {
             return _ -> true;
         }
-        Set<UUID> subscribed = assignments.subscribed(step.topics, group).keySet();
-        return partition -> subscribed.contains(partition.topicId());
+        return assignments.inUse(step.topics, group);
     }
 }

@@ -42,7 +42,7 @@ final class PendingOffsets {
         step.write(new Pending(request.group(), request.producerId(), request.transaction(), offset));
     }
 
-    /** A later commit outside of a transaction wins, whatever becomes of the transaction. */
+    /** A later commit or deletion outside of a transaction wins, whatever becomes of the transaction. */
     static void overtake(Step step, String group, TopicPartition partition) {
         step.shard
                 .group(group)
@@ -67,6 +67,8 @@ final class PendingOffsets {
         if (decided.isEmpty()) {
             // only an append shows that no later coordinator has offsets of the transaction
             step.remove(new GroupKey.OfPending(request.group(), request.producerId(), NOWHERE));
+        } else {
+            step.keepGroup(request.group());
         }
         step.done(ticket, new GroupAnswer.Beat());
     }

@@ -44,6 +44,13 @@ final class Step {
         write(new GroupRecord.Gone(key));
     }
 
+    /** Keeps a group that has lost its last offset, until it is deleted or expires. */
+    void keepGroup(String id) {
+        if (shard.group(id).filter(Group::exists).isEmpty()) {
+            write(new GroupRecord.ClassicGroup(id, GroupState.EMPTY, 0, "", "", "", wallMs));
+        }
+    }
+
     void done(long ticket, GroupAnswer answer) {
         given.add(new Given(ticket, new Outcome.Done<>(answer)));
     }

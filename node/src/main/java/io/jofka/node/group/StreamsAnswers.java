@@ -43,7 +43,7 @@ final class StreamsAnswers {
             group.endpoints = endpoints(step, group);
         }
         List<EndpointTasks> endpoints = group.endpoints;
-        int endpointsEpoch = endpoints.hashCode() & Integer.MAX_VALUE;
+        int endpointsEpoch = endpoints.isEmpty() ? 0 : endpoints.hashCode() & Integer.MAX_VALUE;
         StreamsSettings limits = step.topics.streams(group.id());
         step.done(
                 ticket,

@@ -51,9 +51,7 @@ final class StreamsDecisions {
     }
 
     private static Optional<GroupRefusal> problem(StreamsHeartbeat request) {
-        if (request.group().isEmpty()) {
-            return MemberValidation.refusal(Fault.INVALID_GROUP_ID, "A group id must not be empty");
-        }
+
         boolean joins = request.epoch() == ConsumerHeartbeat.JOIN;
         String problem = "";
         if (request.member().isEmpty() || request.epoch() < ConsumerHeartbeat.LEAVE_FOR_A_WHILE) {
@@ -61,14 +59,12 @@ final class StreamsDecisions {
         } else if (request.epoch() == ConsumerHeartbeat.LEAVE_FOR_A_WHILE
                 && request.instance().isEmpty()) {
             problem = "Only a member with an instance id can leave with epoch -2";
-        } else if (request.rebalanceTimeoutMs().orElse(joins ? 0 : 1) < 1) {
-            problem = "To join, a member needs a rebalance timeout above 0 ms";
+        } else if (joins && request.rebalanceTimeoutMs().isEmpty()) {
+            problem = "To join, a member needs a rebalance timeout";
         } else if (request.topology().isPresent() != joins) {
             problem = "A member must send its topology when it joins, and only then";
-        } else if (joins
-                && (request.streams().isEmpty()
-                        || request.topology().orElseThrow().subtopologies().isEmpty())) {
-            problem = "To join, a member needs a process id and a topology with at least one subtopology";
+        } else if (joins && request.streams().isEmpty()) {
+            problem = "To join, a member needs a process id";
         } else if (joins && !request.owned().orElse(TaskLists.NONE).equals(TaskLists.NONE)) {
             problem = "A member that joins must not have tasks";
         }
@@ -147,7 +143,7 @@ final class StreamsDecisions {
         }
         boolean unreleased = old.isPresent()
                 && !old.get().id().equals(request.member())
-                && old.get().current().epoch() != ConsumerHeartbeat.LEAVE_FOR_A_WHILE;
+                && !old.get().isAway();
         if (unreleased) {
             return MemberValidation.refusal(
                     Fault.UNRELEASED_INSTANCE_ID,
@@ -158,11 +154,9 @@ final class StreamsDecisions {
 
     private void live(Step step, long ticket, StreamsHeartbeat request) {
         Optional<Group> found = step.shard.group(request.group());
-        Optional<GroupMember> known = found.flatMap(group -> group.member(request.member()))
-                .filter(member -> member.self().type() == GroupType.STREAMS);
-        Optional<GroupRefusal> refusal = found.flatMap(
-                        group -> MemberValidation.instance(group, request.member(), request.instance()))
-                .or(() -> known.isEmpty() ? MemberValidation.unknown(request.member()) : Optional.empty());
+        Optional<GroupMember> known = found.flatMap(group -> group.member(request.member()));
+        Optional<GroupRefusal> refusal =
+                MemberValidation.heartbeats(found, GroupType.STREAMS, request.member(), request.instance());
         if (refusal.isPresent()) {
             refusal.get().answer(step, ticket);
             return;
@@ -215,11 +209,9 @@ final class StreamsDecisions {
 
     private void leave(Step step, long ticket, StreamsHeartbeat request) {
         Optional<Group> found = step.shard.group(request.group());
-        Optional<GroupMember> known = found.flatMap(group -> group.member(request.member()))
-                .filter(member -> member.self().type() == GroupType.STREAMS);
-        Optional<GroupRefusal> refusal = found.flatMap(
-                        group -> MemberValidation.instance(group, request.member(), request.instance()))
-                .or(() -> known.isEmpty() ? MemberValidation.unknown(request.member()) : Optional.empty());
+        Optional<GroupMember> known = found.flatMap(group -> group.member(request.member()));
+        Optional<GroupRefusal> refusal =
+                MemberValidation.heartbeats(found, GroupType.STREAMS, request.member(), request.instance());
         if (refusal.isPresent()) {
             refusal.get().answer(step, ticket);
             return;
@@ -239,7 +231,7 @@ final class StreamsDecisions {
                         List.of(),
                         0,
                         Optional.empty(),
-                        0,
+                        -1,
                         0));
     }
 
@@ -285,7 +277,7 @@ final class StreamsDecisions {
                 ticket,
                 new StreamsDescription(
                         group.id(),
-                        group.state(),
+                        group.shownState(),
                         group.epoch(),
                         topology,
                         group.members().stream()

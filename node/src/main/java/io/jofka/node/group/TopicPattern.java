@@ -12,7 +12,7 @@ import java.util.Optional;
  * the length of the name and the size of the expression, and both are bounded.
  */
 public final class TopicPattern {
-    static final int MAX_LENGTH = 1_024;
+    static final int MAX_LENGTH = 4_096;
     /** Maximum number of instructions in the compiled expression, and so of steps for each character of a name. */
     private static final int MAX_SIZE = 2_048;
     /** Maximum number of steps to match all topics of the cluster: some seconds in the worst case. */

@@ -219,10 +219,11 @@ final class ClassicProtocolTest {
         assertThat(a.joined(first).protocol(), is("old"));
         b.joined(second);
         c.protocols = Classic.protocols("new");
-        c.id = "";
-        assertThat(coordinator.refusal(c.joinRequest()), is(Fault.MEMBER_ID_REQUIRED));
-        c.id = "c";
+        assertThat("before it gets an id", coordinator.refusal(c.joinRequest()), is(Fault.INCONSISTENT_GROUP_PROTOCOL));
+        c.protocols = a.protocols;
+        c.type = "other";
         assertThat(coordinator.refusal(c.joinRequest()), is(Fault.INCONSISTENT_GROUP_PROTOCOL));
+        c.type = a.type;
         c.protocols = List.of();
         assertThat(coordinator.refusal(c.joinRequest()), is(Fault.INCONSISTENT_GROUP_PROTOCOL));
     }

@@ -18,6 +18,7 @@ final class Consumer {
     private final List<String> topics;
     int epoch;
     PartitionSet owned = PartitionSet.NONE;
+    Client client = new Client("client", "/127.0.0.1");
 
     Consumer(Coordinator coordinator, String group, String id, Optional<String> instance, String... topics) {
         this.coordinator = coordinator;
@@ -41,7 +42,7 @@ final class Consumer {
                 Optional.empty(),
                 Optional.of(owned),
                 waitMs,
-                new Client("client", "/127.0.0.1"));
+                client);
     }
 
     /** A heartbeat that says nothing but that the member lives. */
@@ -59,7 +60,7 @@ final class Consumer {
                 Optional.empty(),
                 Optional.empty(),
                 0,
-                new Client("client", "/127.0.0.1"));
+                client);
     }
 
     Consumer join() {

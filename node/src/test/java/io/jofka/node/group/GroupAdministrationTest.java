@@ -115,7 +115,7 @@ final class GroupAdministrationTest {
         assertThat(coordinator.refusal(join("", "x", 10_000, 1_000)), is(Fault.INVALID_GROUP_ID));
         assertThat(coordinator.refusal(join("g", "x", 999, 1_000)), is(Fault.INVALID_SESSION_TIMEOUT));
         assertThat(coordinator.refusal(join("g", "x", 60_001, 1_000)), is(Fault.INVALID_SESSION_TIMEOUT));
-        assertThat(coordinator.refusal(join("g", "x", 10_000, 0)), is(Fault.INVALID_PARAMETER));
+
         for (int i = 0; i < 5; i++) {
             coordinator.ask(join("g", "m" + i, 10_000, 1_000));
         }

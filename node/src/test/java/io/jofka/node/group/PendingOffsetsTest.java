@@ -75,7 +75,7 @@ final class PendingOffsetsTest {
         coordinator.ask(pending(1, offset("orders", 0, 5)));
         end(1, false);
         assertThat(committed(), empty());
-        assertThat(coordinator.refusal(new DeleteGroup("g")), is(Fault.GROUP_ID_NOT_FOUND));
+        assertThat(coordinator.ask(new DeleteGroup("g")), is(new GroupAnswer.DeletedGroup()));
     }
 
     @Test

@@ -44,6 +44,10 @@ final class SimConsumerMember extends SimMember {
         return name;
     }
 
+    private Client client() {
+        return ordered ? new Client(name, "sim") : Client.rest("sim");
+    }
+
     private void heartbeat() {
         int thisIncarnation = incarnation;
         PartitionSet owned = owned();
@@ -63,7 +67,7 @@ final class SimConsumerMember extends SimMember {
                 Optional.empty(),
                 reportsOwned ? Optional.of(owned) : Optional.empty(),
                 moving ? 0 : waitMs,
-                new Client(name, "sim"));
+                client());
         send(request, waitMs + TIMEOUT_MS, outcome -> {
             if (thisIncarnation == incarnation) {
                 received(outcome, reportsOwned ? owned : reported);
@@ -181,7 +185,7 @@ final class SimConsumerMember extends SimMember {
                             Optional.empty(),
                             Optional.empty(),
                             0,
-                            new Client(name, "sim")),
+                            client()),
                     TIMEOUT_MS,
                     _ -> {});
             crash();

@@ -130,11 +130,11 @@ final class StreamsGroupTest {
         settle(one, two);
         CommitOffsets mine = commit(two, two.epoch, 3);
         assertThat(coordinator.ask(mine).results(), contains(Optional.empty()));
-        assertThat(
-                coordinator.ask(commit(two, two.epoch, 0)).results(), contains(Optional.of(Fault.STALE_MEMBER_EPOCH)));
+        assertThat(coordinator.ask(commit(one, one.epoch - 1, 0)).results(), contains(Optional.empty()));
+        assertThat(coordinator.refusal(commit(one, one.epoch - 1, 3)), is(Fault.STALE_MEMBER_EPOCH));
         assertThat(coordinator.refusal(commit(two, two.epoch - 5, 3)), is(Fault.STALE_MEMBER_EPOCH));
         FetchOffsets fetch = new FetchOffsets("g", Optional.of("two"), two.epoch, Optional.empty());
-        assertThat(coordinator.ask(fetch).offsets().size(), is(1));
+        assertThat(coordinator.ask(fetch).offsets().size(), is(2));
         assertThat(
                 coordinator.refusal(new FetchOffsets("g", Optional.of("two"), two.epoch - 5, Optional.empty())),
                 is(Fault.STALE_MEMBER_EPOCH));

@@ -117,7 +117,7 @@ final class SubscriptionsTest {
         for (int stranger : new int[] {1, ConsumerHeartbeat.LEAVE, ConsumerHeartbeat.LEAVE_FOR_A_WHILE}) {
             assertThat(
                     coordinator.refusal(request(stranger, orders, Optional.empty(), Optional.empty())),
-                    is(Fault.UNKNOWN_MEMBER_ID));
+                    is(Fault.GROUP_ID_NOT_FOUND));
         }
     }
 

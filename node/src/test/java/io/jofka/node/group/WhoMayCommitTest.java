@@ -35,7 +35,7 @@ final class WhoMayCommitTest {
 
     @Test
     void strangersCommitOnlyWhereThereAreNoMembers() {
-        assertThat(coordinator.refusal(commit("m", 3, offset("orders", 0, 1))), is(Fault.ILLEGAL_GENERATION));
+        assertThat(coordinator.refusal(commit("m", 3, offset("orders", 0, 1))), is(Fault.GROUP_ID_NOT_FOUND));
         coordinator.ask(commit("", -1, offset("orders", 0, 1)));
         assertThat(coordinator.refusal(commit("m", 3, offset("orders", 0, 1))), is(Fault.UNKNOWN_MEMBER_ID));
         join("a");
@@ -56,8 +56,39 @@ final class WhoMayCommitTest {
     }
 
     @Test
-    void aMemberCommitsWithItsEpochAndNotWhatAnotherOneHas() {
+    void aKafkaClientCommitsAnyPartitionWithItsEpochAndWithOlderOnesWhatItHasOwnedSince() {
         Consumer a = join("a");
+        int alone = a.epoch;
+        Consumer b = join("b");
+        a.beat().beat();
+        b.beat();
+        TopicPartition kept = a.owned.toList().getFirst();
+        TopicPartition moved = b.owned.toList().getFirst();
+        assertThat(coordinator.ask(commit("a", a.epoch, at(moved, 1))).results(), contains(Optional.empty()));
+        assertThat(coordinator.refusal(commit("a", alone, at(kept, 2), at(moved, 2))), is(Fault.STALE_MEMBER_EPOCH));
+
+        int shared = a.epoch;
+        b.leave(GroupRequest.ConsumerHeartbeat.LEAVE);
+        assertThat(a.beat().owned.contains(moved), is(true));
+        assertThat(coordinator.ask(commit("a", alone, at(kept, 3))).results(), contains(Optional.empty()));
+        assertThat(
+                "it had lost the partition in between",
+                coordinator.refusal(commit("a", alone, at(moved, 3))),
+                is(Fault.STALE_MEMBER_EPOCH));
+
+        coordinator.move();
+        assertThat(coordinator.ask(commit("a", shared, at(kept, 4))).results(), contains(Optional.empty()));
+        assertThat(
+                "compaction has removed its history",
+                coordinator.refusal(commit("a", alone, at(moved, 4))),
+                is(Fault.STALE_MEMBER_EPOCH));
+    }
+
+    @Test
+    void aRestMemberCommitsWithItsEpochAndNotWhatAnotherOneHas() {
+        Consumer a = new Consumer(coordinator, "g", "a", Optional.empty(), "orders");
+        a.client = GroupRequest.Client.rest("127.0.0.1");
+        a.join();
         int alone = a.epoch;
         Consumer b = join("b");
         a.beat();

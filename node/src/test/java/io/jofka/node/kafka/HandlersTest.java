@@ -244,7 +244,7 @@ final class HandlersTest {
         FindCoordinatorRequestData request = new FindCoordinatorRequestData().setCoordinatorKeys(List.of("k"));
         assertThat(coordinator(request.setKeyType((byte) 0)).nodeId(), is(FakeCluster.NODE));
         assertThat(coordinator(request.setKeyType((byte) 1)).nodeId(), is(FakeCluster.NODE));
-        assertThat(coordinator(request.setKeyType((byte) 2)).errorCode(), is(Errors.UNSUPPORTED_VERSION.code()));
+        assertThat(coordinator(request.setKeyType((byte) 2)).errorCode(), is(Errors.INVALID_REQUEST.code()));
         assertThat(coordinator(request.setKeyType((byte) 9)).errorCode(), is(Errors.INVALID_REQUEST.code()));
         InitProducerIdRequestData init = new InitProducerIdRequestData().setTransactionalId(null);
         InitProducerIdResponseData first =

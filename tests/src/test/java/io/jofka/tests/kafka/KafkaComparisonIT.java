@@ -27,9 +27,22 @@ final class KafkaComparisonIT {
     private static final String FILES = System.getProperty("scenarios", ".*");
 
     private static final Map<String, String> KAFKA = Map.of(
-            "offsets.topic.num.partitions", "1",
-            "transaction.state.log.num.partitions", "1",
-            "group.initial.rebalance.delay.ms", "0");
+            "offsets.topic.num.partitions",
+            "1",
+            "transaction.state.log.num.partitions",
+            "1",
+            "group.initial.rebalance.delay.ms",
+            "0",
+            "group.streams.initial.rebalance.delay.ms",
+            "0",
+            "group.consumer.assignment.interval.ms",
+            "0",
+            "group.streams.assignment.interval.ms",
+            "0",
+            "group.consumer.assignor.offload.enable",
+            "false",
+            "group.streams.assignor.offload.enable",
+            "false");
 
     @TestFactory
     Stream<DynamicTest> theNodeAnswersAsKafkaDoes() {

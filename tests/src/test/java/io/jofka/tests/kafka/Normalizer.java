@@ -26,10 +26,11 @@ final class Normalizer {
 
     private static final Set<String> MEMBER_IDS = Set.of("memberId", "leader");
     private static final Set<String> OF_THE_MACHINE =
-            Set.of("port", "clusterId", "clientHost", "logDir", "totalBytes", "usableBytes");
+            Set.of("port", "clusterId", "clientHost", "logDir", "totalBytes", "usableBytes", "heartbeatIntervalMs");
     private static final Map<ApiKeys, Set<String>> OF_THE_METADATA_LOG = Map.of(
             ApiKeys.API_VERSIONS, Set.of("finalizedFeaturesEpoch"),
             ApiKeys.DESCRIBE_QUORUM, Set.of("highWatermark", "logEndOffset", "leaderEpoch"));
+    private static final Set<String> GROUP_EPOCHS = Set.of("memberEpoch", "groupEpoch", "assignmentEpoch");
     /** Arrays whose elements belong to those of the request by position, or whose order has a meaning. */
     private static final Set<String> ORDERED =
             Set.of("AclCreationResult", "DeleteAclsFilterResult", "DescribeConfigsSynonym");
@@ -76,7 +77,8 @@ final class Normalizer {
         ObjectNode struct = Json.NODES.objectNode();
         for (Field field : fields) {
             JsonNode given = value.get(field.name());
-            boolean message = field.name().endsWith("rrorMessage");
+            boolean message =
+                    field.name().endsWith("rrorMessage") || field.name().equals("statusDetail");
             if (given.equals(field.defaultValue()) || (message && failed)) {
                 continue;
             }
@@ -152,6 +154,9 @@ final class Normalizer {
         }
         if (set && given.isTextual() && MEMBER_IDS.contains(name)) {
             return symbol("member", given);
+        }
+        if (given.asLong() > 0 && GROUP_EPOCHS.contains(name)) {
+            return symbol("epoch", given);
         }
         if (set && (name.endsWith("roducerId") || name.equals("sessionId"))) {
             return symbol(name.equals("sessionId") ? "session" : "producer", given);

@@ -47,18 +47,20 @@ final class ConsumerGroupDescribeHandler {
             Errors error = Errors.GROUP_AUTHORIZATION_FAILED;
             return CompletableFuture.completedFuture(refused(group, error, error.message()));
         }
-        return service.groups()
-                .ask(new DescribeGroup(group), GroupService.TIMEOUT_MS)
+        return service.ask(new DescribeGroup(group), GroupService.TIMEOUT_MS)
                 .thenApply(outcome -> GroupService.map(
-                                outcome,
-                                found -> found.type() == GroupType.CONSUMER
-                                        ? visible(described(found), call)
-                                        : refused(
-                                                group,
-                                                Errors.GROUP_ID_NOT_FOUND,
-                                                "Group " + group + " is not a consumer group."),
-                                (error, detail) -> refused(group, error, detail))
-                        .setAuthorizedOperations(AuthorizedOperations.ofGroup(withOperations, call, group)));
+                        outcome,
+                        found -> found.type() == GroupType.CONSUMER
+                                ? visible(
+                                        described(found)
+                                                .setAuthorizedOperations(
+                                                        AuthorizedOperations.ofGroup(withOperations, call, group)),
+                                        call)
+                                : refused(
+                                        group,
+                                        Errors.GROUP_ID_NOT_FOUND,
+                                        "Group " + group + " is not a consumer group."),
+                        (error, detail) -> refused(group, error, detail)));
     }
 
     /** A group whose members use topics that the client may not describe is shown without them, as in Kafka. */
@@ -106,7 +108,7 @@ final class ConsumerGroupDescribeHandler {
                 .setClientId(member.client().id())
                 .setClientHost(member.client().host())
                 .setSubscribedTopicNames(member.topics())
-                .setSubscribedTopicRegex(member.pattern().isEmpty() ? null : member.pattern())
+                .setSubscribedTopicRegex(member.pattern())
                 .setAssignment(assignment(image, member.assigned()))
                 .setTargetAssignment(assignment(image, member.target()))
                 .setMemberType((byte) (member.type() == GroupType.CONSUMER ? 1 : 0));

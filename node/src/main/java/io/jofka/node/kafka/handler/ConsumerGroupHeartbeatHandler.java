@@ -19,6 +19,7 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData.Assignment;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData.TopicPartitions;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** ConsumerGroupHeartbeat (KIP-848): a member joins, stays in or leaves its group and receives its assignment. */
@@ -37,9 +38,14 @@ final class ConsumerGroupHeartbeatHandler {
             request.subscribedTopicNames().forEach(topic -> call.require(ResourceType.TOPIC, topic));
         }
         // In version 0, a new member may have no id.
-        String member = request.memberId().isEmpty() && request.memberEpoch() == ConsumerHeartbeat.JOIN
-                ? random.nextUuid().toString()
-                : request.memberId();
+        String member =
+                call.version() == 0 && request.memberId().isEmpty() && request.memberEpoch() == ConsumerHeartbeat.JOIN
+                        ? random.nextUuid().toString()
+                        : request.memberId();
+        Optional<String> problem = problem(request, member);
+        if (problem.isPresent()) {
+            return new HandlerReply.Now(refused(Errors.INVALID_REQUEST, problem.get()));
+        }
         ConsumerHeartbeat heartbeat = new ConsumerHeartbeat(
                 request.groupId(),
                 member,
@@ -59,9 +65,28 @@ final class ConsumerGroupHeartbeatHandler {
                 heartbeat,
                 GroupService.TIMEOUT_MS,
                 ConsumerGroupHeartbeatHandler::answer,
-                (error, detail) -> new ConsumerGroupHeartbeatResponseData()
-                        .setErrorCode(error.code())
-                        .setErrorMessage(detail));
+                ConsumerGroupHeartbeatHandler::refused);
+    }
+
+    /** The rules of the Kafka protocol that do not hold for REST members. */
+    private static Optional<String> problem(ConsumerGroupHeartbeatRequestData request, String member) {
+        if (GroupService.anyBlank(request.groupId(), member, request.instanceId(), request.rackId())) {
+            return Optional.of("The ids of group, member, instance and rack must not be empty");
+        }
+        if (request.memberEpoch() == ConsumerHeartbeat.JOIN
+                && (request.rebalanceTimeoutMs() == -1 || !List.of().equals(request.topicPartitions()))) {
+            return Optional.of("To join, a member must send a rebalance timeout and an empty list of partitions");
+        }
+        return request.memberEpoch() == ConsumerHeartbeat.LEAVE_FOR_A_WHILE && request.instanceId() == null
+                ? Optional.of("Only a member with an instance id can leave with epoch -2")
+                : Optional.empty();
+    }
+
+    /** For this protocol, a group that it cannot join does not exist. */
+    private static ConsumerGroupHeartbeatResponseData refused(Errors error, String detail) {
+        return new ConsumerGroupHeartbeatResponseData()
+                .setErrorCode((error == Errors.INCONSISTENT_GROUP_PROTOCOL ? Errors.GROUP_ID_NOT_FOUND : error).code())
+                .setErrorMessage(detail);
     }
 
     private static Optional<PartitionSet> owned(
@@ -72,7 +97,9 @@ final class ConsumerGroupHeartbeatHandler {
         List<TopicPartition> all = new ArrayList<>();
         for (var topic : topics) {
             UUID id = TopicIds.of(topic.topicId());
-            topic.partitions().forEach(partition -> all.add(new TopicPartition(id, partition)));
+            topic.partitions().stream()
+                    .filter(partition -> partition >= 0)
+                    .forEach(partition -> all.add(new TopicPartition(id, partition)));
         }
         return Optional.of(PartitionSet.of(all));
     }

@@ -4,6 +4,7 @@ import io.jofka.node.access.ResourceType;
 import io.jofka.node.group.GroupAnswer.Description;
 import io.jofka.node.group.GroupAnswer.MemberDescription;
 import io.jofka.node.group.GroupRequest.DescribeGroup;
+import io.jofka.node.group.GroupState;
 import io.jofka.node.group.GroupType;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
@@ -42,14 +43,15 @@ final class DescribeGroupsHandler {
         return service.groups()
                 .ask(new DescribeGroup(group), GroupService.TIMEOUT_MS)
                 .thenApply(outcome -> GroupService.map(
-                                outcome,
-                                found -> found.type() == GroupType.CLASSIC
-                                        ? described(found)
-                                        : missing(group, "Group " + group + " is not a classic group.", call.version()),
-                                (error, detail) -> error == Errors.GROUP_ID_NOT_FOUND
-                                        ? missing(group, detail, call.version())
-                                        : refused(group, error))
-                        .setAuthorizedOperations(AuthorizedOperations.ofGroup(withOperations, call, group)));
+                        outcome,
+                        found -> found.type() == GroupType.CLASSIC
+                                ? described(found)
+                                : missing(group, "Group " + group + " is not a classic group.", call.version()),
+                        (error, detail) -> error == Errors.GROUP_ID_NOT_FOUND
+                                ? missing(group, detail, call.version())
+                                : refused(group, error)))
+                .thenApply(described -> described.setAuthorizedOperations(AuthorizedOperations.ofGroup(
+                        withOperations && described.errorCode() == Errors.NONE.code(), call, group)));
     }
 
     private static DescribedGroup refused(String group, Errors error) {
@@ -63,14 +65,19 @@ final class DescribeGroupsHandler {
                 : dead.setErrorCode(Errors.GROUP_ID_NOT_FOUND.code()).setErrorMessage(detail);
     }
 
+    /** During a rebalance, the assignor and the members' metadata are left out. */
     private static DescribedGroup described(Description group) {
+        boolean stable = group.state() == GroupState.STABLE;
         return new DescribedGroup()
                 .setGroupId(group.group())
                 .setGroupState(GroupNames.of(group.state()))
                 .setProtocolType(group.protocolType())
-                .setProtocolData(group.protocol())
+                .setProtocolData(stable ? group.protocol() : "")
                 .setMembers(group.members().stream()
-                        .map(DescribeGroupsHandler::member)
+                        .map(member -> stable
+                                ? member(member)
+                                        .setMemberMetadata(member.metadata().toArray())
+                                : member(member))
                         .toList());
     }
 
@@ -80,7 +87,6 @@ final class DescribeGroupsHandler {
                 .setGroupInstanceId(member.instance().orElse(null))
                 .setClientId(member.client().id())
                 .setClientHost(member.client().host())
-                .setMemberMetadata(member.metadata().toArray())
                 .setMemberAssignment(member.assignment().toArray());
     }
 }

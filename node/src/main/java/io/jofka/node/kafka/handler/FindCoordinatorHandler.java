@@ -46,7 +46,7 @@ final class FindCoordinatorHandler {
     private static FindCoordinatorResponseData single(Coordinator found) {
         return new FindCoordinatorResponseData()
                 .setErrorCode(found.errorCode())
-                .setErrorMessage(found.errorMessage())
+                .setErrorMessage(found.errorCode() == Errors.NONE.code() ? Errors.NONE.message() : found.errorMessage())
                 .setNodeId(found.nodeId())
                 .setHost(found.host())
                 .setPort(found.port());
@@ -64,7 +64,7 @@ final class FindCoordinatorHandler {
                 groups.coordinator(key, GroupService.TIMEOUT_MS).thenApply(place -> answer(key, place, listener));
             case TRANSACTION ->
                 transactions.coordinator(key, GroupService.TIMEOUT_MS).thenApply(place -> answer(key, place, listener));
-            case SHARE -> now(refused(key, Errors.UNSUPPORTED_VERSION, "share groups are not supported yet"));
+            case SHARE -> now(refused(key, Errors.INVALID_REQUEST, "share groups are not supported"));
             default -> now(refused(key, Errors.INVALID_REQUEST, "unknown key type: " + keyType));
         };
     }

@@ -8,6 +8,7 @@ import io.jofka.node.group.GroupRequest.Client;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.shard.Outcome;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +30,15 @@ record GroupService(ConsumerGroups groups) {
             Function<A, ? extends ApiMessage> done,
             BiFunction<Errors, String, ? extends ApiMessage> refused) {
         return new HandlerReply.Later(
-                groups.ask(request, timeoutMs).thenApply(outcome -> new HandlerReply.Now(map(outcome, done, refused))));
+                ask(request, timeoutMs).thenApply(outcome -> new HandlerReply.Now(map(outcome, done, refused))));
+    }
+
+    /** Refuses the empty group id, except for commits: old clients without a group use it to store offsets. */
+    <A extends GroupAnswer> CompletableFuture<Outcome<A>> ask(GroupRequest<A> request, int timeoutMs) {
+        return request.group().isEmpty() && !(request instanceof GroupRequest.CommitOffsets)
+                ? CompletableFuture.completedFuture(
+                        new Outcome.Refused<>(Fault.INVALID_GROUP_ID, "A group id must not be empty"))
+                : groups.ask(request, timeoutMs);
     }
 
     static <A extends GroupAnswer, R> R map(
@@ -55,6 +64,11 @@ record GroupService(ConsumerGroups groups) {
 
     static Optional<String> text(@Nullable String text) {
         return Optional.ofNullable(text);
+    }
+
+    /** Whether one of the ids is present but has nothing except spaces. */
+    static boolean anyBlank(@Nullable String... ids) {
+        return Arrays.stream(ids).anyMatch(id -> id != null && id.isBlank());
     }
 
     static short code(Optional<Fault> fault) {

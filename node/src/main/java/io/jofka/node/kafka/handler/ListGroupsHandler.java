@@ -36,7 +36,7 @@ final class ListGroupsHandler {
     }
 
     private static boolean matches(ListGroupsRequestData request, Listed group) {
-        return matches(request.statesFilter(), GroupNames.of(group.state()))
+        return matches(request.statesFilter().stream().map(String::trim).toList(), GroupNames.of(group.state()))
                 && matches(request.typesFilter(), GroupNames.of(group.type()));
     }
 

@@ -26,6 +26,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** OffsetCommit: topics by name or, from version 10, by id. */
 final class OffsetCommitHandler {
+    private static final short FIRST_VERSION_WITH_NOT_FOUND = 9;
     private static final short FIRST_VERSION_BY_ID = 10;
 
     private final GroupService service;
@@ -46,7 +47,9 @@ final class OffsetCommitHandler {
         for (OffsetCommitRequestTopic topic : request.topics()) {
             OffsetCommitResponseTopic answers =
                     new OffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId());
-            response.topics().add(answers);
+            if (!topic.partitions().isEmpty()) {
+                response.topics().add(answers);
+            }
             Optional<TopicImage> known = byId ? image.topic(TopicIds.of(topic.topicId())) : image.topic(topic.name());
             boolean permitted = TopicAccess.permits(call, known, topic.name());
             for (OffsetCommitRequestPartition partition : topic.partitions()) {
@@ -78,7 +81,12 @@ final class OffsetCommitHandler {
                 commit,
                 GroupService.TIMEOUT_MS,
                 committed -> answered(response, asked, committed),
-                (error, detail) -> refused(response, asked, error));
+                (error, detail) -> refused(
+                        response,
+                        asked,
+                        error == Errors.GROUP_ID_NOT_FOUND && call.version() < FIRST_VERSION_WITH_NOT_FOUND
+                                ? Errors.ILLEGAL_GENERATION
+                                : error));
     }
 
     /** Versions 2 to 4 can specify a retention time. */
@@ -92,7 +100,7 @@ final class OffsetCommitHandler {
         return new NewOffset(
                 where,
                 partition.committedOffset(),
-                epoch < 0 ? OptionalInt.empty() : OptionalInt.of(epoch),
+                epoch == -1 ? OptionalInt.empty() : OptionalInt.of(epoch),
                 metadata == null ? "" : metadata);
     }
 

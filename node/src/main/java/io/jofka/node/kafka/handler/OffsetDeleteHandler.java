@@ -54,7 +54,9 @@ final class OffsetDeleteHandler {
                                 },
                                 () -> answer.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code()));
             }
-            response.topics().add(answers);
+            if (!topic.partitions().isEmpty()) {
+                response.topics().add(answers);
+            }
         }
         return service.answer(
                 new DeleteOffsets(request.groupId(), partitions),

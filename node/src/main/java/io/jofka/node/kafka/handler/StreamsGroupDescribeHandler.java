@@ -31,6 +31,10 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** StreamsGroupDescribe (KIP-1071): the topology, members and tasks of streams groups. */
 final class StreamsGroupDescribeHandler {
+    // statuses of the description of a topology
+    private static final byte NOT_REQUESTED = 0;
+    private static final byte NOT_STORED = 1;
+
     private final GroupService service;
 
     StreamsGroupDescribeHandler(GroupService service) {
@@ -40,29 +44,32 @@ final class StreamsGroupDescribeHandler {
     HandlerReply handle(StreamsGroupDescribeRequestData request, RequestContext call) {
         return GroupService.together(
                 request.groupIds().stream()
-                        .map(group -> describe(group, request.includeAuthorizedOperations(), call))
+                        .map(group -> describe(group, request, call))
                         .toList(),
                 groups -> new StreamsGroupDescribeResponseData().setGroups(groups));
     }
 
-    private CompletableFuture<DescribedGroup> describe(String group, boolean withOperations, RequestContext call) {
+    private CompletableFuture<DescribedGroup> describe(
+            String group, StreamsGroupDescribeRequestData request, RequestContext call) {
         if (!call.permits(ResourceType.GROUP, group)) {
             Errors error = Errors.GROUP_AUTHORIZATION_FAILED;
             return CompletableFuture.completedFuture(refused(group, error, error.message()));
         }
-        return service.groups()
-                .ask(new DescribeStreams(group), GroupService.TIMEOUT_MS)
+        return service.ask(new DescribeStreams(group), GroupService.TIMEOUT_MS)
                 .thenApply(outcome -> GroupService.map(
-                                outcome,
-                                found -> visible(found, call),
-                                (error, detail) -> refused(group, error, detail))
-                        .setAuthorizedOperations(AuthorizedOperations.ofGroup(withOperations, call, group)));
+                        outcome,
+                        found -> visible(found, request, call),
+                        (error, detail) -> refused(group, error, detail)));
     }
 
     /** A group with topics that the client may not describe is shown without them, as in Kafka. */
-    private static DescribedGroup visible(StreamsDescription group, RequestContext call) {
+    private static DescribedGroup visible(
+            StreamsDescription group, StreamsGroupDescribeRequestData request, RequestContext call) {
         return TopicPlan.topics(group.topology()).allMatch(topic -> call.permits(ResourceType.TOPIC, topic))
                 ? described(group)
+                        .setAuthorizedOperations(AuthorizedOperations.ofGroup(
+                                request.includeAuthorizedOperations(), call, group.group()))
+                        .setTopologyDescriptionStatus(request.includeTopologyDescription() ? NOT_STORED : NOT_REQUESTED)
                 : refused(
                         group.group(),
                         Errors.TOPIC_AUTHORIZATION_FAILED,

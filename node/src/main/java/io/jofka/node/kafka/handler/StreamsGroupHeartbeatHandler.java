@@ -17,11 +17,14 @@ import io.jofka.node.shard.PartitionSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData.KeyValue;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
@@ -91,6 +94,9 @@ final class StreamsGroupHeartbeatHandler {
     }
 
     private static StreamsHeartbeat heartbeat(StreamsGroupHeartbeatRequestData request, RequestContext call) {
+        if (GroupService.anyBlank(request.groupId(), request.memberId(), request.instanceId(), request.rackId())) {
+            throw new InvalidRequestException("The ids of group, member, instance and rack must not be empty");
+        }
         return new StreamsHeartbeat(
                 request.groupId(),
                 request.memberId(),
@@ -117,7 +123,9 @@ final class StreamsGroupHeartbeatHandler {
             }
             sorted.forEach((key, value) -> tags.addAll(List.of(key, value)));
         }
+        // a member that names no process is one of its own
         return GroupService.text(request.processId())
+                .or(() -> Optional.of(request.memberId()).filter(_ -> request.memberEpoch() == ConsumerHeartbeat.JOIN))
                 .map(process -> new StreamsClient(
                         process,
                         request.topology() == null ? 0 : request.topology().epoch(),
@@ -127,18 +135,24 @@ final class StreamsGroupHeartbeatHandler {
     }
 
     private static Optional<TaskLists> owned(StreamsGroupHeartbeatRequestData request) {
-        return request.activeTasks() == null && request.standbyTasks() == null && request.warmupTasks() == null
-                ? Optional.empty()
-                : Optional.of(new TaskLists(
-                        ids(request.activeTasks()), ids(request.standbyTasks()), ids(request.warmupTasks())));
+        List<List<GroupRequest.TaskIds>> roles = Stream.of(
+                        request.activeTasks(), request.standbyTasks(), request.warmupTasks())
+                .filter(Objects::nonNull)
+                .map(StreamsGroupHeartbeatHandler::ids)
+                .toList();
+        if (roles.isEmpty() && request.memberEpoch() != ConsumerHeartbeat.JOIN) {
+            return Optional.empty();
+        }
+        if (roles.size() < 3) {
+            throw new InvalidRequestException("Active, standby and warm-up tasks must be sent together, and to join");
+        }
+        return Optional.of(new TaskLists(roles.get(0), roles.get(1), roles.get(2)));
     }
 
-    private static List<GroupRequest.TaskIds> ids(@Nullable List<StreamsGroupHeartbeatRequestData.TaskIds> tasks) {
-        return tasks == null
-                ? List.of()
-                : tasks.stream()
-                        .map(one -> new GroupRequest.TaskIds(one.subtopologyId(), List.copyOf(one.partitions())))
-                        .toList();
+    private static List<GroupRequest.TaskIds> ids(List<StreamsGroupHeartbeatRequestData.TaskIds> tasks) {
+        return tasks.stream()
+                .map(one -> new GroupRequest.TaskIds(one.subtopologyId(), List.copyOf(one.partitions())))
+                .toList();
     }
 
     private static Optional<List<TaskOffset>> offsets(

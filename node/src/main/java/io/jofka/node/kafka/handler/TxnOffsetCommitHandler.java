@@ -62,7 +62,9 @@ final class TxnOffsetCommitHandler {
         for (TxnOffsetCommitRequestTopic topic : request.topics()) {
             TxnOffsetCommitResponseTopic answers =
                     new TxnOffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId());
-            response.topics().add(answers);
+            if (!topic.partitions().isEmpty()) {
+                response.topics().add(answers);
+            }
             Optional<TopicImage> known = byId ? image.topic(TopicIds.of(topic.topicId())) : image.topic(topic.name());
             boolean permitted = TopicAccess.permits(call, known, topic.name());
             for (TxnOffsetCommitRequestPartition partition : topic.partitions()) {
@@ -130,14 +132,16 @@ final class TxnOffsetCommitHandler {
         return new NewOffset(
                 where,
                 partition.committedOffset(),
-                epoch < 0 ? OptionalInt.empty() : OptionalInt.of(epoch),
+                epoch == -1 ? OptionalInt.empty() : OptionalInt.of(epoch),
                 metadata == null ? "" : metadata);
     }
 
-    /** Producers abort the transaction after ILLEGAL_GENERATION; other codes of a rebalance end them. */
+    /** Before version 6, producers abort the transaction after ILLEGAL_GENERATION; other codes of a rebalance end them. */
     private static Errors error(Fault fault, RequestContext call) {
         Errors error = switch (fault) {
-            case STALE_MEMBER_EPOCH, REBALANCE_IN_PROGRESS -> Errors.ILLEGAL_GENERATION;
+            case STALE_MEMBER_EPOCH, GROUP_ID_NOT_FOUND ->
+                call.version() >= FIRST_VERSION_BY_ID ? KafkaErrors.of(fault) : Errors.ILLEGAL_GENERATION;
+            case REBALANCE_IN_PROGRESS -> Errors.ILLEGAL_GENERATION;
             case CONCURRENT_TRANSACTIONS -> Errors.COORDINATOR_LOAD_IN_PROGRESS;
             case Fault other -> TransactionErrors.of(other, call.api(), call.version());
         };

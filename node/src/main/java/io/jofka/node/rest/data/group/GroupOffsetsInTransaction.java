@@ -84,6 +84,10 @@ public final class GroupOffsetsInTransaction {
                 && pause(deadlineNanos)) {
             outcome = attempt(producer, commit);
         }
+        if (outcome instanceof Outcome.Refused<Committed>(Fault fault, String detail)
+                && fault == Fault.GROUP_ID_NOT_FOUND) {
+            outcome = new Outcome.Refused<>(Fault.ILLEGAL_GENERATION, detail);
+        }
         CommittedOffsets.report(
                 GroupCalls.value(outcome).results(), "offsets are not part of the transaction; abort it");
     }

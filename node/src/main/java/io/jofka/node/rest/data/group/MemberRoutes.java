@@ -92,7 +92,7 @@ public final class MemberRoutes {
         subscription
                 .topics()
                 .forEach(topic -> CallerAccess.current().require(AclOperation.DESCRIBE, ResourceType.TOPIC, topic));
-        Client client = new Client("rest", request.remotePeer().host());
+        Client client = Client.rest(request.remotePeer().host());
         admission.reads(waitMs).admit(() -> {
             MemberSession session = calls.join(memberId, subscription, client);
             if (session.assigned().isEmpty()
