@@ -67,15 +67,17 @@ final class GroupRun {
     }
 
     static void of(long seed, Planted planted) {
-        run(new GroupRun(seed, planted, false));
+        run(seed, planted, false, GroupWorld.Observer.NONE);
     }
 
     /** A history of a streams group. */
     static void ofStreams(long seed, Planted planted) {
-        run(new GroupRun(seed, planted, true));
+        run(seed, planted, true, GroupWorld.Observer.NONE);
     }
 
-    private static void run(GroupRun run) {
+    static void run(long seed, Planted planted, boolean streams, GroupWorld.Observer observer) {
+        GroupRun run = new GroupRun(seed, planted, streams);
+        run.world.observer = observer;
         run.chaos();
         run.calm();
         run.changes();

@@ -9,6 +9,6 @@ import org.junit.jupiter.api.TestFactory;
 final class GroupScenariosTest {
     @TestFactory
     Stream<DynamicTest> theCoordinatorDoesWhatTheScenariosTell() throws IOException {
-        return Scenarios.in("group", GroupStage::new);
+        return Scenarios.in("group", () -> new GroupStage(GroupWorld.Observer.NONE));
     }
 }

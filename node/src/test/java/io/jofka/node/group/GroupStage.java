@@ -27,7 +27,10 @@ final class GroupStage implements Scenarios.Stage {
     private FakeTopics topics = FakeTopics.NONE;
     private long nowMs = 1_000_000;
 
-    GroupStage() {
+    private final GroupWorld.Observer observer;
+
+    GroupStage(GroupWorld.Observer observer) {
+        this.observer = observer;
         machine.start(now(), topics);
     }
 
@@ -143,6 +146,7 @@ final class GroupStage implements Scenarios.Stage {
     }
 
     private void take(Effects<String, GroupRecord> effects, List<String> trace) {
+        observer.stepped(machine, effects, topics);
         GroupTexts texts = new GroupTexts(topics);
         for (GroupRecord stored : effects.records()) {
             log.remove(stored.key());

@@ -37,6 +37,13 @@ final class GroupWorld {
         LOST_RECORDS
     }
 
+    /** Sees each step of a coordinator. */
+    interface Observer {
+        Observer NONE = (_, _, _) -> {};
+
+        void stepped(GroupMachine<?> machine, Effects<?, GroupRecord> effects, GroupTopics topics);
+    }
+
     static final GroupSettings SETTINGS =
             new GroupSettings(1_000, 60_000, 5_000, 100, 100, 500, 100, 24 * 3_600_000L, 100);
 
@@ -84,6 +91,8 @@ final class GroupWorld {
     boolean slowMetadata;
     /** Whether all faults have ended. */
     boolean calm;
+
+    Observer observer = Observer.NONE;
 
     private List<Stored> log = new ArrayList<>();
     /** End positions of the batches, each of which is stored completely or not at all. */
@@ -193,6 +202,7 @@ final class GroupWorld {
         for (Reply<Call> reply : effects.replies()) {
             pending.add(new PendingReply(planted == Planted.RESPONSES_BEFORE_COMMIT ? 0 : log.size(), reply));
         }
+        observer.stepped(current, effects, topics);
         int end = log.size();
         batches.add(end);
         after(fails(0.01) ? random.nextInt(1_500) : random.nextInt(4), () -> commit(current, end));

@@ -91,12 +91,17 @@ final class FakeCluster implements MetadataImages {
     }
 
     synchronized TopicImage add(String name, int partitions, Map<String, String> configs) {
+        TopicImage before = image.byName().get(name);
+        UUID id = before == null ? UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)) : before.id();
+        return add(name, id, partitions, configs);
+    }
+
+    synchronized TopicImage add(String name, UUID id, int partitions, Map<String, String> configs) {
         List<PartitionImage> list = new ArrayList<>();
         for (int i = 0; i < partitions; i++) {
             list.add(new PartitionImage(i, List.of(NODE), List.of(NODE), List.of(), NODE, 0, 0));
         }
-        TopicImage before = image.byName().get(name);
-        UUID id = before == null ? UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)) : before.id();
+
         TopicImage topic = new TopicImage(name, id, false, list, configs, 0, 0);
         Map<String, TopicImage> topics = new TreeMap<>(image.byName());
         topics.put(name, topic);

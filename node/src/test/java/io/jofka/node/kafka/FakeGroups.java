@@ -16,12 +16,16 @@ import io.jofka.node.shard.Effects;
 import io.jofka.node.shard.Outcome;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /** The real machine on a log that commits at once; time passes only where somebody waits. */
 final class FakeGroups implements ConsumerGroups {
     private final FakeCluster cluster;
     private final GroupMachine<CompletableFuture<Outcome<?>>> machine = new GroupMachine<>(GroupSettings.DEFAULTS);
     private long nowMs = 1_000_000;
+    /** If set, the outcome of the next request, which the machine does not see. */
+    final AtomicReference<@Nullable Outcome<?>> next = new AtomicReference<>();
 
     FakeGroups(FakeCluster cluster) {
         this.cluster = cluster;
@@ -40,6 +44,10 @@ final class FakeGroups implements ConsumerGroups {
     @SuppressWarnings("unchecked") // the machine gives the answer that the request names
     public synchronized <A extends GroupAnswer> CompletableFuture<Outcome<A>> ask(
             GroupRequest<A> request, int timeoutMs) {
+        Outcome<?> scripted = next.getAndSet(null);
+        if (scripted != null) {
+            return CompletableFuture.completedFuture((Outcome<A>) scripted);
+        }
         CompletableFuture<Outcome<?>> answer = new CompletableFuture<>();
         give(machine.decide(answer, request, ClockReading.of(nowMs), topics()));
         while (!answer.isDone() && machine.deadlineMs() < Long.MAX_VALUE) {
