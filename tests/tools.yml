@@ -5,7 +5,6 @@ dependencies:
   - kubernetes-client
   - librdkafka=2.14
   - nginx
-  - prometheus
   - pydantic>=2
   - python=3.12
   - python-confluent-kafka=2.14
