@@ -220,7 +220,7 @@ final class NodeCore implements AutoCloseable {
                 problems,
                 requestIds,
                 settings.flag("jofka.rest.trace-headers"));
-        kafka = kafkaListener();
+        kafka = kafkaListener().limitedBy(metadata.images(), configs);
         ScheduledFuture<?> _ = ticker.scheduleWithFixedDelay(this::sweep, 1, 1, TimeUnit.SECONDS);
         tls.ifPresent(folder -> {
             Gauge.builder("jofka.tls.certificate.days", folder, TlsFolder::daysLeft)

@@ -10,6 +10,7 @@ import io.jofka.node.metadata.StartKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -20,21 +21,30 @@ final class StartConfigs {
     private static final String WEEK_MS = Long.toString(TimeUnit.DAYS.toMillis(7));
 
     private final Settings settings;
+    private final Map<String, String> defaults;
     private final List<StartConfig> all = new ArrayList<>();
 
-    private StartConfigs(Settings settings) {
+    private StartConfigs(Settings settings, Map<String, String> defaults) {
         this.settings = settings;
+        this.defaults = defaults;
     }
 
     /** @param binds of the Kafka listeners */
     static List<StartConfig> of(Settings settings, List<BindAddress> binds, KafkaLimits limits) {
-        StartConfigs configs = new StartConfigs(settings);
-        configs.node();
-        configs.quorum();
-        configs.listeners(binds, limits);
-        configs.logs();
-        configs.honoured();
-        return List.copyOf(configs.all);
+        Map<String, String> defaults = new StartConfigs(Settings.read(_ -> Optional.empty(), List.of()), Map.of())
+                .list(binds, limits).stream()
+                        .filter(config -> !config.given())
+                        .collect(Collectors.toMap(StartConfig::name, StartConfig::value));
+        return new StartConfigs(settings, defaults).list(binds, limits);
+    }
+
+    private List<StartConfig> list(List<BindAddress> binds, KafkaLimits limits) {
+        node();
+        quorum();
+        listeners(binds, limits);
+        logs();
+        honoured();
+        return List.copyOf(all);
     }
 
     private void node() {
@@ -110,7 +120,8 @@ final class StartConfigs {
     }
 
     private void text(String name, ValueType type, String value, String setting) {
-        all.add(new StartConfig(name, type, value, setting, isStatic(setting)));
+        all.add(new StartConfig(
+                name, type, value, setting, isStatic(setting), Optional.ofNullable(defaults.get(name))));
     }
 
     /** Tools show settings with a default only on request. Those that identify the node have no default in Kafka. */

@@ -6,6 +6,8 @@ import io.jofka.node.common.EventSink;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.OtherBrokerKeys;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.partition.LeaderEvent;
 import io.jofka.node.storage.StorageFailure;
@@ -37,6 +39,7 @@ final class BrokerContext implements LeaderReplica.Context {
     private final FlushQueue forces;
     private final IsrProposals isrProposals;
     private final MetadataImages images;
+    private final EffectiveConfigs configs;
     private final EventSink events;
     private final Consumer<Throwable> bugs;
     /** Takes all partitions of the log directory offline. */
@@ -78,6 +81,7 @@ final class BrokerContext implements LeaderReplica.Context {
         this.forces = forces;
         this.isrProposals = controller.isrProposals();
         this.images = controller.images();
+        this.configs = controller.configs();
         this.events = node.events();
         this.bugs = bugs;
         this.directoryFailed = directoryFailed;
@@ -87,6 +91,14 @@ final class BrokerContext implements LeaderReplica.Context {
     @Override
     public BrokerConfig config() {
         return config;
+    }
+
+    long producerExpiryMs() {
+        return configs.nodeNumber(images.current(), OtherBrokerKeys.PRODUCER_EXPIRY, config.producerExpiryMs());
+    }
+
+    long compactionMs() {
+        return configs.nodeNumber(images.current(), OtherBrokerKeys.COMPACTION_INTERVAL, config.compactionMs());
     }
 
     @Override

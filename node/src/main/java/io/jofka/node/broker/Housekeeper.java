@@ -9,8 +9,8 @@ import io.jofka.node.storage.StorageFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
@@ -29,6 +29,8 @@ final class Housekeeper implements AutoCloseable {
     private static final long MAX_REST_NANOS = 5_000_000_000L;
 
     private static final int MAX_REVIEW_MS = 2_500;
+    private static final long MIN_COMPACTION_MS = 100;
+    private static final long COMPACTION_STEP_MS = 15_000;
 
     /** Interval between checks of deadlines while no append waits. */
     private static final int QUIET_TICK_MS = 1_000;
@@ -65,14 +67,32 @@ final class Housekeeper implements AutoCloseable {
         every("jofka-isr", Math.min(MAX_REVIEW_MS, Math.max(10, config.replicaLagMs() / 2)), this::review);
         ScheduledExecutorService housekeeper = every("jofka-housekeeper", config.retentionMs(), this::retention);
         schedule(housekeeper, config.checkpointMs(), this::checkpoint);
-        every("jofka-compaction", config.compactionMs(), this::compaction);
+        compactWhenDue(thread("jofka-compaction"), 0);
+    }
+
+    /** Waits in steps, since the interval can change. */
+    private void compactWhenDue(ScheduledExecutorService thread, long waitedMs) {
+        long leftMs = Math.max(MIN_COMPACTION_MS, context.compactionMs()) - waitedMs;
+        if (leftMs <= 0) {
+            guarded(this::compaction);
+            compactWhenDue(thread, 0);
+        } else if (!isEnding()) {
+            long stepMs = Math.min(leftMs, COMPACTION_STEP_MS);
+            var _ = thread.schedule(() -> compactWhenDue(thread, waitedMs + stepMs), stepMs, TimeUnit.MILLISECONDS);
+        }
     }
 
     private ScheduledExecutorService every(String name, long periodMs, Runnable round) {
-        ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-                Thread.ofPlatform().name(name).daemon(true).factory());
-        threads.add(thread);
+        ScheduledExecutorService thread = thread(name);
         schedule(thread, periodMs, round);
+        return thread;
+    }
+
+    private ScheduledExecutorService thread(String name) {
+        ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
+                1, Thread.ofPlatform().name(name).daemon(true).factory());
+        thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        threads.add(thread);
         return thread;
     }
 
@@ -111,7 +131,7 @@ final class Housekeeper implements AutoCloseable {
                 return;
             }
             maintain(leader, (log, highWatermark) -> earlyExpiry.apply(leader, log, nowMs, highWatermark));
-            leader.expireProducers(nowMs);
+            leader.expireProducers(nowMs, context.producerExpiryMs());
         }
         for (FollowerReplica replica : followers.all()) {
             if (isEnding()) {

@@ -130,9 +130,11 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
 
     static final class Expire extends LeaderCommand {
         final long nowMs;
+        final long expiryMs;
 
-        Expire(long nowMs) {
+        Expire(long nowMs, long expiryMs) {
             this.nowMs = nowMs;
+            this.expiryMs = expiryMs;
         }
     }
 

@@ -142,7 +142,7 @@ final class LeaderExecutor {
             }
             case LeaderCommand.Expire x -> {
                 flush();
-                machine.producers().expire(x.nowMs, context.config().producerExpiryMs());
+                machine.producers().expire(x.nowMs, x.expiryMs);
             }
             case LeaderCommand.MaintenanceEnded m -> {
                 flush();

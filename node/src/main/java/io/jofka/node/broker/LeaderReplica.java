@@ -260,8 +260,8 @@ public final class LeaderReplica {
     }
 
     /** Forgets idle producers. */
-    void expireProducers(long nowMs) {
-        commands.submitAlways(new LeaderCommand.Expire(nowMs));
+    void expireProducers(long nowMs, long expiryMs) {
+        commands.submitAlways(new LeaderCommand.Expire(nowMs, expiryMs));
     }
 
     void fail(Fault fault, String detail) {

@@ -8,6 +8,7 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.OtherBrokerKeys;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
 import java.lang.System.Logger;
@@ -128,6 +129,10 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
         }
     }
 
+    private long producerExpiryMs(ClusterImage current) {
+        return configs.nodeNumber(current, OtherBrokerKeys.PRODUCER_EXPIRY, producerExpiryMs);
+    }
+
     private boolean nodeConfigsChanged(ClusterImage before, ClusterImage after) {
         String id = Integer.toString(self);
         return !before.nodeConfigs("").equals(after.nodeConfigs(""))
@@ -136,7 +141,7 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
 
     private void apply(ClusterImage after, TopicImage topic, Map<Map<String, String>, PartitionSettings> cache) {
         PartitionSettings settings = cache.computeIfAbsent(
-                topic.configs(), own -> PartitionSettings.of(configs.settings(after, own), producerExpiryMs));
+                topic.configs(), own -> PartitionSettings.of(configs.settings(after, own), producerExpiryMs(after)));
         for (PartitionImage partition : topic.partitions()) {
             settle(new TopicPartition(topic.id(), partition.partition()), partition, settings, PreviousRole.NONE);
         }
@@ -222,7 +227,8 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
                             .ifPresent(partition -> settle(
                                     id,
                                     partition,
-                                    PartitionSettings.of(configs.settings(newest, topic.configs()), producerExpiryMs),
+                                    PartitionSettings.of(
+                                            configs.settings(newest, topic.configs()), producerExpiryMs(newest)),
                                     previous)));
         }
     }

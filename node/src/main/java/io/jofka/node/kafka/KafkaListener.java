@@ -1,6 +1,9 @@
 package io.jofka.node.kafka;
 
 import io.jofka.node.common.Clock;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.OtherBrokerKeys;
 import io.jofka.node.security.AccessControl;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -23,6 +26,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 
@@ -54,6 +58,8 @@ public final class KafkaListener {
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final List<Port> ports = new ArrayList<>();
 
+    private volatile LongSupplier maxConnections;
+
     private record Port(BindAddress address, ServerSocketChannel server) {}
 
     /**
@@ -75,6 +81,7 @@ public final class KafkaListener {
         this.metrics = new ListenerMetrics(registry, apis, clock);
         this.log = new ReasonLog(clock);
         KafkaLimits limits = config.limits();
+        this.maxConnections = limits::maxConnections;
         ListenerContext.Memory memory = ListenerContext.Memory.of(limits);
         ChunkPool requests = memory.requests();
         this.shared = new ListenerContext(
@@ -87,6 +94,13 @@ public final class KafkaListener {
                 registry, "jofka.kafka.request.memory.bytes", "Memory allocated to requests", requests::lentBytes);
         metrics.gauge(
                 registry, "jofka.kafka.request.memory.waiting", "Connections waiting for memory", requests::waiting);
+    }
+
+    /** From now on, a limit of connections in the metadata overrides that of the start. */
+    public KafkaListener limitedBy(MetadataImages images, EffectiveConfigs configs) {
+        int atStart = config.limits().maxConnections();
+        maxConnections = () -> configs.nodeNumber(images.current(), OtherBrokerKeys.MAX_CONNECTIONS, atStart);
+        return this;
     }
 
     /**
@@ -180,10 +194,11 @@ public final class KafkaListener {
     }
 
     private void admit(SocketChannel channel, Port port) {
-        if (open.incrementAndGet() > config.limits().maxConnections()) {
+        long max = maxConnections.getAsLong();
+        if (open.incrementAndGet() > max) {
             open.decrementAndGet();
             metrics.connectionRefused();
-            log.note("Kafka connection refused: " + config.limits().maxConnections() + " are open", null);
+            log.note("Kafka connection refused: " + max + " are open", null);
             close(channel);
             return;
         }

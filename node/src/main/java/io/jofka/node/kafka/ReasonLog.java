@@ -6,10 +6,10 @@ import java.lang.System.Logger.Level;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs why connections end, limited to twenty lines in ten seconds. The next line reports how many were suppressed.
+ * Logs why connections end or requests fail, limited to twenty lines in ten seconds. The next line reports how many were suppressed.
  * Thread-safe.
  */
-final class ReasonLog {
+public final class ReasonLog {
     private static final Logger LOG = System.getLogger("io.jofka.kafka");
     private static final int LINES = 20;
     private static final long WINDOW_NANOS = 10_000_000_000L;
@@ -19,7 +19,7 @@ final class ReasonLog {
     private int lines;
     private int leftOut;
 
-    ReasonLog(Clock clock) {
+    public ReasonLog(Clock clock) {
         this.clock = clock;
         this.windowStartNanos = clock.nanos();
     }
@@ -32,7 +32,7 @@ final class ReasonLog {
         log(Level.ERROR, "Kafka connection from " + address + ": " + what, cause);
     }
 
-    void note(String what, @Nullable Throwable cause) {
+    public void note(String what, @Nullable Throwable cause) {
         log(Level.WARNING, what, cause);
     }
 

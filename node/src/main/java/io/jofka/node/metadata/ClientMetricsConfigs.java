@@ -6,6 +6,7 @@ import io.jofka.node.metadata.ConfigCheck.Whole;
 import io.jofka.node.metadata.ConfigKey.Effect;
 import io.jofka.node.metadata.ConfigKey.ValueType;
 import java.util.List;
+import java.util.Optional;
 
 /** Configuration keys of client metrics subscriptions (KIP-714). They are stored, but no metrics are collected. */
 public final class ClientMetricsConfigs {
@@ -30,6 +31,15 @@ public final class ClientMetricsConfigs {
 
     public static ConfigTable table() {
         return TABLE;
+    }
+
+    /** The faults that Kafka calls an invalid request: an unknown key, and a number that is out of range. */
+    public static Optional<String> requestProblem(String name, String value) {
+        boolean number = name.equals("interval.ms")
+                && new Whole(Integer.MIN_VALUE, Integer.MAX_VALUE)
+                        .problem(value)
+                        .isEmpty();
+        return number || TABLE.key(name).isEmpty() ? TABLE.problem(name, value) : Optional.empty();
     }
 
     private static ConfigKey key(String name, ValueType type, String value, ConfigCheck check) {

@@ -1,9 +1,7 @@
 package io.jofka.node.metadata;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
@@ -32,7 +30,10 @@ public sealed interface ConfigCheck {
 
         @Override
         public String range() {
-            return max == Long.MAX_VALUE ? "at least " + min : "between " + min + " and " + max;
+            if (max < Long.MAX_VALUE) {
+                return "between " + min + " and " + max;
+            }
+            return min == Long.MIN_VALUE ? "any number" : "at least " + min;
         }
     }
 
@@ -101,20 +102,13 @@ public sealed interface ConfigCheck {
         }
     }
 
-    /** A comma-separated list of allowed words without duplicates; may be empty. */
+    /** A comma-separated list of allowed words; may be empty. */
     record ListOf(List<String> words) implements ConfigCheck {
         @Override
         public Optional<String> problem(String value) {
-            Set<String> seen = new HashSet<>();
-            for (String word : ConfigLists.split(value)) {
-                if (!words.contains(word)) {
-                    return Optional.of("must be " + range() + ", not '" + QuotedText.of(value) + "'");
-                }
-                if (!seen.add(word)) {
-                    return Optional.of("contains '" + word + "' twice");
-                }
-            }
-            return Optional.empty();
+            return words.containsAll(ConfigLists.split(value))
+                    ? Optional.empty()
+                    : Optional.of("must be " + range() + ", not '" + QuotedText.of(value) + "'");
         }
 
         @Override
@@ -132,7 +126,8 @@ public sealed interface ConfigCheck {
             List<String> replicas = ConfigLists.split(value);
             boolean all = replicas.equals(List.of("*"));
             boolean each = replicas.stream()
-                    .allMatch(replica -> REPLICA.matcher(replica).matches());
+                    .allMatch(replica ->
+                            replica.isEmpty() || REPLICA.matcher(replica).matches());
             return all || each
                     ? Optional.empty()
                     : Optional.of("must be " + range() + ", not '" + QuotedText.of(value) + "'");

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Decides changes of configurations (KIP-339). Pure. */
@@ -120,7 +121,7 @@ final class ConfigDecisions {
                     Fault.PRECONDITION_FAILED, "Topic '" + change.resource() + "' has changed since it was read");
         }
         Map<String, String> before = topic.get().configs();
-        return switch (apply(image, TopicConfigKeys.table(), before, change)) {
+        return switch (apply(image, TopicConfigKeys.table()::key, before, change)) {
             case Result.Wrong wrong -> ItemResult.refused(wrong.fault(), wrong.detail(), wrong.pointer());
             case Result.Configs after -> {
                 Optional<String> conflict = TopicConfigKeys.conflict(after.values());
@@ -142,7 +143,7 @@ final class ConfigDecisions {
             return ItemResult.refused(Fault.UNKNOWN_NODE, "Node '" + QuotedText.of(node) + "' does not exist");
         }
         Map<String, String> before = image.nodeConfigs(node);
-        return switch (apply(image, NodeConfigKeys.table(), before, change)) {
+        return switch (apply(image, ConfigDecisions::nodeKey, before, change)) {
             case Result.Wrong wrong -> ItemResult.refused(wrong.fault(), wrong.detail(), wrong.pointer());
             case Result.Configs after -> {
                 Optional<String> tooMany = tooManyPartitions(after.values());
@@ -151,6 +152,19 @@ final class ConfigDecisions {
                             Fault.INVALID_CONFIG, tooMany.get(), "/configs/" + NodeConfigKeys.NUM_PARTITIONS);
                 }
                 Map<String, String> configs = after.values();
+                if (configs.size() > OtherBrokerKeys.MAX_KEYS) {
+                    yield ItemResult.refused(
+                            Fault.POLICY_VIOLATION,
+                            "A node can have at most " + OtherBrokerKeys.MAX_KEYS + " settings");
+                }
+                String mode = configs.getOrDefault(NodeConfigKeys.SECURITY_MODE, "off");
+                if (!node.isEmpty() && !mode.equals("off") && !mode.equals(before.get(NodeConfigKeys.SECURITY_MODE))) {
+                    yield ItemResult.refused(
+                            Fault.INVALID_CONFIG,
+                            NodeConfigKeys.SECURITY_MODE
+                                    + " has no effect on one node: set it as the cluster-wide default",
+                            "/configs/" + NodeConfigKeys.SECURITY_MODE);
+                }
                 if (!node.isEmpty() && !Objects.equals(configs.get(MIN_ISR), before.get(MIN_ISR))) {
                     if (!isForAll(image, configs.get(MIN_ISR))) {
                         yield ItemResult.refused(
@@ -170,6 +184,10 @@ final class ConfigDecisions {
         };
     }
 
+    private static Optional<ConfigKey> nodeKey(String name) {
+        return NodeConfigKeys.table().key(name).or(() -> OtherBrokerKeys.key(name));
+    }
+
     /** The named resource need not exist: groups can be configured before their first member joins. */
     private ItemResult<String> alterNamed(MetadataImage image, ConfigChange change, List<MetadataRecord> records) {
         NamedConfigs kind = NamedConfigs.of(change.resource()).orElseThrow();
@@ -180,7 +198,7 @@ final class ConfigDecisions {
                     "The name of the resource must have 1 to " + NamedConfigs.MAX_NAME_LENGTH + " characters");
         }
         Map<String, String> before = image.nodeConfigs(change.resource());
-        return switch (apply(image, kind.table(), before, change)) {
+        return switch (apply(image, kind.table()::key, before, change)) {
             case Result.Wrong wrong -> ItemResult.refused(wrong.fault(), wrong.detail(), wrong.pointer());
             case Result.Configs after -> {
                 Map<String, Optional<String>> entries = difference(before, after.values());
@@ -219,19 +237,26 @@ final class ConfigDecisions {
                 : Optional.empty();
     }
 
-    private Result apply(MetadataImage image, ConfigTable table, Map<String, String> before, ConfigChange change) {
+    private Result apply(
+            MetadataImage image,
+            Function<String, Optional<ConfigKey>> table,
+            Map<String, String> before,
+            ConfigChange change) {
         Map<String, String> configs = new TreeMap<>(before);
         Set<String> keys = new HashSet<>();
         for (ConfigOp op : change.ops()) {
             String pointer = "/configs/" + QuotedText.of(op.key());
-            Optional<ConfigKey> key = table.key(op.key());
+            Optional<ConfigKey> key = table.apply(op.key());
             if (key.isEmpty() && op.kind() == ConfigOp.Kind.DELETE) {
                 // tools delete the keys of all Kafka versions and features; deleting a key that is not set succeeds
                 configs.remove(op.key());
                 continue;
             }
             if (key.isEmpty()) {
-                String unknown = table.problem(op.key(), "").orElseThrow();
+                boolean ofNode =
+                        !change.topic() && NamedConfigs.of(change.resource()).isEmpty();
+                String unknown =
+                        OtherBrokerKeys.refusal(op.key()).filter(_ -> ofNode).orElse(ConfigTable.unknown(op.key()));
                 return new Result.Wrong(Fault.INVALID_CONFIG, unknown, pointer);
             }
             if (!keys.add(op.key())) {
@@ -269,7 +294,7 @@ final class ConfigDecisions {
             }
             value = ConfigLists.join(items);
         }
-        configs.put(key.name(), value);
+        configs.put(key.name(), OtherBrokerKeys.isUnknown(key) ? "" : value);
         String set = value;
         return tooLong(key.name(), set).or(() -> defaults.problem(key, set).map(wrong -> key.name() + " " + wrong));
     }

@@ -34,6 +34,19 @@ public record ConfigKey(
         ACCEPTED
     }
 
+    /** A valid value in its usual spelling, such as {@code true} for {@code TRUE} and {@code a,b} for {@code a, b, a}. */
+    public String normalize(String value) {
+        String text = value.strip();
+        return switch (type) {
+            case BOOLEAN -> Boolean.toString(Boolean.parseBoolean(text));
+            case INT, LONG -> Long.toString(Long.parseLong(text));
+            case DOUBLE -> Double.toString(Double.parseDouble(text));
+            case LIST ->
+                ConfigLists.join(ConfigLists.split(text).stream().distinct().toList());
+            case STRING -> text;
+        };
+    }
+
     /** What is wrong with a value, as a sentence that can follow the key's name; empty if it is valid. */
     public Optional<String> problem(String value) {
         return check.problem(value);

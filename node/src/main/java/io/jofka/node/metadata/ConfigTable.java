@@ -30,11 +30,16 @@ public final class ConfigTable {
         return Optional.ofNullable(keys.get(name));
     }
 
+    /** The sentence for a name that is not a key. */
+    public static String unknown(String name) {
+        return "Unknown configuration '" + QuotedText.of(name) + "'";
+    }
+
     /** What is wrong with a setting, as a complete sentence; empty if it is valid. */
     public Optional<String> problem(String name, String value) {
         ConfigKey key = keys.get(name);
         if (key == null) {
-            return Optional.of("Unknown configuration '" + QuotedText.of(name) + "'");
+            return Optional.of(unknown(name));
         }
         return key.problem(value).map(wrong -> name + " " + wrong);
     }

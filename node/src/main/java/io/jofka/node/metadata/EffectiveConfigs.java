@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Resolves the configuration on one node. Topic settings come first, then the dynamic settings of the node and of the
@@ -42,6 +43,26 @@ public final class EffectiveConfigs {
             all.add(effective(key, settings));
         }
         return all;
+    }
+
+    /** The keys of {@link OtherBrokerKeys} that were set for a node, or with the empty id for all. They have no default. */
+    public List<EffectiveConfig> otherBrokerKeys(ClusterImage image, String id) {
+        return Stream.concat(image.nodeConfigs(id).keySet().stream(), image.nodeConfigs("").keySet().stream())
+                .distinct()
+                .sorted()
+                .flatMap(name -> OtherBrokerKeys.key(name).stream())
+                .map(key -> {
+                    List<Setting> settings = new ArrayList<>();
+                    addNodeSettings(settings, image, key.name(), id);
+                    Setting first = settings.getFirst();
+                    return new EffectiveConfig(key, first.value(), first.source(), List.copyOf(settings));
+                })
+                .toList();
+    }
+
+    /** The value of one of {@link OtherBrokerKeys} on this node: that of the start, unless it was changed since. */
+    public long nodeNumber(ClusterImage image, ConfigKey key, long atStart) {
+        return nodeValue(image, key.name()).map(Long::parseLong).orElse(atStart);
     }
 
     /** All keys of a resource that is neither a topic nor a node. */
@@ -131,7 +152,7 @@ public final class EffectiveConfigs {
         if (name.isEmpty()) {
             return;
         }
-        if (!id.isEmpty()) {
+        if (!id.isEmpty() && !name.equals(NodeConfigKeys.SECURITY_MODE)) {
             add(settings, name, image.nodeConfigs(id), Source.NODE);
         }
         add(settings, name, image.nodeConfigs(""), Source.CLUSTER);

@@ -153,7 +153,7 @@ public final class GroupConfigs {
         rows.addAll(List.of(
                 RECOVERY_LAG,
                 number("streams.assignment.interval.ms", "1000", 0, TASKS_AT_ONCE),
-                text("streams.assignor.name", ValueType.STRING, ONE_ASSIGNOR),
+                accepted("streams.assignor.name", ValueType.STRING, "sticky", new Any("any text"), ONE_ASSIGNOR),
                 flag("streams.assignor.offload.enable", "true", TASKS_AT_ONCE),
                 STREAMS_HEARTBEAT_INTERVAL,
                 number("streams.initial.rebalance.delay.ms", "3000", 0, TASKS_AT_ONCE),

@@ -179,7 +179,9 @@ public final class KafkaBrokerKeys {
 
     /** Whether operators rely on the setting to protect a broker. */
     public static boolean isSecurity(String name) {
-        return name.startsWith(OF_LISTENER) || SECURITY.contains(name) || OF_AUTHORIZER.contains(name);
+        return Stream.of(OF_LISTENER, "ssl.", "sasl.").anyMatch(name::startsWith)
+                || SECURITY.contains(name)
+                || OF_AUTHORIZER.contains(name);
     }
 
     /** The type of a setting that Kafka changes while it runs; empty for all others, and for security settings. */

@@ -111,7 +111,7 @@ public final class NodeConfigKeys {
                         key.nodeKey(),
                         key.type(),
                         key.defaultValue(),
-                        key.check(),
+                        key.nodeKey().equals("log.retention.ms") ? TopicConfigKeys.ANY_NUMBER : key.check(),
                         "",
                         key.effect(),
                         "Default of the " + resource + " configuration " + key.name() + "."))

@@ -18,6 +18,8 @@ public final class TopicConfigKeys {
     private static final String NEVER = Long.toString(Long.MAX_VALUE);
     private static final Whole ANY_TIME = new Whole(0, Long.MAX_VALUE);
 
+    static final Whole ANY_NUMBER = new Whole(Long.MIN_VALUE, Long.MAX_VALUE);
+
     private static final Whole LOCAL = new Whole(-2, Long.MAX_VALUE);
     private static final String NO_TIERS =
             "No effect: tiered storage is not supported; all segments stay on the disks of the nodes.";
@@ -218,14 +220,20 @@ public final class TopicConfigKeys {
                     NO_TIERS),
             accepted("remote.log.copy.disable", ValueType.BOOLEAN, "false", new Flag(), "", NO_TIERS),
             accepted("remote.log.delete.on.disable", ValueType.BOOLEAN, "false", new Flag(), "", NO_TIERS),
-            accepted("remote.storage.enable", ValueType.BOOLEAN, "false", new Flag(), "", NO_TIERS),
+            accepted(
+                    "remote.storage.enable",
+                    ValueType.BOOLEAN,
+                    "false",
+                    new Flag(),
+                    "",
+                    NO_TIERS + " Kafka clients cannot turn it on."),
             honoured(
                     "retention.bytes",
                     ValueType.LONG,
                     "-1",
-                    new Whole(-1, Long.MAX_VALUE),
+                    ANY_NUMBER,
                     "log.retention.bytes",
-                    "Size of a partition in bytes above which its oldest segments are deleted; -1 for no limit."),
+                    "Size of a partition in bytes above which its oldest segments are deleted; negative for no limit."),
             honoured(
                     "retention.ms",
                     ValueType.LONG,

@@ -142,12 +142,12 @@ final class ConfigsTest {
                 alter(ConfigResource.Type.BROKER_LOGGER, SELF, OpType.SET, LOGGER, "LOUD"), is(Errors.INVALID_CONFIG));
         assertThat(
                 alter(ConfigResource.Type.BROKER_LOGGER, SELF, OpType.APPEND, LOGGER, "DEBUG"),
-                is(Errors.INVALID_CONFIG));
+                is(Errors.INVALID_REQUEST));
         assertThat(
                 alter(ConfigResource.Type.BROKER_LOGGER, SELF, OpType.SET, "no.such.logger", "INFO"),
                 is(Errors.INVALID_CONFIG));
         assertThat(
-                alter(ConfigResource.Type.BROKER_LOGGER, SELF, OpType.DELETE, "root", ""), is(Errors.INVALID_CONFIG));
+                alter(ConfigResource.Type.BROKER_LOGGER, SELF, OpType.DELETE, "root", ""), is(Errors.INVALID_REQUEST));
         assertThat(
                 alter(ConfigResource.Type.BROKER_LOGGER, "99", OpType.SET, LOGGER, "DEBUG"),
                 is(Errors.INVALID_REQUEST));

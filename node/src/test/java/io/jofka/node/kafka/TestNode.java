@@ -29,6 +29,7 @@ import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
@@ -69,7 +70,8 @@ final class TestNode implements AutoCloseable {
                 .listeningOn(binds)
                 .withNodeId(FakeCluster.NODE)
                 .withLimits(limits)
-                .startedWith(List.of(new StartConfig("node.id", ValueType.INT, "7", "server.node-id", true)));
+                .startedWith(List.of(
+                        new StartConfig("node.id", ValueType.INT, "7", "server.node-id", true, Optional.empty())));
         HandlerServices services = new HandlerServices(
                 SimulatedContext.of(FakeCluster.NODE, new SystemClock()),
                 new MetadataServices(

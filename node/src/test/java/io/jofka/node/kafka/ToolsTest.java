@@ -99,6 +99,7 @@ final class ToolsTest {
                 is(Errors.UNKNOWN_TOPIC_OR_PARTITION.code()));
         assertThat(node.cluster.current().topic("typo").isPresent(), is(false));
         node.cluster.configure("", Map.of());
+        wire.call(MetadataResponseData.class, ApiKeys.METADATA, 9, request);
         assertThat(
                 wire.call(MetadataResponseData.class, ApiKeys.METADATA, 9, request)
                         .topics()

@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -180,6 +181,25 @@ class ConfigDecisionsTest {
         assertThat(alterNode("", set("num.partitions", "10001")), is(Optional.of(Fault.INVALID_CONFIG)));
         assertThat(alterNode("", set("num.partitions", "0")), is(Optional.of(Fault.INVALID_CONFIG)));
         assertThat(alterNode("", set("advertised.listeners", "x")), is(Optional.of(Fault.INVALID_CONFIG)));
+    }
+
+    @Test
+    void settingsThatWouldOnlySeemToProtectANodeAreRefused() {
+        for (String key :
+                List.of("ssl.client.auth", "listener.name.a.ssl.client.auth", "jofka.security.mode", "security.mode")) {
+            assertThat(key, alterNode("1", set(key, "enforce")), is(Optional.of(Fault.INVALID_CONFIG)));
+        }
+        assertThat(cluster.image.nodeConfigs("1"), is(Map.of()));
+    }
+
+    @Test
+    void onlyTheNamesOfUnknownKeysOfANodeAreStoredAndOnlySoMany() {
+        assertThat(alterNode("1", set("plugin.password", "s3cret")), is(Optional.empty()));
+        assertThat(cluster.image.nodeConfigs("1"), is(Map.of("plugin.password", "")));
+        ConfigOp[] more = IntStream.range(0, OtherBrokerKeys.MAX_KEYS)
+                .mapToObj(i -> set("k" + i, ""))
+                .toArray(ConfigOp[]::new);
+        assertThat(alterNode("1", more), is(Optional.of(Fault.POLICY_VIOLATION)));
     }
 
     private String effective(EffectiveConfigs node) {

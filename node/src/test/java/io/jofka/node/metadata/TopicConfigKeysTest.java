@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.not;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -93,7 +94,7 @@ class TopicConfigKeysTest {
             "٣"
         };
         for (ConfigKey key : TopicConfigKeys.table().keys()) {
-            if (NOT_KAFKAS.contains(key.name()) || key.name().equals("retention.bytes")) {
+            if (NOT_KAFKAS.contains(key.name())) {
                 continue;
             }
             ConfigDef def = LogConfig.configDefCopy();
@@ -109,7 +110,12 @@ class TopicConfigKeysTest {
             ConfigDef.ConfigKey key = Objects.requireNonNull(def.configKeys().get(name), name);
             Object parsed = ConfigDef.parseType(name, value, key.type);
             if (key.validator != null) {
-                key.validator.ensureValid(name, parsed);
+                // Kafka drops the duplicates of a list first
+                key.validator.ensureValid(
+                        name,
+                        parsed instanceof List<?> list
+                                ? list.stream().distinct().toList()
+                                : parsed);
             }
             return true;
         } catch (ConfigException e) {
@@ -122,7 +128,7 @@ class TopicConfigKeysTest {
         "durability,forced,true",
         "durability,replicated,true",
         "durability,Forced,false",
-        "retention.bytes,-2,false"
+        "retention.bytes,-2,true"
     })
     void ourOwnKeysAreChecked(String name, String value, boolean valid) {
         assertThat(TopicConfigKeys.table().problem(name, value).isEmpty(), is(valid));

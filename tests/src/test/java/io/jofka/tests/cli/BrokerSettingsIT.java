@@ -8,10 +8,20 @@ import static org.hamcrest.Matchers.not;
 
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.Rest;
 import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,5 +62,38 @@ class BrokerSettingsIT {
                             containsString("NOT protected by ssl.keystore.password"),
                             not(containsString("s3cret"))));
         }
+    }
+
+    @Test
+    void keysThatOnlyOneInterfaceAcceptsKeepWorking(@TempDir Path folder) throws Exception {
+        try (NodeProcess node = NodeProcess.start("changes");
+                Admin admin = Admin.create(Map.of("bootstrap.servers", node.kafka()))) {
+            node.api().createTopic("tiered", 1, Map.of("remote.storage.enable", "true"));
+            set(admin, new ConfigResource(ConfigResource.Type.TOPIC, "tiered"), "remote.storage.enable", "true");
+            Shell shell = new Shell(node, folder);
+            shell.run("jofka backup saved && jofka restore saved --prefix again-")
+                    .orFail();
+            assertThat(node.api().get("/topics/again-tiered").orFail().text(), containsString("remote.storage.enable"));
+
+            Rest.Answer misspelt = node.api()
+                    .send(
+                            "PATCH",
+                            "/nodes/1/configs",
+                            BodyPublishers.ofString("{\"configs\": {\"num.partition\": 2}}"),
+                            Map.of("Content-Type", "application/json"));
+            assertThat(misspelt.problem(), is("invalid-config"));
+
+            set(admin, new ConfigResource(ConfigResource.Type.BROKER, "1"), "max.connections", "1");
+            URI kafka = URI.create("//" + node.kafka());
+            try (Socket second = new Socket(kafka.getHost(), kafka.getPort())) {
+                second.setSoTimeout(20_000);
+                assertThat("closed by the node", second.getInputStream().read(), is(-1));
+            }
+        }
+    }
+
+    private static void set(Admin admin, ConfigResource resource, String key, String value) throws Exception {
+        AlterConfigOp set = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
+        admin.incrementalAlterConfigs(Map.of(resource, List.of(set))).all().get(60, TimeUnit.SECONDS);
     }
 }

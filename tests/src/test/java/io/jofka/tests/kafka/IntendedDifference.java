@@ -1,6 +1,7 @@
 package io.jofka.tests.kafka;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 
@@ -8,7 +9,8 @@ import java.util.List;
  * Allows the answer to one request to differ from Kafka's.
  *
  * @param row the beginning of its row in the table of {@code docs/kafka.md}
- * @param fields that may differ, at any depth; {@code *} for all. {@code field=value} also states the node's value
+ * @param fields that may differ, at any depth; {@code *} for all. {@code field=value} also states the node's value.
+ *     {@code -name} allows the elements of arrays that have this name to differ
  */
 record IntendedDifference(String row, List<String> fields) {
     /** A copy of the answer without the fields that may differ. */
@@ -19,9 +21,19 @@ record IntendedDifference(String row, List<String> fields) {
             if (name.equals("*")) {
                 return Json.NODES.objectNode();
             }
+            if (name.startsWith("-")) {
+                removeElements(masked, name.substring(1));
+            }
             masked.findParents(name).forEach(parent -> removeAll(parent, name));
         }
         return masked;
+    }
+
+    private static void removeElements(JsonNode node, String name) {
+        if (node instanceof ArrayNode array) {
+            array.removeIf(element -> element.path("name").asText().equals(name));
+        }
+        node.forEach(child -> removeElements(child, name));
     }
 
     private static void removeAll(JsonNode node, String name) {

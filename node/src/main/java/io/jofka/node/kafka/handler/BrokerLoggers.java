@@ -81,10 +81,7 @@ final class BrokerLoggers {
         if (!levels().containsKey(name)) {
             return Optional.of("The logger does not exist");
         }
-        if (level.isEmpty()) {
-            return name.equals(ROOT) ? Optional.of("The level of the root logger cannot be deleted") : Optional.empty();
-        }
-        return LEVELS.containsKey(level.get())
+        return level.isEmpty() || LEVELS.containsKey(level.get())
                 ? Optional.empty()
                 : Optional.of("The level of a logger must be FATAL, ERROR, WARN, INFO, DEBUG or TRACE");
     }

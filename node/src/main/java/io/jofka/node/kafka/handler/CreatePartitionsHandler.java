@@ -44,10 +44,19 @@ final class CreatePartitionsHandler {
                 .forEach(repeated::add);
         repeated.forEach(name -> add(response, name, Errors.INVALID_REQUEST, "the topic is named more than once"));
         for (CreatePartitionsTopic topic : request.topics()) {
-            if (!repeated.contains(topic.name()) && !call.permits(ResourceType.TOPIC, topic.name())) {
+            if (repeated.contains(topic.name())) {
+                continue;
+            }
+            if (!call.permits(ResourceType.TOPIC, topic.name())) {
                 Errors error = Errors.TOPIC_AUTHORIZATION_FAILED;
                 add(response, topic.name(), error, error.message());
-            } else if (!repeated.contains(topic.name())) {
+            } else if (assignsNothing(topic)) {
+                add(
+                        response,
+                        topic.name(),
+                        Errors.INVALID_REPLICA_ASSIGNMENT,
+                        "assign each new partition, or send null");
+            } else {
                 List<CreatePartitionsAssignment> assignments =
                         topic.assignments() == null ? List.of() : topic.assignments();
                 growths.add(new Growth(
@@ -74,6 +83,16 @@ final class CreatePartitionsHandler {
                     }
                     return answer(response, growths, grown.outcomes());
                 }));
+    }
+
+    /** The controller would take an empty list for none. */
+    private boolean assignsNothing(CreatePartitionsTopic topic) {
+        return topic.assignments() != null
+                && topic.assignments().isEmpty()
+                && images.current()
+                        .topic(topic.name())
+                        .filter(found -> found.partitions().size() < topic.count())
+                        .isPresent();
     }
 
     private static HandlerReply answer(

@@ -12,10 +12,12 @@ import io.jofka.node.metadata.NamedConfigs;
 import io.jofka.node.metadata.NodeImage.Endpoint;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
@@ -23,7 +25,6 @@ import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfig
 import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
-import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsSynonym;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 
@@ -32,6 +33,9 @@ import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
  * groups, of client metrics subscriptions, and of the loggers of this node.
  */
 final class DescribeConfigsHandler {
+    private static final Described UNKNOWN_TYPE =
+            Described.failed(Errors.INVALID_REQUEST, "the request has a resource of an unknown type");
+
     private final KafkaConfigs configs;
     private final MetadataImages images;
     private final KafkaConfig node;
@@ -49,25 +53,26 @@ final class DescribeConfigsHandler {
             return new Described(error, message, List.of());
         }
 
-        static Described of(List<EffectiveConfig> configs) {
-            return new Described(
-                    Errors.NONE,
-                    "",
-                    configs.stream().map(DescribeConfigsHandler::entry).toList());
+        static Described of(
+                List<EffectiveConfig> configs, Function<EffectiveConfig, DescribeConfigsResourceResult> entry) {
+            return new Described(Errors.NONE, "", configs.stream().map(entry).toList());
         }
     }
 
     HandlerReply handle(DescribeConfigsRequestData request, RequestContext call) {
         DescribeConfigsResponseData response = new DescribeConfigsResponseData();
+        boolean valid = request.resources().stream()
+                .noneMatch(
+                        resource -> ConfigResource.Type.forId(resource.resourceType()) == ConfigResource.Type.UNKNOWN);
         for (DescribeConfigsResource resource : request.resources()) {
             Described described = ConfigAccess.refusal(call, resource.resourceType(), resource.resourceName())
                     .map(error -> Described.failed(error, error.message()))
-                    .orElseGet(() -> describe(resource));
+                    .orElseGet(() -> valid ? describe(resource) : UNKNOWN_TYPE);
             DescribeConfigsResult result = new DescribeConfigsResult()
                     .setResourceType(resource.resourceType())
                     .setResourceName(resource.resourceName())
                     .setErrorCode(described.error().code())
-                    .setErrorMessage(described.error() == Errors.NONE ? null : described.message());
+                    .setErrorMessage(described.message());
             Optional<Set<String>> wanted = Optional.ofNullable(resource.configurationKeys())
                     .filter(keys -> !keys.isEmpty())
                     .map(HashSet::new);
@@ -97,7 +102,7 @@ final class DescribeConfigsHandler {
             case BROKER_LOGGER -> loggers(name);
             case CLIENT_METRICS -> named(NamedConfigs.CLIENT_METRICS, name);
             case GROUP -> named(NamedConfigs.GROUP, name);
-            case UNKNOWN -> Described.failed(Errors.INVALID_REQUEST, "this resource type has no configuration");
+            case UNKNOWN -> UNKNOWN_TYPE;
         };
     }
 
@@ -107,35 +112,51 @@ final class DescribeConfigsHandler {
         }
         return images.current()
                 .topic(name)
-                .map(topic -> Described.of(configs.ofTopic(topic)))
+                .map(topic -> Described.of(configs.ofTopic(topic), ConfigEntries::ofTopic))
                 .orElseGet(() -> Described.failed(Errors.UNKNOWN_TOPIC_OR_PARTITION, "the topic does not exist"));
     }
 
     private Described named(NamedConfigs kind, String name) {
         return name.isEmpty()
                 ? Described.failed(Errors.INVALID_REQUEST, "the name must not be empty")
-                : Described.of(configs.of(kind, name));
+                : Described.of(
+                        configs.of(kind, name),
+                        kind == NamedConfigs.GROUP ? ConfigEntries::of : ConfigEntries::ofClientMetrics);
     }
 
     private Described node(String name) {
         if (name.isEmpty()) {
-            return Described.of(configs.ofNode(name).stream()
-                    .filter(config -> config.source() == EffectiveConfig.Source.CLUSTER)
-                    .toList());
+            return Described.of(
+                    configs.ofNode(name).stream()
+                            .filter(config -> config.source() == EffectiveConfig.Source.CLUSTER)
+                            .toList(),
+                    ConfigEntries::ofCluster);
         }
         if (!isThis(name)) {
             return another(name);
         }
-        List<DescribeConfigsResourceResult> all =
-                new ArrayList<>(Described.of(configs.ofNode(name)).configs());
-        node.startConfigs().forEach(config -> all.add(entry(config)));
+        Map<String, DescribeConfigsResourceResult> all = new LinkedHashMap<>();
+        configs.ofNode(Integer.toString(node.nodeId()))
+                .forEach(config -> all.put(config.key().name(), ConfigEntries.of(config)));
+        for (StartConfig config : node.startConfigs()) {
+            all.merge(config.name(), ConfigEntries.of(config), (changed, atStart) -> {
+                changed.synonyms().addAll(atStart.synonyms());
+                return changed;
+            });
+        }
         images.current()
                 .node(node.nodeId())
                 .map(self -> advertised(self.listeners()))
                 .filter(addresses -> !addresses.isEmpty())
-                .ifPresent(addresses -> all.add(entry(new StartConfig(
-                        "advertised.listeners", ValueType.LIST, addresses, "jofka.advertised-address", true))));
-        return new Described(Errors.NONE, "", all);
+                .map(addresses -> new StartConfig(
+                        "advertised.listeners",
+                        ValueType.LIST,
+                        addresses,
+                        "jofka.advertised-address",
+                        true,
+                        Optional.empty()))
+                .ifPresent(config -> all.put(config.name(), ConfigEntries.of(config)));
+        return new Described(Errors.NONE, "", List.copyOf(all.values()));
     }
 
     private String advertised(Map<String, Endpoint> endpoints) {
@@ -164,7 +185,7 @@ final class DescribeConfigsHandler {
     }
 
     private boolean isThis(String name) {
-        return name.equals(Integer.toString(node.nodeId()));
+        return name.matches("\\+?0*" + node.nodeId());
     }
 
     private Described another(String name) {
@@ -173,31 +194,5 @@ final class DescribeConfigsHandler {
                 name.isEmpty()
                         ? "the node id is missing"
                         : "this is node " + node.nodeId() + "; send the request to node " + name);
-    }
-
-    private static DescribeConfigsResourceResult entry(StartConfig config) {
-        return new DescribeConfigsResourceResult()
-                .setName(config.name())
-                .setValue(config.value())
-                .setReadOnly(true)
-                .setConfigSource(
-                        (config.given() ? ConfigSource.STATIC_BROKER_CONFIG : ConfigSource.DEFAULT_CONFIG).id())
-                .setConfigType(KafkaConfigs.type(config.type()).id())
-                .setDocumentation(config.doc());
-    }
-
-    private static DescribeConfigsResourceResult entry(EffectiveConfig config) {
-        return new DescribeConfigsResourceResult()
-                .setName(config.key().name())
-                .setValue(config.value())
-                .setConfigSource(KafkaConfigs.source(config.source()).id())
-                .setConfigType(KafkaConfigs.type(config.key().type()).id())
-                .setSynonyms(config.overridden().stream()
-                        .map(setting -> new DescribeConfigsSynonym()
-                                .setName(setting.name())
-                                .setValue(setting.value())
-                                .setSource(KafkaConfigs.source(setting.source()).id()))
-                        .toList())
-                .setDocumentation(config.key().doc());
     }
 }

@@ -7,6 +7,7 @@ import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.TopicNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -35,7 +36,7 @@ final class DescribeTopicPartitionsHandler {
         DescribeTopicPartitionsResponseData response = new DescribeTopicPartitionsResponseData();
         var cursor = request.cursor();
         String fromTopic = cursor == null ? "" : cursor.topicName();
-        int fromPartition = cursor == null ? 0 : Math.max(0, cursor.partitionIndex());
+        int fromPartition = cursor == null ? 0 : cursor.partitionIndex();
         boolean all = request.topics().isEmpty();
         TreeSet<String> names = new TreeSet<>();
         if (all) {
@@ -45,6 +46,10 @@ final class DescribeTopicPartitionsHandler {
                     .forEach(names::add);
         } else {
             request.topics().stream().map(TopicRequest::name).forEach(names::add);
+        }
+        if (fromPartition < 0 || (cursor != null && !all && !names.contains(fromTopic))) {
+            request.topics().forEach(topic -> response.topics().add(refused(topic.name(), Errors.INVALID_REQUEST)));
+            return new HandlerReply.Now(response);
         }
         int room = Math.clamp(request.responsePartitionLimit(), 1, MAX_PARTITIONS);
         for (String name : names.tailSet(fromTopic)) {
@@ -56,16 +61,17 @@ final class DescribeTopicPartitionsHandler {
             Optional<TopicImage> topic = image.topic(name);
             boolean permitted = all || call.permits(ResourceType.TOPIC, name);
             if (topic.isEmpty() || !permitted) {
-                response.topics().add(permitted ? unknown(name) : refused(name, Errors.TOPIC_AUTHORIZATION_FAILED));
-                room--;
+                response.topics()
+                        .add(permitted ? unknown(name, call) : refused(name, Errors.TOPIC_AUTHORIZATION_FAILED));
                 continue;
             }
             List<PartitionImage> partitions = topic.get().partitions();
-            int end = Math.min(partitions.size(), first + room);
+            int start = Math.min(first, partitions.size());
+            int end = Math.min(partitions.size(), start + room);
             response.topics()
-                    .add(describe(endpoints, topic.get(), Math.min(first, end), end)
+                    .add(describe(endpoints, topic.get(), start, end)
                             .setTopicAuthorizedOperations(AuthorizedOperations.ofTopic(true, call, name)));
-            room -= Math.max(1, end - first);
+            room -= end - start;
             if (end < partitions.size()) {
                 response.setNextCursor(new Cursor().setTopicName(name).setPartitionIndex(end));
                 break;
@@ -74,13 +80,15 @@ final class DescribeTopicPartitionsHandler {
         return new HandlerReply.Now(response);
     }
 
-    private static DescribeTopicPartitionsResponseTopic unknown(String name) {
-        return refused(name, Topic.isValid(name) ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.INVALID_TOPIC_EXCEPTION);
+    private static DescribeTopicPartitionsResponseTopic unknown(String name, RequestContext call) {
+        return refused(name, Topic.isValid(name) ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.INVALID_TOPIC_EXCEPTION)
+                .setTopicAuthorizedOperations(AuthorizedOperations.ofTopic(true, call, name));
     }
 
     private static DescribeTopicPartitionsResponseTopic refused(String name, Errors error) {
         return new DescribeTopicPartitionsResponseTopic()
                 .setName(name)
+                .setIsInternal(TopicNames.isInternal(name))
                 .setErrorCode(error.code())
                 .setTopicAuthorizedOperations(AuthorizedOperations.OMITTED);
     }

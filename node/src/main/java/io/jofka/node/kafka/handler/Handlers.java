@@ -98,11 +98,8 @@ public final class Handlers {
                 services.partitions().fetch(), services.images(), config.limits(), services.traffic(), sessions);
         ListOffsetsHandler listOffsets =
                 new ListOffsetsHandler(services.partitions().offsets(), services.images());
-        MetadataHandler metadata = new MetadataHandler(
-                config,
-                services.images(),
-                services.metadata().topics(),
-                services.metadata().configs());
+        MetadataHandler metadata =
+                new MetadataHandler(config, services.metadata(), services.node().clock());
         return List.of(
                 new ServedApi<ProduceRequestData>(
                         ApiKeys.PRODUCE,
@@ -152,7 +149,7 @@ public final class Handlers {
                 new ServedApi<CreateTopicsRequestData>(
                         ApiKeys.CREATE_TOPICS,
                         CreateTopicsRequestData::new,
-                        new CreateTopicsHandler(services.metadata().topics(), config.limits(), configs)::handle,
+                        new CreateTopicsHandler(services.metadata(), config.limits(), configs)::handle,
                         ""),
                 new ServedApi<DeleteTopicsRequestData>(
                         ApiKeys.DELETE_TOPICS,
@@ -170,7 +167,7 @@ public final class Handlers {
     private static List<ServedApi<?>> configs(KafkaConfig config, HandlerServices services) {
         BrokerLoggers loggers = new BrokerLoggers();
         IncrementalAlterConfigsHandler incremental =
-                new IncrementalAlterConfigsHandler(services.metadata().topics(), config, loggers);
+                new IncrementalAlterConfigsHandler(services.metadata(), config, loggers);
         KafkaConfigs texts = new KafkaConfigs(services.metadata().configs(), services.images());
         return List.of(
                 new ServedApi<DescribeConfigsRequestData>(

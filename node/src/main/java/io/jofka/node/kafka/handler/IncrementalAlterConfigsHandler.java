@@ -1,5 +1,8 @@
 package io.jofka.node.kafka.handler;
 
+import io.jofka.api.fault.Fault;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.controller.MetadataServices;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.controller.TopicAdmin.Altered;
 import io.jofka.node.controller.TopicAdmin.ConfigChange;
@@ -9,14 +12,21 @@ import io.jofka.node.controller.TopicAdmin.Resource;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.KafkaConfig;
 import io.jofka.node.kafka.RequestContext;
+import io.jofka.node.metadata.ClientMetricsConfigs;
+import io.jofka.node.metadata.ConfigKey;
+import io.jofka.node.metadata.OtherBrokerKeys;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.TopicNames;
 import io.jofka.node.security.ModeChange;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
@@ -32,14 +42,17 @@ import org.jspecify.annotations.Nullable;
  * immediately.
  */
 final class IncrementalAlterConfigsHandler {
+    private static final System.Logger LOGGER = System.getLogger(IncrementalAlterConfigsHandler.class.getName());
     private static final Pattern NODE = Pattern.compile("[0-9]{0,10}");
 
     private final TopicAdmin topics;
+    private final MetadataImages images;
     private final KafkaConfig node;
     private final BrokerLoggers loggers;
 
-    IncrementalAlterConfigsHandler(TopicAdmin topics, KafkaConfig node, BrokerLoggers loggers) {
-        this.topics = topics;
+    IncrementalAlterConfigsHandler(MetadataServices metadata, KafkaConfig node, BrokerLoggers loggers) {
+        this.topics = metadata.topics();
+        this.images = metadata.images();
         this.node = node;
         this.loggers = loggers;
     }
@@ -55,13 +68,13 @@ final class IncrementalAlterConfigsHandler {
         List<ConfigChange> changes = new ArrayList<>();
         for (AlterConfigsResource resource : request.resources()) {
             Optional<Errors> refusal = ConfigAccess.refusal(call, resource.resourceType(), resource.resourceName());
-            String problem = problem(resource);
+            Optional<ItemRefusal> problem = problem(resource);
             if (refusal.isPresent()) {
                 add(response, resource, refusal.get(), refusal.get().message());
             } else if (!ModeChange.isAllowed(call.client().access().isSuperUser(), keys(resource))) {
                 add(response, resource, Errors.CLUSTER_AUTHORIZATION_FAILED, ModeChange.REFUSAL + ".");
-            } else if (!problem.isEmpty()) {
-                add(response, resource, Errors.INVALID_REQUEST, problem);
+            } else if (problem.isPresent()) {
+                add(response, resource, problem.get().error(), problem.get().message());
             } else if (type(resource) == ConfigResource.Type.BROKER_LOGGER) {
                 alterLoggers(response, resource, request.validateOnly());
             } else {
@@ -71,7 +84,7 @@ final class IncrementalAlterConfigsHandler {
         }
         int timeoutMs = Math.min(30_000, node.limits().adminTimeoutMs());
         return topics.alterConfigs(changes, request.validateOnly(), timeoutMs)
-                .thenApply(altered -> answer(response, resources, altered.outcomes()));
+                .thenApply(altered -> answer(response, resources, altered.outcomes(), request.validateOnly()));
     }
 
     private static List<String> keys(AlterConfigsResource resource) {
@@ -94,11 +107,16 @@ final class IncrementalAlterConfigsHandler {
             return;
         }
         for (AlterableConfig config : resource.configs()) {
-            Optional<String> problem = kind(config.configOperation())
-                            .filter(kind -> kind == ConfigOp.Kind.SET || kind == ConfigOp.Kind.DELETE)
-                            .isEmpty()
-                    ? Optional.of("The level of a logger can only be set or deleted")
-                    : loggers.problem(config.name(), level(config));
+            boolean deletes = config.configOperation() == OpType.DELETE.id();
+            if (isListOperation(config) || (deletes && config.name().equals(BrokerLoggers.ROOT))) {
+                add(
+                        response,
+                        resource,
+                        Errors.INVALID_REQUEST,
+                        "a level can be set or, except for the root logger, deleted");
+                return;
+            }
+            Optional<String> problem = loggers.problem(config.name(), level(config));
             if (problem.isPresent()) {
                 add(response, resource, Errors.INVALID_CONFIG, config.name() + ": " + problem.get());
                 return;
@@ -114,7 +132,41 @@ final class IncrementalAlterConfigsHandler {
         return config.configOperation() == OpType.DELETE.id() ? Optional.empty() : Optional.ofNullable(config.value());
     }
 
-    private static String problem(AlterConfigsResource resource) {
+    private static boolean isListOperation(AlterableConfig config) {
+        return config.configOperation() == OpType.APPEND.id() || config.configOperation() == OpType.SUBTRACT.id();
+    }
+
+    /** What Kafka checks in another order than the controller, or answers with another code. */
+    private Optional<ItemRefusal> problem(AlterConfigsResource resource) {
+        String malformed = malformed(resource);
+        if (!malformed.isEmpty()) {
+            return ItemRefusal.of(Errors.INVALID_REQUEST, malformed);
+        }
+        Stream<AlterableConfig> set =
+                resource.configs().stream().filter(config -> config.configOperation() == OpType.SET.id());
+        return switch (type(resource)) {
+            case TOPIC -> topicProblem(resource.resourceName(), set);
+            case CLIENT_METRICS ->
+                set.flatMap(config -> ClientMetricsConfigs.requestProblem(config.name(), config.value()).stream())
+                        .findFirst()
+                        .map(problem -> new ItemRefusal(Errors.INVALID_REQUEST, problem));
+            case BROKER, BROKER_LOGGER, GROUP, UNKNOWN -> Optional.empty();
+        };
+    }
+
+    private Optional<ItemRefusal> topicProblem(String name, Stream<AlterableConfig> set) {
+        Map<String, String> current =
+                images.current().topic(name).map(TopicImage::configs).orElse(Map.of());
+        return TopicNames.problem(name)
+                .map(problem -> new ItemRefusal(
+                        name.isEmpty() ? Errors.INVALID_REQUEST : Errors.INVALID_TOPIC_EXCEPTION, problem))
+                .or(() -> set.flatMap(
+                                config -> KafkaConfigs.topicProblem(config.name(), config.value(), current).stream())
+                        .findFirst()
+                        .map(problem -> new ItemRefusal(Errors.INVALID_CONFIG, problem)));
+    }
+
+    private static String malformed(AlterConfigsResource resource) {
         ConfigResource.Type type = type(resource);
         if (type == ConfigResource.Type.UNKNOWN) {
             return "this resource type has no configuration";
@@ -173,15 +225,42 @@ final class IncrementalAlterConfigsHandler {
     private static IncrementalAlterConfigsResponseData answer(
             IncrementalAlterConfigsResponseData response,
             List<AlterConfigsResource> resources,
-            List<Outcome<Altered>> outcomes) {
+            List<Outcome<Altered>> outcomes,
+            boolean validateOnly) {
         for (int i = 0; i < resources.size(); i++) {
             AlterConfigsResource resource = resources.get(i);
-            AdminHandling.report(
-                    outcomes.get(i),
-                    altered -> add(response, resource, Errors.NONE, null),
-                    (error, message) -> add(response, resource, error, message));
+            switch (outcomes.get(i)) {
+                case Outcome.Ok<Altered> _ -> {
+                    add(response, resource, Errors.NONE, null);
+                    if (!validateOnly && type(resource) == ConfigResource.Type.BROKER) {
+                        warnOfNoEffect(resource);
+                    }
+                }
+                case Outcome.Refused<Altered> no -> add(response, resource, error(resource, no.fault()), no.detail());
+            }
         }
         return response;
+    }
+
+    /** Kafka calls a wrong setting of a broker an invalid request, unless the fault is in an operation on a list. */
+    private static Errors error(AlterConfigsResource resource, Fault fault) {
+        boolean ofBroker = fault == Fault.INVALID_CONFIG
+                && type(resource) == ConfigResource.Type.BROKER
+                && resource.configs().stream().noneMatch(IncrementalAlterConfigsHandler::isListOperation);
+        return ofBroker || fault == Fault.UNKNOWN_NODE ? Errors.INVALID_REQUEST : KafkaErrors.forAdmin(fault);
+    }
+
+    /** The protocol has no way to tell the client. */
+    private static void warnOfNoEffect(AlterConfigsResource resource) {
+        List<String> keys = resource.configs().stream()
+                .filter(config -> config.configOperation() != OpType.DELETE.id())
+                .flatMap(config -> OtherBrokerKeys.key(config.name()).stream())
+                .filter(key -> key.effect() == ConfigKey.Effect.ACCEPTED)
+                .map(ConfigKey::name)
+                .toList();
+        if (!keys.isEmpty()) {
+            LOGGER.log(System.Logger.Level.WARNING, "A Kafka client has changed settings that have no effect: " + keys);
+        }
     }
 
     private static void add(

@@ -1,19 +1,25 @@
 package io.jofka.node.kafka.handler;
 
 import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.ConfigKey.ValueType;
 import io.jofka.node.metadata.EffectiveConfig;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.NamedConfigs;
+import io.jofka.node.metadata.TopicConfigKeys;
 import io.jofka.node.metadata.TopicImage;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType;
 
 /** Effective configurations, and Kafka's names for their sources and types. Thread-safe. */
 final class KafkaConfigs {
+    private static final String TIERS = "remote.storage.enable";
+
     private final EffectiveConfigs effective;
     private final MetadataImages images;
 
@@ -34,12 +40,28 @@ final class KafkaConfigs {
 
     /** @param id node id, or empty for the cluster-wide defaults */
     List<EffectiveConfig> ofNode(String id) {
-        return effective.node(images.current(), id);
+        ClusterImage image = images.current();
+        return Stream.concat(effective.node(image, id).stream(), effective.otherBrokerKeys(image, id).stream())
+                .toList();
     }
 
     /** For another named resource, such as a group, which does not have to exist. */
     List<EffectiveConfig> of(NamedConfigs kind, String name) {
         return effective.named(images.current(), kind, name);
+    }
+
+    /**
+     * Why a Kafka client cannot give a topic this value. Tiered storage is refused only here: REST has always accepted
+     * it, and restores backups of topics that have it.
+     *
+     * @param current the topic's own settings
+     */
+    static Optional<String> topicProblem(String key, String value, Map<String, String> current) {
+        boolean turnsOnTiers =
+                key.equals(TIERS) && Boolean.parseBoolean(value.strip()) && !Boolean.parseBoolean(current.get(TIERS));
+        return turnsOnTiers
+                ? Optional.of(TIERS + " must be false: tiered storage is not supported")
+                : TopicConfigKeys.table().problem(key, value);
     }
 
     static ConfigSource source(EffectiveConfig.Source source) {

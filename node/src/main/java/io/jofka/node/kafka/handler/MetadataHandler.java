@@ -2,25 +2,27 @@ package io.jofka.node.kafka.handler;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.Clock;
 import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.controller.MetadataServices;
 import io.jofka.node.controller.TopicAdmin;
+import io.jofka.node.controller.TopicAdmin.Created;
 import io.jofka.node.controller.TopicAdmin.Outcome;
 import io.jofka.node.controller.TopicAdmin.TopicSpec;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.KafkaConfig;
+import io.jofka.node.kafka.ReasonLog;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.ConfigKey;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.NodeConfigKeys;
 import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.TopicNames;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -30,7 +32,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Metadata: topics by name or id, from this node's image. If the client and the configuration allow it, missing topics
- * are created first and included in the response.
+ * are created. As with Kafka, the response calls them unknown; the client's next request finds them.
  */
 final class MetadataHandler {
     private static final int MAX_CREATED_AT_ONCE = 100;
@@ -44,114 +46,99 @@ final class MetadataHandler {
     private final MetadataImages images;
     private final TopicAdmin topics;
     private final EffectiveConfigs configs;
+    private final ReasonLog log;
 
-    MetadataHandler(KafkaConfig config, MetadataImages images, TopicAdmin topics, EffectiveConfigs configs) {
-        this.configs = configs;
+    MetadataHandler(KafkaConfig config, MetadataServices metadata, Clock clock) {
         this.config = config;
-        this.images = images;
-        this.topics = topics;
+        this.images = metadata.images();
+        this.topics = metadata.topics();
+        this.configs = metadata.configs();
+        this.log = new ReasonLog(clock);
     }
 
     HandlerReply handle(MetadataRequestData request, RequestContext call) {
         ClusterImage image = images.current();
-        Map<String, Errors> failures = new HashMap<>();
-        List<TopicSpec> missing = new ArrayList<>();
-        for (String name : missing(request, call, image)) {
-            if (call.client().access().permits(ApiKeys.CREATE_TOPICS, ResourceType.TOPIC, name)) {
-                missing.add(new TopicSpec(name, -1, -1, Map.of(), Map.of()));
-            } else {
-                failures.put(name, Errors.TOPIC_AUTHORIZATION_FAILED);
-            }
-        }
-        if (missing.isEmpty()) {
-            return new HandlerReply.Now(answer(request, call, failures).build());
-        }
-        return new HandlerReply.Later(topics.createTopics(missing, false, CREATE_TIMEOUT_MS)
-                .thenApply(made -> {
-                    failures.putAll(failures(missing, made.outcomes()));
-                    count(made.outcomes(), call);
-                    return new HandlerReply.Now(answer(request, call, failures).build());
-                }));
-    }
-
-    /** For the quota of changed partitions: a client must not get around it by asking for topics. */
-    private static void count(List<Outcome<TopicAdmin.Created>> outcomes, RequestContext call) {
-        for (Outcome<TopicAdmin.Created> outcome : outcomes) {
-            if (outcome instanceof Outcome.Ok<TopicAdmin.Created>(TopicAdmin.Created created)) {
-                call.changedPartitions(created.partitions());
-            }
-        }
-    }
-
-    private Set<String> missing(MetadataRequestData request, RequestContext call, ClusterImage image) {
-        if (!request.allowAutoTopicCreation() || all(request, call.version())) {
-            return Set.of();
-        }
-        Set<String> names = new LinkedHashSet<>();
-        for (MetadataRequestTopic topic : request.topics()) {
-            boolean creatable = topic.topicId().equals(Uuid.ZERO_UUID)
-                    && topic.name() != null
-                    && Topic.isValid(topic.name())
-                    && !Topic.isInternal(topic.name())
-                    && image.topic(topic.name()).isEmpty()
-                    && call.permits(ResourceType.TOPIC, topic.name());
-            if (creatable && names.size() < MAX_CREATED_AT_ONCE) {
-                names.add(topic.name());
-            }
-        }
-        return mayCreate(image) ? names : Set.of();
-    }
-
-    private boolean mayCreate(ClusterImage image) {
-        return config.autoCreateTopics()
-                && Boolean.parseBoolean(configs.nodeValue(image, AUTO_CREATE).strip());
-    }
-
-    /**
-     * Errors by name for topics that could not be created. A topic that was created in the meantime is not an error.
-     */
-    private static Map<String, Errors> failures(List<TopicSpec> asked, List<Outcome<TopicAdmin.Created>> outcomes) {
-        Map<String, Errors> failures = new HashMap<>();
-        for (int i = 0; i < asked.size(); i++) {
-            if (outcomes.get(i) instanceof Outcome.Refused<TopicAdmin.Created> refused
-                    && refused.fault() != Fault.TOPIC_ALREADY_EXISTS) {
-                Errors error = refused.fault().retriable()
-                        ? Errors.LEADER_NOT_AVAILABLE
-                        : KafkaErrors.forAdmin(refused.fault());
-                failures.put(asked.get(i).name(), error);
-            }
-        }
-        return failures;
-    }
-
-    private static boolean all(MetadataRequestData request, short version) {
-        return request.topics() == null || (version == 0 && request.topics().isEmpty());
-    }
-
-    private MetadataResponseBuilder answer(
-            MetadataRequestData request, RequestContext call, Map<String, Errors> failures) {
-        ClusterImage image = images.current();
         MetadataResponseBuilder answer = new MetadataResponseBuilder(
                 new BrokerEndpoints(image, call.client().listener()), request, call, config.nodeId());
-        if (all(request, call.version())) {
+        if (request.topics() == null || (call.version() == 0 && request.topics().isEmpty())) {
             image.topics().stream()
                     .filter(topic -> call.shows(ResourceType.TOPIC, topic.name()))
                     .forEach(answer::addTopic);
-            return answer;
+            return new HandlerReply.Now(answer.build());
         }
-        for (MetadataRequestTopic topic : new ArrayList<>(request.topics())) {
-            boolean byId = !topic.topicId().equals(Uuid.ZERO_UUID);
-            if (byId ? call.version() < FIRST_VERSION_WITH_IDS : topic.name() == null) {
-                answer.addError(topic.name() == null ? "" : topic.name(), Errors.INVALID_REQUEST);
-            } else if (byId) {
-                addById(answer, image, topic.topicId(), call);
-            } else if (!call.permits(ResourceType.TOPIC, topic.name())) {
-                answer.addError(topic.name(), Errors.TOPIC_AUTHORIZATION_FAILED);
+        List<Uuid> ids = request.topics().stream()
+                .map(MetadataRequestTopic::topicId)
+                .filter(id -> !id.equals(Uuid.ZERO_UUID))
+                .distinct()
+                .toList();
+        boolean nameless = request.topics().stream().anyMatch(topic -> topic.name() == null);
+        if (ids.isEmpty() ? nameless : call.version() < FIRST_VERSION_WITH_IDS) {
+            return new HandlerReply.Now(MetadataResponseBuilder.invalid(request));
+        }
+        if (!ids.isEmpty()) {
+            // as in Kafka, names do not count in a request with ids
+            ids.forEach(id -> addById(answer, image, id, call));
+            return new HandlerReply.Now(answer.build());
+        }
+        List<TopicSpec> missing = addByName(answer, image, request, call);
+        HandlerReply reply = new HandlerReply.Now(answer.build());
+        return missing.isEmpty()
+                ? reply
+                : new HandlerReply.Later(
+                        topics.createTopics(missing, false, CREATE_TIMEOUT_MS).thenApply(made -> {
+                            report(missing, made.outcomes(), call);
+                            return reply;
+                        }));
+    }
+
+    /** Returns the topics to create. */
+    private List<TopicSpec> addByName(
+            MetadataResponseBuilder answer, ClusterImage image, MetadataRequestData request, RequestContext call) {
+        boolean creates = request.allowAutoTopicCreation()
+                && config.autoCreateTopics()
+                && Boolean.parseBoolean(configs.nodeValue(image, AUTO_CREATE).strip());
+        List<TopicSpec> missing = new ArrayList<>();
+        for (String name : request.topics().stream()
+                .map(MetadataRequestTopic::name)
+                .distinct()
+                .toList()) {
+            Optional<TopicImage> topic = image.topic(name);
+            if (!call.permits(ResourceType.TOPIC, name)) {
+                answer.addDenied(name);
+            } else if (topic.isPresent()) {
+                answer.addTopic(topic.get());
+            } else if (!Topic.isValid(name)) {
+                answer.addMissing(name, Errors.INVALID_TOPIC_EXCEPTION);
+            } else if (!creates || isReserved(name) || missing.size() == MAX_CREATED_AT_ONCE) {
+                answer.addMissing(name, Errors.UNKNOWN_TOPIC_OR_PARTITION);
+            } else if (call.client().access().permits(ApiKeys.CREATE_TOPICS, ResourceType.TOPIC, name)) {
+                answer.addMissing(name, Errors.UNKNOWN_TOPIC_OR_PARTITION);
+                missing.add(new TopicSpec(name, -1, -1, Map.of(), Map.of()));
             } else {
-                addByName(answer, image, topic.name(), failures);
+                answer.addDenied(name);
             }
         }
-        return answer;
+        return missing;
+    }
+
+    private static boolean isReserved(String name) {
+        return TopicNames.isInternal(name) || Topic.isInternal(name) || name.equals(Topic.CLUSTER_METADATA_TOPIC_NAME);
+    }
+
+    /** Counts new partitions for the client's quota, and logs failures, which the response cannot carry. */
+    private void report(List<TopicSpec> asked, List<Outcome<Created>> outcomes, RequestContext call) {
+        for (int i = 0; i < asked.size(); i++) {
+            switch (outcomes.get(i)) {
+                case Outcome.Ok<Created>(Created created) -> call.changedPartitions(created.partitions());
+                case Outcome.Refused<Created> no -> {
+                    if (no.fault() != Fault.TOPIC_ALREADY_EXISTS) {
+                        log.note(
+                                "Topic " + asked.get(i).name() + " cannot be created automatically: " + no.detail(),
+                                null);
+                    }
+                }
+            }
+        }
     }
 
     private static void addById(MetadataResponseBuilder answer, ClusterImage image, Uuid id, RequestContext call) {
@@ -163,13 +150,5 @@ final class MetadataHandler {
         } else {
             answer.addTopic(topic.get());
         }
-    }
-
-    private static void addByName(
-            MetadataResponseBuilder answer, ClusterImage image, String name, Map<String, Errors> failures) {
-        image.topic(name).ifPresentOrElse(answer::addTopic, () -> {
-            Errors error = Topic.isValid(name) ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.INVALID_TOPIC_EXCEPTION;
-            answer.addError(name, failures.getOrDefault(name, error));
-        });
     }
 }

@@ -3,6 +3,7 @@ package io.jofka.node.kafka.handler;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.TopicNames;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
@@ -16,7 +17,6 @@ final class MetadataResponseBuilder {
     private static final short FIRST_WITH_LISTENER_NOT_FOUND = 6;
     private static final short FIRST_CLUSTER_OPERATIONS = 8;
     private static final short LAST_CLUSTER_OPERATIONS = 10;
-    private static final short FIRST_VERSION_WITHOUT_NAME = 12;
 
     private final BrokerEndpoints endpoints;
     private final short version;
@@ -79,19 +79,33 @@ final class MetadataResponseBuilder {
                 : error;
     }
 
-    void addError(String name, Errors error) {
+    void addMissing(String name, Errors error) {
         response.topics()
-                .add(new MetadataResponseTopic()
-                        .setName(name)
-                        .setErrorCode(error.code())
-                        .setTopicAuthorizedOperations(AuthorizedOperations.OMITTED));
+                .add(failed(name, error)
+                        .setIsInternal(TopicNames.isInternal(name))
+                        .setTopicAuthorizedOperations(AuthorizedOperations.ofTopic(withOperations, call, name)));
+    }
+
+    void addDenied(String name) {
+        response.topics().add(failed(name, Errors.TOPIC_AUTHORIZATION_FAILED));
+    }
+
+    /** The response to a request that names a topic in a way that its version does not allow. */
+    static MetadataResponseData invalid(MetadataRequestData request) {
+        MetadataResponseData refusal = new MetadataResponseData().setErrorCode(Errors.INVALID_REQUEST.code());
+        request.topics()
+                .forEach(topic -> refusal.topics()
+                        .add(failed(topic.name() == null ? "" : topic.name(), Errors.INVALID_REQUEST)
+                                .setTopicId(topic.topicId())));
+        return refusal;
+    }
+
+    private static MetadataResponseTopic failed(String name, Errors error) {
+        return new MetadataResponseTopic().setName(name).setErrorCode(error.code());
     }
 
     void addIdError(Uuid id, Errors error) {
         response.topics()
-                .add(new MetadataResponseTopic()
-                        .setName(version >= FIRST_VERSION_WITHOUT_NAME ? null : "")
-                        .setTopicId(id)
-                        .setErrorCode(error.code()));
+                .add(new MetadataResponseTopic().setName(null).setTopicId(id).setErrorCode(error.code()));
     }
 }

@@ -13,7 +13,9 @@ import io.jofka.node.broker.ReplicaDescriptions;
 import io.jofka.node.controller.TopicAdmin.ConfigChange;
 import io.jofka.node.controller.TopicAdmin.Resource;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.ConfigTable;
 import io.jofka.node.metadata.EffectiveConfig;
+import io.jofka.node.metadata.NodeConfigKeys;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
@@ -21,6 +23,7 @@ import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.MetadataIndexFilter;
 import io.jofka.node.rest.Paging;
 import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.security.ModeChange;
 import jakarta.ws.rs.Consumes;
@@ -241,6 +244,13 @@ public final class NodesResource {
         if (!ModeChange.isAllowed(
                 CallerAccess.current().isSuperUser(), patch.configs().keySet())) {
             throw new ProblemException(Fault.FORBIDDEN, ModeChange.REFUSAL + ".");
+        }
+        // the controller also accepts unknown keys, as Kafka clients expect
+        for (String key : ConfigText.values(patch.configs()).keySet()) {
+            if (NodeConfigKeys.table().key(key).isEmpty()) {
+                throw new ProblemException(Problem.of(Fault.INVALID_CONFIG, ConfigTable.unknown(key))
+                        .at("/configs/" + key));
+            }
         }
         ConfigChange change = new ConfigChange(Resource.NODE, name, ConfigText.ops(patch.configs()), Optional.empty());
         long index = changes.await(
