@@ -38,6 +38,7 @@ class ProxyIT {
     private Process start(Path nginx, String servers) throws IOException {
         Path config = folder.resolve("nginx.conf");
         Files.writeString(config, """
+            user %3$s;
             pid %1$s/pid;
             error_log %1$s/error.log;
             events { worker_connections 64; }
@@ -50,9 +51,9 @@ class ProxyIT {
               scgi_temp_path %1$s/e;
               %2$s
             }
-            """.formatted(folder, servers));
+            """.formatted(folder, servers, System.getProperty("user.name")));
         return new ProcessBuilder(
-                        nginx.toString(), "-p", folder.toString(), "-c", config.toString(), "-g", "daemon off;")
+                        nginx.toString(), "-p", folder.toString(), "-c", config.toString(), "-e", "stderr", "-g", "daemon off;")
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("out.log").toFile())
                 .start();
