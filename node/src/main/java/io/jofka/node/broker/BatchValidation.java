@@ -23,7 +23,7 @@ import java.util.Optional;
  */
 final class BatchValidation {
     sealed interface Validated {
-        /** {@code batches} is the given buffer or, if recompressed, a new one. */
+        /** {@code batches} is the given buffer or, if rewritten, a new one. */
         record Good(ByteBuffer batches, List<BatchHeader> headers) implements Validated {}
 
         record Bad(ProduceOutcome.Refused refusal) implements Validated {}
@@ -36,6 +36,30 @@ final class BatchValidation {
     }
 
     Validated validate(ByteBuffer batches, ProduceOptions options, PartitionSettings settings, long nowMs) {
+        Validated asSent = check(batches, options, settings, nowMs);
+        if (asSent instanceof Validated.Bad(ProduceOutcome.Refused refusal)
+                && !options.trusted()
+                && (refusal.fault() == Fault.INVALID_RECORD
+                        || (refusal.fault() == Fault.INVALID_TIMESTAMP
+                                && !settings.topic().logAppendTime()))) {
+            return IrregularBatches.rebuilt(batches, limits)
+                    .map(rebuilt -> check(joined(rebuilt), options, settings, nowMs))
+                    .orElse(asSent);
+        }
+        return asSent;
+    }
+
+    private static ByteBuffer joined(List<ByteBuffer> batches) {
+        if (batches.size() == 1) {
+            return batches.getFirst();
+        }
+        ByteBuffer all = ByteBuffer.allocate(
+                batches.stream().mapToInt(ByteBuffer::remaining).reduce(0, Math::addExact));
+        batches.forEach(all::put);
+        return all.flip();
+    }
+
+    private Validated check(ByteBuffer batches, ProduceOptions options, PartitionSettings settings, long nowMs) {
         boolean trusted = options.trusted();
         TopicSettings topic = settings.topic();
         if (batches.remaining() > topic.segmentBytes()) {
@@ -101,9 +125,6 @@ final class BatchValidation {
             if (header.isTransactional() && !inTransaction) {
                 return Optional.of(bad(Fault.INVALID_TXN_STATE, "A transactional batch requires a transactional id."));
             }
-            if (header.isLogAppendTime()) {
-                return Optional.of(bad(Fault.INVALID_TIMESTAMP, "Only the leader can set the log append time."));
-            }
             if (header.hasProducerId() && headers.size() > 1) {
                 return Optional.of(
                         bad(Fault.INVALID_RECORD, "An idempotent producer can send only one batch per partition."));
@@ -143,7 +164,6 @@ final class BatchValidation {
         BatchRewriter rewriter = new BatchRewriter(codec, settings.compressionLevel(), limits);
         List<ByteBuffer> rewritten = new ArrayList<>(headers.size());
         List<BatchHeader> newHeaders = new ArrayList<>(headers.size());
-        int total = 0;
         int position = batches.position();
         try {
             for (BatchHeader header : headers) {
@@ -155,19 +175,13 @@ final class BatchValidation {
                             "Compressed with " + codec.configName() + ", the batch has " + batch.remaining()
                                     + " bytes; at most " + settings.topic().maxMessageBytes() + " are allowed.");
                 }
-                total = Math.addExact(total, batch.remaining());
                 rewritten.add(batch);
                 newHeaders.add(BatchHeader.read(batch, batch.position()));
             }
         } catch (BadBatch e) {
             return bad(e.fault(), e.detail());
         }
-        if (rewritten.size() == 1) {
-            return new Validated.Good(rewritten.getFirst(), newHeaders);
-        }
-        ByteBuffer all = ByteBuffer.allocate(total);
-        rewritten.forEach(all::put);
-        return new Validated.Good(all.flip(), newHeaders);
+        return new Validated.Good(joined(rewritten), newHeaders);
     }
 
     private static Validated bad(Fault fault, String detail) {
@@ -176,18 +190,18 @@ final class BatchValidation {
 
     /** Visits every record once: checks keys and timestamps, and finds the largest timestamp of each batch. */
     private static final class RecordRules implements BatchChecks.RecordVisitor {
-        /** Maximum number of errors listed of each kind. */
+        /** Maximum number of errors listed. */
         private static final int MAX_ERRORS = 100;
 
         private final boolean keyed;
         private final boolean timed;
         private final long earliestMs;
         private final long latestMs;
-        private final List<ProduceOutcome.RecordError> missingKeys = new ArrayList<>(0);
-        private final List<ProduceOutcome.RecordError> badTimes = new ArrayList<>(0);
+        private final List<ProduceOutcome.RecordError> errors = new ArrayList<>(0);
         private final List<Long> maxTimestamps = new ArrayList<>(1);
         private long maxTimestamp;
         private int index;
+        private boolean badTime;
 
         RecordRules(TopicSettings topic, long nowMs) {
             keyed = topic.compact();
@@ -200,37 +214,43 @@ final class BatchValidation {
 
         @Override
         public void record(BatchHeader header, int record, long timestampMs, int keyBytes) {
-            maxTimestamp = record == 0 ? timestampMs : Math.max(maxTimestamp, timestampMs);
+            maxTimestamp = Math.max(record == 0 ? -1 : maxTimestamp, timestampMs);
             if (record == header.recordCount() - 1) {
                 maxTimestamps.add(maxTimestamp);
             }
-            if (keyed && keyBytes < 0 && missingKeys.size() < MAX_ERRORS) {
-                missingKeys.add(new ProduceOutcome.RecordError(index, "Records in a compacted topic must have a key."));
-            }
-            // -1 means "no timestamp", which Kafka's LogValidator accepts
-            if (timed
-                    && timestampMs != -1
-                    && (timestampMs < earliestMs || timestampMs > latestMs)
-                    && badTimes.size() < MAX_ERRORS) {
-                badTimes.add(new ProduceOutcome.RecordError(
-                        index,
-                        "The timestamp " + timestampMs + " is not between " + earliestMs + " and " + latestMs + "."));
+            if (keyed && keyBytes < 0) {
+                add("Records in a compacted topic must have a key.");
+            } else if (header.isLogAppendTime()) {
+                badTime = true;
+                add("Only the leader can set the log append time.");
+            } else if (timed && timestampMs != -1 && (timestampMs < earliestMs || timestampMs > latestMs)) {
+                // -1 means "no timestamp", which Kafka's LogValidator accepts
+                badTime = true;
+                add("The timestamp " + timestampMs + " is not between " + earliestMs + " and " + latestMs + ".");
             }
             index++;
         }
 
+        private void add(String error) {
+            if (errors.size() < MAX_ERRORS) {
+                errors.add(new ProduceOutcome.RecordError(index, error));
+            }
+        }
+
         Optional<ProduceOutcome.Refused> refusal() {
-            if (!missingKeys.isEmpty()) {
-                return Optional.of(new ProduceOutcome.Refused(
-                        Fault.INVALID_RECORD,
-                        "Records without a key cannot be stored in a compacted topic.",
-                        missingKeys));
+            if (errors.isEmpty()) {
+                return Optional.empty();
             }
-            if (!badTimes.isEmpty()) {
-                return Optional.of(new ProduceOutcome.Refused(
-                        Fault.INVALID_TIMESTAMP, "Record timestamps are outside the topic's allowed range.", badTimes));
-            }
-            return Optional.empty();
+            return Optional.of(
+                    badTime
+                            ? new ProduceOutcome.Refused(
+                                    Fault.INVALID_TIMESTAMP,
+                                    "Record timestamps are outside the topic's allowed range.",
+                                    errors)
+                            : new ProduceOutcome.Refused(
+                                    Fault.INVALID_RECORD,
+                                    "Records without a key cannot be stored in a compacted topic.",
+                                    errors));
         }
 
         /** Corrects wrong maximum timestamps in batch headers, as Kafka does: the time index relies on them. */

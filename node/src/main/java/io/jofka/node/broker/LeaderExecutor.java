@@ -336,6 +336,9 @@ final class LeaderExecutor {
         if (orphan(append, answer)) {
             return;
         }
+        if (answer instanceof AppendAnswer.Done d && d.lastOffset() >= machine.highWatermark() && machine.isAlone()) {
+            leader.acknowledgedBeforeFlush(d.lastOffset() + 1);
+        }
         append.future.complete(
                 switch (answer) {
                     case AppendAnswer.Done d ->
@@ -349,7 +352,8 @@ final class LeaderExecutor {
                         r.fault() == Fault.SEQUENCE_GAP && context.isDoubtful()
                                 // the next leader may have the missing records
                                 ? new ProduceOutcome.Refused(Fault.LEADER_NOT_AVAILABLE, r.detail())
-                                : new ProduceOutcome.Refused(r.fault(), r.detail());
+                                : new ProduceOutcome.Refused(
+                                        r.fault(), r.detail(), List.of(), machine.logStartOffset());
                     case AppendAnswer.Unknown u -> new ProduceOutcome.Unknown(u.fault(), u.detail());
                 });
     }

@@ -82,6 +82,7 @@ public final class LeaderReplica {
     private final AtomicReference<LeaderCommand.@Nullable Ask<Boolean>> roomAsked = new AtomicReference<>();
     private volatile PartitionSettings settings;
     private volatile PartitionOffsets offsets;
+    private volatile long acknowledgedEnd;
     /** Log end offset when this node became leader. */
     private final long inheritedEnd;
 
@@ -131,13 +132,18 @@ public final class LeaderReplica {
 
     /** Waits until this leader {@linkplain #isSettled is settled} or offline, the deadline, or an interrupt. */
     void awaitSettled(long deadlineNanos) {
-        while (isSettling()
+        awaitHighWatermark(inheritedEnd, deadlineNanos);
+    }
+
+    /** Waits until the high watermark has reached the offset, this leader is offline, the deadline, or an interrupt. */
+    void awaitHighWatermark(long offset, long deadlineNanos) {
+        while (isBelow(offset)
                 && deadlineNanos - clock.nanos() > 0
                 && !Thread.currentThread().isInterrupted()) {
             FetchWaiter waiter = new FetchWaiter();
             register(waiter);
             try {
-                if (isSettling()) {
+                if (isBelow(offset)) {
                     waiter.await(deadlineNanos - clock.nanos());
                 }
             } finally {
@@ -146,8 +152,18 @@ public final class LeaderReplica {
         }
     }
 
-    private boolean isSettling() {
-        return offline == null && !isSettled(offsets);
+    private boolean isBelow(long offset) {
+        return offline == null && offsets.highWatermark() < offset;
+    }
+
+    /** The end of the records that this leader, as the only in-sync replica, acknowledged before it flushed them. */
+    long acknowledgedEnd() {
+        return acknowledgedEnd;
+    }
+
+    /** Called by the owner. */
+    void acknowledgedBeforeFlush(long end) {
+        acknowledgedEnd = Math.max(acknowledgedEnd, end);
     }
 
     /** When this node became leader. */

@@ -7,8 +7,12 @@ import io.jofka.node.storage.Log;
 import io.jofka.node.storage.Log.EpochEnd;
 import io.jofka.node.storage.Log.TimestampedOffset;
 import io.jofka.node.storage.StorageFailure;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Looks up offsets in the partitions that this node leads. Thread-safe. */
 final class LocalOffsetService implements OffsetService {
     private static final TimestampedOffset NONE = new TimestampedOffset(-1, -1, -1);
+    private static final long FLUSH_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final PartitionLookup partitions;
     private final LeaderReplica.Context context;
@@ -41,8 +46,7 @@ final class LocalOffsetService implements OffsetService {
             long end = isolation == Isolation.READ_COMMITTED ? offsets.lastStableOffset() : offsets.highWatermark();
             TimestampedOffset found = switch (query) {
                 case Query.Earliest q ->
-                    new TimestampedOffset(
-                            offsets.logStartOffset(), -1, epochAt(leader.log(), offsets.logStartOffset()));
+                    new TimestampedOffset(offsets.logStartOffset(), -1, epochAtStart(leader.log(), offsets));
                 case Query.Latest q -> new TimestampedOffset(end, -1, offsets.leaderEpoch());
                 case Query.MaxTimestamp q -> leader.log().maxTimestamp(end).orElse(NONE);
                 case Query.AtTime q ->
@@ -60,10 +64,23 @@ final class LocalOffsetService implements OffsetService {
         });
     }
 
-    /** Leader epoch of the batch that contains the offset, or -1 at the end of the log. */
-    private static int epochAt(Log log, long offset) {
-        AtomicInteger epoch = new AtomicInteger(-1);
-        log.scan(offset, header -> {
+    @Override
+    public void awaitAcknowledged(List<TopicPartition> wanted) {
+        // all ends first: otherwise each partition would wait for a flush that began after that of the previous one
+        Map<LeaderReplica, Long> ends = new LinkedHashMap<>();
+        for (TopicPartition partition : wanted) {
+            if (partitions.find(partition) instanceof PartitionLookup.Found.Here here) {
+                ends.put(here.leader(), here.leader().acknowledgedEnd());
+            }
+        }
+        long deadlineNanos = context.clock().nanos() + FLUSH_WAIT_NANOS;
+        ends.forEach((leader, end) -> leader.awaitHighWatermark(end, deadlineNanos));
+    }
+
+    /** Leader epoch of the batch at the start of the log, or the current one if there is none. */
+    private static int epochAtStart(Log log, PartitionOffsets offsets) {
+        AtomicInteger epoch = new AtomicInteger(offsets.leaderEpoch());
+        log.scan(offsets.logStartOffset(), header -> {
             epoch.set(header.leaderEpoch());
             return false;
         });
@@ -75,7 +92,10 @@ final class LocalOffsetService implements OffsetService {
         return with(
                 partition,
                 currentLeaderEpoch,
-                (leader, offsets) -> new Result.Ok<>(leader.log().endOffsetFor(leaderEpoch)));
+                (leader, offsets) -> new Result.Ok<>(
+                        leaderEpoch > offsets.leaderEpoch()
+                                ? new EpochEnd(-1, -1)
+                                : leader.log().endOffsetFor(leaderEpoch)));
     }
 
     @Override

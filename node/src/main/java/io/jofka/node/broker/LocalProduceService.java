@@ -84,9 +84,13 @@ final class LocalProduceService implements ProduceService {
                     "The leader is isolated from the controllers and from at least one in-sync replica."));
         }
         return switch (validation.validate(batches, options, leader.settings(), clock.wallMs())) {
-            case Validated.Bad b -> {
+            case Validated.Bad(ProduceOutcome.Refused why) -> {
                 notStored(leader.partition(), batches, options);
-                yield refused(b.refusal());
+                yield refused(new ProduceOutcome.Refused(
+                        why.fault(),
+                        why.detail(),
+                        why.recordErrors(),
+                        leader.offsets().logStartOffset()));
             }
             case Validated.Good g -> {
                 int bytes = g.batches().remaining();

@@ -5,6 +5,7 @@ import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.storage.Log.EpochEnd;
 import io.jofka.node.storage.Log.TimestampedOffset;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Looks up offsets and deletes records. Thread-safe. */
@@ -17,6 +18,13 @@ public interface OffsetService {
 
     /** The returned offset is -1 if no record matches. */
     Result<TimestampedOffset> find(TopicPartition partition, Query query, Isolation isolation, int currentLeaderEpoch);
+
+    /**
+     * Waits, for a few seconds at most, until the high watermarks cover the records that were acknowledged with {@code
+     * acks=1} so far. Concerns only partitions whose only in-sync replica is this node: their high watermark waits for
+     * nothing but a flush.
+     */
+    default void awaitAcknowledged(List<TopicPartition> partitions) {}
 
     Result<EpochEnd> endOffsetFor(TopicPartition partition, int leaderEpoch, int currentLeaderEpoch);
 

@@ -12,8 +12,13 @@ public sealed interface ProduceOutcome {
     record Appended(long baseOffset, long lastOffset, long logAppendTimeMs, long logStartOffset, boolean duplicate)
             implements ProduceOutcome {}
 
-    /** Nothing was appended. */
-    record Refused(Fault fault, String detail, List<RecordError> recordErrors) implements ProduceOutcome {
+    /** Nothing was appended. {@code logStartOffset} is -1 unless this node is the leader. */
+    record Refused(Fault fault, String detail, List<RecordError> recordErrors, long logStartOffset)
+            implements ProduceOutcome {
+        public Refused(Fault fault, String detail, List<RecordError> recordErrors) {
+            this(fault, detail, recordErrors, -1);
+        }
+
         public Refused(Fault fault, String detail) {
             this(fault, detail, List.of());
         }

@@ -21,6 +21,11 @@ public record CoordinatorConfig(
     /** Topic that stores groups and their offsets. */
     public static final String TOPIC = "__consumer_offsets";
 
+    /** The partition of {@link #TOPIC} that stores a group. */
+    public static int partitionOf(String group, int partitions) {
+        return ShardCoordinators.of(group, partitions);
+    }
+
     public static CoordinatorConfig defaults() {
         return new CoordinatorConfig(
                 50, 1, 20_000, 30_000, GroupSettings.DEFAULTS, new EffectiveConfigs(NO_NODE, Map.of()));

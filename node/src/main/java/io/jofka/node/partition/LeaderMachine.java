@@ -120,6 +120,11 @@ public final class LeaderMachine<T> {
         return producers;
     }
 
+    /** Whether the high watermark waits for nothing but this node's flush. */
+    public boolean isAlone() {
+        return replicas.size() == 1 && replicas.enough(rules.minInsyncReplicas());
+    }
+
     public boolean isWaiting() {
         return !waiting.isEmpty() || !admissions.isEmpty();
     }

@@ -9,6 +9,7 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.storage.Log.EpochEnd;
 import io.jofka.node.storage.Log.TimestampedOffset;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -54,6 +55,11 @@ public final class AuditedOffsets implements OffsetService {
     public Result<TimestampedOffset> find(
             TopicPartition partition, Query query, Isolation isolation, int currentLeaderEpoch) {
         return service.find(partition, query, isolation, currentLeaderEpoch);
+    }
+
+    @Override
+    public void awaitAcknowledged(List<TopicPartition> partitions) {
+        service.awaitAcknowledged(partitions);
     }
 
     @Override

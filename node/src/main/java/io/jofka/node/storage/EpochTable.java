@@ -83,7 +83,7 @@ final class EpochTable {
 
     /** See {@link Log#endOffsetFor}. An epoch older than all known ones ends where the oldest known one starts. */
     EpochEnd endOffsetFor(int epoch, long logEnd) {
-        if (epochs.length == 0 || epoch < 0) {
+        if (epochs.length == 0 || epoch == -1) {
             return new EpochEnd(-1, -1);
         }
         if (epoch < epochs[0]) {

@@ -24,6 +24,7 @@ import io.jofka.node.transaction.TransactionRequest.MarkersWritten;
 import io.jofka.node.transaction.TransactionRequest.Verify;
 import io.jofka.node.transaction.TransactionVerdict.Answered;
 import io.jofka.node.transaction.TransactionVerdict.Rejected;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -31,7 +32,8 @@ import java.util.TreeMap;
 
 /** Decides requests by the state of their transactional id; docs/transactions.md has the table. */
 final class TransactionDecisions {
-    private static final int MAX_ID_LENGTH = 1_000;
+    /** The longest string of the Kafka protocol. */
+    private static final int MAX_ID_BYTES = Short.MAX_VALUE;
 
     /** What a caller is to a transactional id. */
     private enum Caller {
@@ -59,6 +61,10 @@ final class TransactionDecisions {
                 || producer.id() == head.marker().id()
                 || head.last().filter(last -> last.id() == producer.id()).isPresent();
         return known ? Caller.FENCED : Caller.STRANGER;
+    }
+
+    private static TransactionVerdict invalidId() {
+        return new Rejected(Fault.INVALID_PARAMETER, "A transactional id must have 1 to " + MAX_ID_BYTES + " bytes.");
     }
 
     private static TransactionVerdict fenced(String id) {
@@ -100,6 +106,9 @@ final class TransactionDecisions {
     }
 
     TransactionVerdict decide(TransactionStep step, TransactionalId to, TransactionRequest<?> request) {
+        if (to.id.isEmpty()) {
+            return invalidId();
+        }
         return switch (request) {
             case Init init -> init(step, to, init);
             case Add add -> add(step, to, add);
@@ -136,9 +145,8 @@ final class TransactionDecisions {
     }
 
     private TransactionVerdict init(TransactionStep step, TransactionalId to, Init init) {
-        if (to.id.isEmpty() || to.id.length() > MAX_ID_LENGTH) {
-            return new Rejected(
-                    Fault.INVALID_PARAMETER, "A transactional id must have 1 to " + MAX_ID_LENGTH + " characters.");
+        if (to.id.getBytes(StandardCharsets.UTF_8).length > MAX_ID_BYTES) {
+            return invalidId();
         }
         if (init.timeoutMs() < 1 || init.timeoutMs() > settings.maxTimeoutMs()) {
             return new Rejected(
@@ -170,7 +178,7 @@ final class TransactionDecisions {
                 if (repeats && head.state() == EMPTY) {
                     yield TransactionVerdict.owner(head.owner());
                 }
-                to.connection = OptionalLong.empty();
+                to.endedOver = OptionalLong.empty();
                 ProducerEpoch next = step.successor(head.owner());
                 step.write(
                         to,
@@ -208,22 +216,20 @@ final class TransactionDecisions {
         if (caller(head, add.producer()) != Caller.OWNER) {
             return fenced(to.id);
         }
-        if (to.isFormerConnection(add.connectedNanos())) {
-            return late(to);
-        }
-        to.connected(add.connectedNanos());
         if (head.state().isPreparing()) {
             return TransactionVerdict.POSTPONED;
         }
         int before = head.state() == ONGOING ? to.size() : 0;
-        if (before + add.partitions().size() > settings.maxPartitions()) {
-            return abortable(to.id, "has too many partitions; at most " + settings.maxPartitions() + " are allowed.");
+        int maxPartitions = settings.maxPartitions() / to.weight();
+        if (before + add.partitions().size() > maxPartitions) {
+            return abortable(to.id, "has too many partitions; at most " + maxPartitions + " are allowed.");
         }
         if (head.state() != ONGOING) {
             head = head.next(step.wallMs);
             step.write(to, head);
             to.timeoutAtMs = step.nowMs + head.timeoutMs();
         }
+        to.addedOver = add.connectedNanos();
         addPartitions(step, to, head.number(), add.partitions());
         for (String group : add.groups()) {
             if (!to.includesGroup(group)) {
@@ -308,16 +314,15 @@ final class TransactionDecisions {
 
     private static TransactionVerdict endKeeping(TransactionStep step, TransactionalId to, Head head, End end) {
         if (head.state() == ONGOING) {
-            if (to.isFormerConnection(end.connectedNanos())) {
+            if (to.mayBeLate(end.connectedNanos())) {
                 return late(to);
             }
-            to.connected(end.connectedNanos());
             prepare(step, to, head.markedBy(head.owner()).in(prepared(end), step.wallMs), Cause.PRODUCER);
-            return TransactionVerdict.owner(head.owner());
+        } else if (!(end.commit() ? head.state().isCommit() : head.state().isAbort())) {
+            return state(head, what(end));
         }
-        return (end.commit() ? head.state().isCommit() : head.state().isAbort())
-                ? TransactionVerdict.owner(head.owner())
-                : state(head, what(end));
+        to.ended(end.connectedNanos());
+        return TransactionVerdict.owner(head.owner());
     }
 
     /** A client that still waits for the answer repeats the request over a new connection. */

@@ -54,6 +54,8 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
     private final TransactionDecisions decisions;
     private final long startedNanos;
     private final Map<String, TransactionalId> ids = new TreeMap<>();
+    /** The sum of their weights. */
+    private long weight;
     /** Requests that wait for the end of a transaction, in order. */
     private final Map<String, List<Waiting<T>>> postponed = new HashMap<>();
     /** Requests that wait for new producer ids. */
@@ -72,12 +74,16 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
     }
 
     private TransactionalId obtain(String id) {
-        return ids.computeIfAbsent(id, TransactionalId::new);
+        return ids.computeIfAbsent(id, _ -> {
+            TransactionalId created = new TransactionalId(id);
+            weight += created.weight();
+            return created;
+        });
     }
 
     private void dropIfGone(TransactionalId one) {
-        if (one.isGone()) {
-            ids.remove(one.id);
+        if (one.isGone() && ids.remove(one.id, one)) {
+            weight -= one.weight();
         }
     }
 
@@ -101,8 +107,9 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
                         one.timeoutAtMs = step.nowMs
                                 + Math.clamp(left, LEAST_TIMEOUT_MS, Math.max(LEAST_TIMEOUT_MS, head.timeoutMs()));
                         wake(one, one.timeoutAtMs);
-                        // it began before, over a connection that this coordinator does not know
-                        one.connection = OptionalLong.of(startedNanos);
+                    }
+                    if (head.state() != TransactionState.EMPTY) {
+                        one.endedOver = OptionalLong.of(startedNanos);
                     }
                 });
             }
@@ -218,17 +225,19 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
         }
     }
 
-    /** Whether another transactional id can be stored; if necessary, forgets the one that was idle for longest. */
+    /** Whether another transactional id can be stored; if necessary, forgets those that were idle for longest. */
     private boolean hasRoom(TransactionStep step) {
         // the new one is already counted
-        if (ids.size() <= settings.maxIds()) {
-            return true;
+        while (weight > settings.maxIds()) {
+            Optional<TransactionalId> oldest = ids.values().stream()
+                    .filter(one -> idleMs(one, step) >= LEAST_IDLE_MS)
+                    .max(Comparator.comparingLong(one -> idleMs(one, step)));
+            if (oldest.isEmpty()) {
+                return false;
+            }
+            forget(step, oldest.get());
         }
-        Optional<TransactionalId> oldest = ids.values().stream()
-                .filter(one -> idleMs(one, step) >= LEAST_IDLE_MS)
-                .max(Comparator.comparingLong(one -> idleMs(one, step)));
-        oldest.ifPresent(one -> forget(step, one));
-        return oldest.isPresent();
+        return true;
     }
 
     /** Time since the last transaction; -1 if one is open or being ended. */

@@ -41,7 +41,7 @@ public sealed interface TransactionRequest<A extends TransactionAnswer> {
     /**
      * @param raisesEpoch whether the producer continues with the next epoch (KIP-890)
      * @param connectedNanos as for {@link Add}. Without a new epoch, only this tells a late request from one for the next
-     *     transaction: a producer that has connected again sends nothing over its former connection
+     *     transaction
      */
     record End(
             String transactionalId,

@@ -22,6 +22,8 @@ final class TransactionalId {
     static final int BLOCK = Long.SIZE;
     static final long NEVER = Long.MAX_VALUE;
 
+    private static final int CHARACTERS_PER_WEIGHT = 1_000;
+
     private record Block(UUID topicId, int number) implements Comparable<Block> {
         @Override
         public int compareTo(Block other) {
@@ -38,10 +40,12 @@ final class TransactionalId {
     private final Map<String, Group> groups = new TreeMap<>();
 
     /**
-     * When the newest connection of the owner was opened; if its transaction began under an earlier coordinator, when this
-     * one started. A request over an older connection may be a late one for an earlier transaction.
+     * When the newest connection was opened over which the owner has ended a transaction without a new epoch. If that may
+     * have happened under an earlier coordinator, when this one started.
      */
-    OptionalLong connection = OptionalLong.empty();
+    OptionalLong endedOver = OptionalLong.empty();
+    /** When the connection was opened over which the owner last added to the open transaction. */
+    OptionalLong addedOver = OptionalLong.empty();
     /** When the open transaction times out, by the coordinator's clock. */
     long timeoutAtMs = NEVER;
     /** The next alarm; earlier ones are outdated. */
@@ -49,6 +53,11 @@ final class TransactionalId {
 
     TransactionalId(String id) {
         this.id = id;
+    }
+
+    /** For how many transactional ids this one counts in the limits: each of its records contains its name. */
+    int weight() {
+        return Math.max(1, Math.ceilDiv(id.length(), CHARACTERS_PER_WEIGHT));
     }
 
     void replay(TransactionRecord stored) {
@@ -62,16 +71,23 @@ final class TransactionalId {
         }
     }
 
-    boolean isFormerConnection(OptionalLong openedNanos) {
-        return connection.isPresent()
-                && openedNanos.isPresent()
-                && openedNanos.getAsLong() - connection.getAsLong() < 0;
+    /**
+     * Whether a request to end the open transaction may be a late copy of one for an earlier transaction. A producer that
+     * gets no answer repeats the request over a newer connection, and sends nothing more over the older one.
+     */
+    boolean mayBeLate(OptionalLong openedNanos) {
+        return isOlder(openedNanos) && !openedNanos.equals(addedOver);
     }
 
-    /** Notes the connection of a request that is not late. */
-    void connected(OptionalLong openedNanos) {
-        if (openedNanos.isPresent()) {
-            connection = openedNanos;
+    private boolean isOlder(OptionalLong openedNanos) {
+        return endedOver.isPresent() && openedNanos.isPresent() && openedNanos.getAsLong() - endedOver.getAsLong() < 0;
+    }
+
+    /** Notes the connection over which the producer learns that its transaction has ended. */
+    void ended(OptionalLong openedNanos) {
+        addedOver = OptionalLong.empty();
+        if (openedNanos.isPresent() && !isOlder(openedNanos)) {
+            endedOver = openedNanos;
         }
     }
 

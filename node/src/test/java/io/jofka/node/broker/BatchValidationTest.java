@@ -164,10 +164,44 @@ class BatchValidationTest {
     }
 
     @Test
-    void senderMayNotStampTheAppendTime() {
+    void senderMayNotStampTheAppendTimeOfATopicThatUsesIt() {
         ByteBuffer batch = Batches.of(NOW, "a");
         BatchFields.setLogAppendTime(batch, 0, NOW);
-        assertThat(fault(validate(batch)), is(Fault.INVALID_TIMESTAMP));
+        assertThat(
+                fault(validate(batch, Map.of("message.timestamp.type", "LogAppendTime"))), is(Fault.INVALID_TIMESTAMP));
+    }
+
+    @ParameterizedTest
+    @EnumSource(Compression.class)
+    void batchFromAnotherLogIsStoredWithoutTheAttributesOfThatLog(Compression codec) {
+        for (int flag : List.of(BatchFields.LOG_APPEND_TIME_FLAG, BatchFields.DELETE_HORIZON_FLAG, 0x80, 0x4000)) {
+            ByteBuffer batch = Batches.of(codec, NOW, "a", "b");
+            batch.putShort(BatchFields.ATTRIBUTES, (short) (codec.id() | flag));
+            BatchFields.setMaxTimestamp(batch, 0, NOW + 5);
+            assertThat(good(validate(batch)).batches(), equalTo(Batches.of(codec, NOW, "a", "b")));
+        }
+    }
+
+    @Test
+    void recordsWithTheSameOffsetAreNumberedAgain() {
+        ByteBuffer batch = Batches.of(NOW, "a", "b");
+        int secondDelta = (BatchFields.HEADER_SIZE + batch.limit()) / 2 + 3;
+        assertThat(batch.get(secondDelta), is((byte) 2));
+        BatchFields.setMaxTimestamp(batch.put(secondDelta, (byte) 0), 0, NOW);
+        ByteBuffer next = Batches.of(NOW, "c");
+        assertThat(
+                good(validate(Batches.join(batch, next.duplicate()))).batches(),
+                equalTo(Batches.join(Batches.of(NOW, "a", "b"), next)));
+    }
+
+    @Test
+    void damagedBatchBehindAnIrregularOneDoesNotGetANewChecksum() {
+        ByteBuffer irregular =
+                Batches.of(NOW, "a").putShort(BatchFields.ATTRIBUTES, (short) BatchFields.DELETE_HORIZON_FLAG);
+        BatchFields.setMaxTimestamp(irregular, 0, NOW);
+        ByteBuffer damaged = Batches.of(NOW, "b");
+        damaged.put(damaged.limit() - 2, (byte) 'c');
+        assertThat(fault(validate(Batches.join(irregular, damaged))), is(Fault.INVALID_RECORD));
     }
 
     @Test

@@ -366,4 +366,19 @@ class BrokerTest {
                     contains(new ReplicaDescriptions.ProducerEntry(9, (short) 2, 1, kit.now(), -1, -1)));
         }
     }
+
+    @Test
+    void endOffsetIncludesWhatTheOnlyReplicaAcknowledgedBeforeItsFlush() {
+        TestImages one = new TestImages();
+        TopicPartition partition = new TopicPartition(one.create("acked", 1, Map.of()), 0);
+        try (BrokerKit alone = new BrokerKit(new SimulatedDisk(), one)) {
+            for (long sent = 1; sent <= 200; sent++) {
+                alone.send(partition, Batches.of(alone.now(), "a"), Acks.LEADER).join();
+                alone.broker.offsets().awaitAcknowledged(List.of(partition));
+                assertThat(
+                        alone.broker.offsets().offsets(partition, -1),
+                        equalTo(new OffsetService.Result.Ok<>(new PartitionOffsets(0, sent, sent, sent, 1))));
+            }
+        }
+    }
 }

@@ -307,6 +307,8 @@ final class HandlersTest {
                     .setProducerId(owner.producerId())
                     .setProducerEpoch(owner.producerEpoch())
                     .setGroupId("g");
+            newer.call(AddOffsetsToTxnResponseData.class, ApiKeys.ADD_OFFSETS_TO_TXN, 3, begin);
+            newer.call(EndTxnResponseData.class, ApiKeys.END_TXN, 4, end);
             assertThat(
                     newer.call(AddOffsetsToTxnResponseData.class, ApiKeys.ADD_OFFSETS_TO_TXN, 3, begin)
                             .errorCode(),

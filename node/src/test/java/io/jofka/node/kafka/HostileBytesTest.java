@@ -138,7 +138,7 @@ final class HostileBytesTest {
                     .setRecords(MemoryRecords.readableRecords(ByteBuffer.wrap(noise)));
             assertThat(
                     firstError(wire.call(ProduceResponseData.class, ApiKeys.PRODUCE, 8, empty)),
-                    is(Errors.CORRUPT_MESSAGE));
+                    is(Errors.INVALID_RECORD));
         }
     }
 

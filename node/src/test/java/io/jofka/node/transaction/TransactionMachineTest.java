@@ -95,14 +95,42 @@ class TransactionMachineTest {
         coordinator.owner(end(20));
     }
 
-    /** The late one began a transaction, which must not end as the previous one did. */
+    /** Its first request was carried out, the second is late, and the third was answered. */
     @Test
-    void requestOverAFormerConnectionIsLateAfterEveryRequestOverANewerOne() {
+    void endIsLateAfterARepeatedOneOverANewerConnection() {
         coordinator.ask(add(0, 10));
-        coordinator.ask(add(1, 20));
-        assertThat(coordinator.refusal(end(10)), is(Fault.PRECONDITION_FAILED));
-        assertThat(coordinator.refusal(add(2, 10)), is(Fault.PRECONDITION_FAILED));
+        coordinator.ask(end(10));
+        coordinator.writeMarkers();
+        coordinator.owner(end(30));
+        coordinator.ask(add(1, 30));
+        assertThat(coordinator.refusal(end(20)), is(Fault.PRECONDITION_FAILED));
+    }
+
+    @Test
+    void producerWithAPoolOfConnectionsCommitsOverOlderOnes() {
+        coordinator.ask(add(0, 30));
         coordinator.owner(end(20));
+        coordinator.writeMarkers();
+        coordinator.ask(add(0, 30));
+        coordinator.owner(end(20));
+        coordinator.writeMarkers();
+        coordinator.ask(add(0, 10));
+        coordinator.owner(end(10));
+        assertThat(coordinator.head().number(), is(3L));
+    }
+
+    @Test
+    void longTransactionalIdCountsForSeveral() {
+        Transactions small = new Transactions(new TransactionSettings(60_000, Long.MAX_VALUE, 3, 4));
+        String id = "x".repeat(2_000);
+        ProducerEpoch owner = small.owner(new TransactionRequest.Init(id, 1_000, Optional.empty()));
+        assertThat(
+                small.refusal(new Add(id, owner, Transactions.partitions(0, 1, 2), List.of())),
+                is(Fault.TRANSACTION_ABORTABLE));
+        var another = new TransactionRequest.Init("y".repeat(2_000), 1_000, Optional.empty());
+        assertThat(small.refusal(another), is(Fault.OVERLOADED));
+        small.pass(3_600_000);
+        assertThat(small.owner(another).epoch(), is((short) 0));
     }
 
     /** Only an append shows that no other node coordinates the transaction by now. */

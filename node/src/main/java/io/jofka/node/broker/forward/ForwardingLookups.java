@@ -17,6 +17,7 @@ import io.jofka.node.common.SafeRetries.Proof;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.storage.Log.EpochEnd;
 import io.jofka.node.storage.Log.TimestampedOffset;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -72,6 +73,11 @@ final class ForwardingLookups implements OffsetService {
                         answer.getFound().getOffset(),
                         answer.getFound().getTimestampMs(),
                         answer.getFound().getEpoch()));
+    }
+
+    @Override
+    public void awaitAcknowledged(List<TopicPartition> partitions) {
+        local.awaitAcknowledged(partitions);
     }
 
     @Override

@@ -37,6 +37,13 @@ final class DeleteRecordsHandler {
 
     HandlerReply handle(DeleteRecordsRequestData request, RequestContext call) {
         DeleteRecordsResponseData response = new DeleteRecordsResponseData();
+        service.awaitAcknowledged(request.topics().stream()
+                .flatMap(topic -> topic.partitions().stream()
+                        .flatMap(partition ->
+                                RequestedPartitions.find(
+                                        images.current().topic(topic.name()), partition.partitionIndex())
+                                        .stream()))
+                .toList());
         List<Slot> slots = new ArrayList<>();
         for (var topic : request.topics()) {
             Optional<TopicImage> known = images.current().topic(topic.name());

@@ -7,6 +7,7 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.TopicNames;
 import java.util.Optional;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.DescribeProducersRequestData.TopicRequest;
@@ -38,7 +39,7 @@ final class DescribeProducersHandler {
                             .setName(topic.name())
                             .setPartitions(topic.partitionIndexes().stream()
                                     .map(index -> permitted
-                                            ? partition(known, index)
+                                            ? partition(topic.name(), known, index)
                                             : new PartitionResponse()
                                                     .setPartitionIndex(index)
                                                     .setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code()))
@@ -47,11 +48,13 @@ final class DescribeProducersHandler {
         return new HandlerReply.Now(response);
     }
 
-    private PartitionResponse partition(Optional<TopicImage> topic, int index) {
+    private PartitionResponse partition(String name, Optional<TopicImage> topic, int index) {
         PartitionResponse response = new PartitionResponse().setPartitionIndex(index);
         Optional<TopicPartition> where = RequestedPartitions.find(topic, index);
         if (where.isEmpty()) {
-            return response.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
+            boolean valid = TopicNames.problem(name).isEmpty();
+            return response.setErrorCode(
+                    (valid ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.INVALID_TOPIC_EXCEPTION).code());
         }
         if (!topic.orElseThrow().partitions().get(index).replicas().contains(nodeId)) {
             return response.setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code());

@@ -113,6 +113,9 @@ final class FetchResponseBuilder {
         PartitionData answer = new PartitionData()
                 .setPartitionIndex(slot.partition().partition())
                 .setRecords(MemoryRecords.EMPTY);
+        if (slot.outcome() >= 0) {
+            answer.setAbortedTransactions(null);
+        }
         switch (outcome) {
             case FetchOutcome.Data data -> {
                 SliceRecords records = new SliceRecords(data.slice());
@@ -126,6 +129,9 @@ final class FetchResponseBuilder {
                             .toList());
                 }
             }
+            case FetchOutcome.Diverged diverged
+            when slot.partition().lastFetchedEpoch() > diverged.offsets().leaderEpoch() ->
+                positions(answer, PartitionOffsets.UNKNOWN).setErrorCode(Errors.OFFSET_OUT_OF_RANGE.code());
             case FetchOutcome.Diverged diverged -> {
                 positions(answer, diverged.offsets());
                 if (version >= FIRST_VERSION_WITH_DIVERGENCE) {
@@ -139,7 +145,7 @@ final class FetchResponseBuilder {
             when refused.fault() == Fault.NOT_ENOUGH_REPLICAS -> positions(answer, refused.offsets());
             case FetchOutcome.Refused refused -> {
                 Errors error = KafkaErrors.forFetch(refused.fault());
-                positions(answer, refused.offsets()).setErrorCode(error.code());
+                positions(answer, PartitionOffsets.UNKNOWN).setErrorCode(error.code());
                 leader(slot, answer, error);
             }
         }

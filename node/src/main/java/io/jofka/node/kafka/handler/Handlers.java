@@ -116,6 +116,7 @@ public final class Handlers {
                         ApiKeys.LIST_OFFSETS,
                         ListOffsetsRequestData::new,
                         listOffsets::handle,
+                        true,
                         "no tiered storage: timestamp -4 returns the earliest offset, -5 and -6 return none"),
                 new ServedApi<MetadataRequestData>(
                         ApiKeys.METADATA,

@@ -37,7 +37,15 @@ final class InitProducerIdHandler {
         if (!call.client().access().permitsAny(call.api(), ResourceType.TOPIC)) {
             return refused(Errors.CLUSTER_AUTHORIZATION_FAILED);
         }
+        if (isIncomplete(request)) {
+            return refused(Errors.INVALID_REQUEST);
+        }
         return new HandlerReply.Later(ids.next().thenApply(InitProducerIdHandler::answer));
+    }
+
+    /** Whether the request has only one of producer id and epoch. */
+    private static boolean isIncomplete(InitProducerIdRequestData request) {
+        return (request.producerId() == -1) != (request.producerEpoch() == -1);
     }
 
     private HandlerReply transactional(InitProducerIdRequestData request, RequestContext call) {

@@ -20,6 +20,7 @@ final class KafkaErrors {
             case LEADER_NOT_AVAILABLE, UNKNOWN_PRODUCER_ID -> Errors.NOT_LEADER_OR_FOLLOWER;
             // Clients take the code for success, but a producer that started above 0 may never have stored the batch.
             case DUPLICATE_SEQUENCE_NUMBER -> Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
+            case UNSUPPORTED_FOR_MESSAGE_FORMAT -> Errors.INVALID_RECORD;
             // Most clients treat the quota code as fatal here and drop the records.
             case THROTTLING_QUOTA_EXCEEDED -> Errors.REQUEST_TIMED_OUT;
             case Errors other -> other;

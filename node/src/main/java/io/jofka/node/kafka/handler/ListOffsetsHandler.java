@@ -12,10 +12,10 @@ import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.storage.Log.TimestampedOffset;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
@@ -47,37 +47,45 @@ final class ListOffsetsHandler {
         ClusterImage image = images.current();
         Isolation isolation = request.isolationLevel() == 1 ? Isolation.READ_COMMITTED : Isolation.READ_UNCOMMITTED;
         ListOffsetsResponseData response = new ListOffsetsResponseData();
-        Set<String> seen = new HashSet<>();
+        service.awaitAcknowledged(request.topics().stream()
+                .flatMap(topic -> topic.partitions().stream()
+                        .filter(partition -> partition.timestamp() != ListOffsetsRequest.EARLIEST_TIMESTAMP)
+                        .flatMap(partition ->
+                                RequestedPartitions.find(image.topic(topic.name()), partition.partitionIndex())
+                                        .stream()))
+                .toList());
+        Map<String, ListOffsetsPartitionResponse> answered = new HashMap<>();
         for (var topic : request.topics()) {
             Optional<TopicImage> known = image.topic(topic.name());
             boolean permitted = call.permits(ResourceType.TOPIC, topic.name());
             ListOffsetsTopicResponse answers = new ListOffsetsTopicResponse().setName(topic.name());
             response.topics().add(answers);
             for (ListOffsetsPartition partition : topic.partitions()) {
-                boolean repeated = !seen.add(partition.partitionIndex() + " " + topic.name());
-                answers.partitions()
-                        .add(
-                                permitted
-                                        ? answer(known, partition, isolation, call.version(), repeated)
-                                        : new ListOffsetsPartitionResponse()
-                                                .setPartitionIndex(partition.partitionIndex())
-                                                .setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code()));
+                String key = partition.partitionIndex() + " " + topic.name();
+                ListOffsetsPartitionResponse first = answered.get(key);
+                if (first == null) {
+                    ListOffsetsPartitionResponse answer = permitted
+                            ? answer(known, partition, isolation, call.version())
+                            : new ListOffsetsPartitionResponse()
+                                    .setPartitionIndex(partition.partitionIndex())
+                                    .setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
+                    answered.put(key, answer);
+                    answers.partitions().add(answer);
+                } else if (permitted) {
+                    first.setErrorCode(Errors.INVALID_REQUEST.code())
+                            .setOffset(NONE)
+                            .setTimestamp(NONE)
+                            .setLeaderEpoch(-1);
+                }
             }
         }
         return new HandlerReply.Now(response);
     }
 
     private ListOffsetsPartitionResponse answer(
-            Optional<TopicImage> topic,
-            ListOffsetsPartition partition,
-            Isolation isolation,
-            short version,
-            boolean repeated) {
+            Optional<TopicImage> topic, ListOffsetsPartition partition, Isolation isolation, short version) {
         ListOffsetsPartitionResponse answer =
                 new ListOffsetsPartitionResponse().setPartitionIndex(partition.partitionIndex());
-        if (repeated) {
-            return answer.setErrorCode(Errors.INVALID_REQUEST.code());
-        }
         if (unsupported(partition.timestamp(), version)) {
             return answer.setErrorCode(Errors.UNSUPPORTED_VERSION.code());
         }
@@ -87,11 +95,9 @@ final class ListOffsetsHandler {
                     KafkaErrors.forFetch(Fault.UNKNOWN_TOPIC_OR_PARTITION).code());
         }
         Optional<Query> query = query(partition.timestamp());
-        if (query.isEmpty()) {
-            return answer;
-        }
         int epoch = Math.max(-1, partition.currentLeaderEpoch());
-        switch (service.find(where.get(), query.get(), isolation, epoch)) {
+        switch (service.find(where.get(), query.orElseGet(Query.Earliest::new), isolation, epoch)) {
+            case OffsetService.Result.Ok<TimestampedOffset> _ when query.isEmpty() -> {}
             case OffsetService.Result.Ok<TimestampedOffset>(TimestampedOffset found) -> {
                 answer.setOffset(found.offset()).setTimestamp(shownTime(query.get(), found));
                 if (version >= FIRST_VERSION_WITH_EPOCH && found.offset() >= 0) {

@@ -1,5 +1,7 @@
 package io.jofka.node.kafka.handler;
 
+import io.jofka.api.batch.BatchFields;
+import io.jofka.api.batch.Compression;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.broker.BatchOrder;
@@ -34,10 +36,6 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
  */
 final class ProduceHandler {
     private static final int MAX_TIMEOUT_MS = 60_000;
-    private static final int MAGIC_POSITION = 16;
-    private static final int CODEC_POSITION = 22;
-    private static final int CODEC_MASK = 7;
-    private static final int ZSTD = 4;
     private static final short FIRST_VERSION_WITH_ZSTD = 7;
     private static final short FIRST_VERSION_WITH_IDS = 13;
     /** From here on, records add their partition to the transaction (KIP-890). */
@@ -69,7 +67,7 @@ final class ProduceHandler {
         }
 
         ByteBuffer batches() {
-            return data.records() instanceof MemoryRecords records ? records.buffer() : ByteBuffer.allocate(0);
+            return ProduceHandler.batches(data);
         }
 
         boolean hasFailed() {
@@ -193,29 +191,27 @@ final class ProduceHandler {
             Optional<TopicImage> known,
             PartitionProduceData partition,
             int timeoutMs) {
-        if (request.acks() < -1 || request.acks() > 1) {
-            return refused(Fault.INVALID_PARAMETER, "acks must be 0, 1 or -1");
-        }
         String transactionalId = request.transactionalId();
-        if (transactionalId != null && request.acks() != -1) {
-            return refused(Fault.INVALID_PARAMETER, "transactional producers must use acks=all");
-        }
         if (known.isEmpty()) {
             return call.version() >= FIRST_VERSION_WITH_IDS
                     ? refused(Fault.UNKNOWN_TOPIC_ID, "the topic id does not exist")
                     : refused(Fault.UNKNOWN_TOPIC_OR_PARTITION, "the topic does not exist");
         }
         TopicImage topic = known.get();
-        if (topic.internal()) {
-            return refused(Fault.INVALID_TOPIC, "only nodes can write to internal topics");
-        }
         if (topic.partition(partition.index()).isEmpty()) {
             return refused(Fault.UNKNOWN_TOPIC_OR_PARTITION, "the partition does not exist");
         }
-        if (!(partition.records() instanceof MemoryRecords records) || records.sizeInBytes() == 0) {
-            return refused(Fault.INVALID_RECORD, "a produce request must have a record batch for each partition");
+        if (request.acks() < -1 || request.acks() > 1) {
+            return refused(Fault.INVALID_PARAMETER, "acks must be 0, 1 or -1");
         }
-        ByteBuffer batches = records.buffer();
+        if (topic.internal()) {
+            return refused(Fault.INVALID_TOPIC, "only nodes can write to internal topics");
+        }
+        ByteBuffer batches = batches(partition);
+        if (batches.remaining() < BatchFields.LOG_OVERHEAD
+                || BatchFields.sizeAt(batches, batches.position()) > batches.remaining()) {
+            return refused(Fault.INVALID_RECORD, "a produce request must have a whole record batch for each partition");
+        }
         if (call.version() < FIRST_VERSION_WITH_ZSTD && isZstd(batches)) {
             return refused(Fault.UNSUPPORTED_COMPRESSION, "zstd requires produce version 7 or newer");
         }
@@ -224,11 +220,17 @@ final class ProduceHandler {
                 new TopicPartition(topic.id(), partition.index()),
                 batches,
                 new ProduceOptions(
-                        acks(request.acks()),
+                        // otherwise a transaction could be committed and still lose records
+                        isTransactional(batches) ? Acks.ALL : acks(request.acks()),
                         timeoutMs,
                         false,
                         Optional.ofNullable(transactionalId).map(id -> new Transaction(id, adds)),
-                        Optional.of(order)));
+                        // such a producer starts each transaction with sequence 0
+                        adds && isTransactional(batches) ? Optional.empty() : Optional.of(order)));
+    }
+
+    private static ByteBuffer batches(PartitionProduceData data) {
+        return data.records() instanceof MemoryRecords records ? records.buffer() : ByteBuffer.allocate(0);
     }
 
     private static Acks acks(short acks) {
@@ -240,10 +242,20 @@ final class ProduceHandler {
     }
 
     private static boolean isZstd(ByteBuffer batches) {
+        return (attributes(batches) & BatchFields.CODEC_MASK) == Compression.ZSTD.id();
+    }
+
+    static boolean isTransactional(ByteBuffer batches) {
+        return (attributes(batches) & BatchFields.TRANSACTIONAL_FLAG) != 0;
+    }
+
+    /** The attributes of the first batch, which is not validated yet; 0 if it has no header. */
+    private static int attributes(ByteBuffer batches) {
         int start = batches.position();
-        return batches.remaining() > CODEC_POSITION
-                && batches.get(start + MAGIC_POSITION) == 2
-                && (batches.get(start + CODEC_POSITION) & CODEC_MASK) == ZSTD;
+        return batches.remaining() >= BatchFields.HEADER_SIZE
+                        && batches.get(start + BatchFields.MAGIC) == BatchFields.CURRENT_MAGIC
+                ? batches.getShort(start + BatchFields.ATTRIBUTES)
+                : 0;
     }
 
     private static CompletableFuture<ProduceOutcome> refused(Fault fault, String detail) {
@@ -262,7 +274,7 @@ final class ProduceHandler {
 
     private HandlerReply answer(ProduceRequestData request, RequestContext call, List<Slot> slots) {
         ProduceResponseBuilder answer = new ProduceResponseBuilder(
-                call.version(), request.acks(), call.client().listener());
+                call.version(), request, call.client().listener());
         for (Slot slot : slots) {
             if (slot.hasFailed()) {
                 order.reported(slot.partition(), slot.batches());

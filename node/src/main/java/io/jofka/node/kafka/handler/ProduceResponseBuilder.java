@@ -1,13 +1,16 @@
 package io.jofka.node.kafka.handler;
 
+import io.jofka.api.batch.BatchFields;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.TopicImage;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ProduceResponseData.BatchIndexAndErrorMessage;
 import org.apache.kafka.common.message.ProduceResponseData.LeaderIdAndEpoch;
@@ -22,7 +25,7 @@ final class ProduceResponseBuilder {
     private static final short FIRST_VERSION_WITH_LEADERS = 10;
 
     private final short version;
-    private final short acks;
+    private final ProduceRequestData request;
     private final String listener;
     private final ProduceResponseData response = new ProduceResponseData();
     private int currentTopic = -1;
@@ -30,9 +33,9 @@ final class ProduceResponseBuilder {
     private @Nullable String failure;
 
     /** @param listener name of the listener that received the request */
-    ProduceResponseBuilder(short version, short acks, String listener) {
+    ProduceResponseBuilder(short version, ProduceRequestData request, String listener) {
         this.version = version;
-        this.acks = acks;
+        this.request = request;
         this.listener = listener;
     }
 
@@ -60,10 +63,13 @@ final class ProduceResponseBuilder {
         switch (slot.outcome().resultNow()) {
             case ProduceOutcome.Appended appended ->
                 answer.setBaseOffset(appended.baseOffset())
-                        .setLogAppendTimeMs(appended.logAppendTimeMs())
+                        .setLogAppendTimeMs(appendTimeMs(slot, appended))
                         .setLogStartOffset(appended.logStartOffset());
             case ProduceOutcome.Refused refused -> {
-                fail(answer, refused.fault(), refused.detail());
+                fail(slot, answer, refused.fault(), refused.detail());
+                if (hasLogStart(slot, refused.fault())) {
+                    answer.setLogStartOffset(refused.logStartOffset());
+                }
                 for (var error : refused.recordErrors()) {
                     answer.recordErrors()
                             .add(new BatchIndexAndErrorMessage()
@@ -72,13 +78,42 @@ final class ProduceResponseBuilder {
                 }
                 leader(slot, answer, images.current());
             }
-            case ProduceOutcome.Unknown unknown -> fail(answer, unknown.fault(), unknown.detail());
+            case ProduceOutcome.Unknown unknown -> fail(slot, answer, unknown.fault(), unknown.detail());
         }
     }
 
-    private void fail(PartitionProduceResponse answer, Fault fault, String detail) {
-        Errors error =
-                acks < -1 || acks > 1 ? Errors.INVALID_REQUIRED_ACKS : TransactionErrors.forProduce(fault, version);
+    /** For a retry, Kafka returns the largest timestamp of the batch, even if the topic does not use append time. */
+    private static long appendTimeMs(ProduceHandler.Slot slot, ProduceOutcome.Appended appended) {
+        if (!appended.duplicate() || appended.logAppendTimeMs() >= 0) {
+            return appended.logAppendTimeMs();
+        }
+        ByteBuffer batch = slot.batches();
+        return batch.getLong(batch.position() + BatchFields.MAX_TIMESTAMP);
+    }
+
+    /** Whether Kafka sends the log start offset with this error. It fences transactional producers before it looks. */
+    private static boolean hasLogStart(ProduceHandler.Slot slot, Fault fault) {
+        return switch (fault) {
+            case SEQUENCE_GAP, DUPLICATE_SEQUENCE, INVALID_RECORD, INVALID_TIMESTAMP, NOT_ENOUGH_REPLICAS -> true;
+            case FENCED_PRODUCER, INVALID_TXN_STATE -> !ProduceHandler.isTransactional(slot.batches());
+            default -> false;
+        };
+    }
+
+    private Errors error(ProduceHandler.Slot slot, Fault fault) {
+        if (fault == Fault.INVALID_PARAMETER && Math.abs(request.acks()) > 1) {
+            return Errors.INVALID_REQUIRED_ACKS;
+        }
+        if (fault == Fault.INVALID_TXN_STATE
+                && request.transactionalId() == null
+                && ProduceHandler.isTransactional(slot.batches())) {
+            return Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
+        }
+        return TransactionErrors.forProduce(fault, version);
+    }
+
+    private void fail(ProduceHandler.Slot slot, PartitionProduceResponse answer, Fault fault, String detail) {
+        Errors error = error(slot, fault);
         answer.setErrorCode(error.code()).setErrorMessage(detail).setBaseOffset(-1);
         if (failure == null) {
             failure = error.name() + ": " + detail;

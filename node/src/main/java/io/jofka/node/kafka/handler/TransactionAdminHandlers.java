@@ -7,6 +7,7 @@ import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.coordinator.CoordinatorConfig;
 import io.jofka.node.coordinator.TransactionalProducers;
 import io.jofka.node.group.TopicPattern;
 import io.jofka.node.kafka.HandlerReply;
@@ -89,7 +90,7 @@ record TransactionAdminHandlers(TransactionalProducers transactions, MetadataIma
         Head head = found.head();
         state.setTransactionState(NAMES.get(head.state()))
                 .setTransactionTimeoutMs(head.timeoutMs())
-                .setTransactionStartTimeMs(head.state().isOpen() ? head.startedMs() : -1)
+                .setTransactionStartTimeMs(startTimeMs(head))
                 .setProducerId(head.owner().id())
                 .setProducerEpoch(head.owner().epoch());
         if (head.state().isOpen()) {
@@ -99,8 +100,24 @@ record TransactionAdminHandlers(TransactionalProducers transactions, MetadataIma
                         .filter(topic -> call.shows(ResourceType.TOPIC, topic.name()))
                         .ifPresent(topic -> add(state, topic.name(), partition.partition()));
             }
+            images.current()
+                    .topic(CoordinatorConfig.TOPIC)
+                    .filter(topic -> call.shows(ResourceType.TOPIC, topic.name()))
+                    .ifPresent(topic -> found.groups().stream()
+                            .map(group -> CoordinatorConfig.partitionOf(
+                                    group, topic.partitions().size()))
+                            .distinct()
+                            .forEach(partition -> add(state, topic.name(), partition)));
         }
         return state;
+    }
+
+    /** When the newest transaction of the producer began, or -1. An abort without partitions begins when it ends. */
+    private static long startTimeMs(Head head) {
+        if (head.state() == TransactionState.EMPTY) {
+            return -1;
+        }
+        return head.number() == 0 ? head.changedMs() : head.startedMs();
     }
 
     private static void add(DescribeTransactionsResponseData.TransactionState state, String topic, int partition) {
@@ -140,8 +157,8 @@ record TransactionAdminHandlers(TransactionalProducers transactions, MetadataIma
                                         .filter(head -> producers.isEmpty()
                                                 || producers.contains(
                                                         head.owner().id()))
-                                        .filter(head -> request.durationFilter() < 0
-                                                || (head.state().isOpen() && head.startedMs() <= latestStart))
+                                        .filter(head ->
+                                                request.durationFilter() < 0 || startTimeMs(head) <= latestStart)
                                         .filter(head -> expression.isEmpty() || pattern.matches(head.transactionalId()))
                                         .filter(head ->
                                                 call.shows(ResourceType.TRANSACTIONAL_ID, head.transactionalId()))

@@ -18,7 +18,7 @@ final class TransactionErrors {
     private static final Map<ApiKeys, Integer> ABORTABLE = Map.of(
             ApiKeys.PRODUCE, 11,
             ApiKeys.INIT_PRODUCER_ID, 5,
-            ApiKeys.ADD_PARTITIONS_TO_TXN, 5,
+            ApiKeys.ADD_PARTITIONS_TO_TXN, 4,
             ApiKeys.ADD_OFFSETS_TO_TXN, 4,
             ApiKeys.END_TXN, 4,
             ApiKeys.TXN_OFFSET_COMMIT, 4);

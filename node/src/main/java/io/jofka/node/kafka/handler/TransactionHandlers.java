@@ -13,17 +13,17 @@ import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.transaction.ProducerEpoch;
-import io.jofka.node.transaction.TransactionAnswer.Open;
 import io.jofka.node.transaction.TransactionAnswer.Owner;
-import io.jofka.node.transaction.TransactionRequest;
 import io.jofka.node.transaction.TransactionRequest.Add;
 import io.jofka.node.transaction.TransactionRequest.End;
 import io.jofka.node.transaction.TransactionRequest.Verify;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddOffsetsToTxnResponseData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
@@ -162,19 +162,40 @@ record TransactionHandlers(TransactionalProducers transactions, MetadataImages i
                 return error == Errors.NONE ? Errors.OPERATION_NOT_ATTEMPTED : error;
             }));
         }
-        PartitionSet all = PartitionSet.of(partitions);
-        TransactionRequest<Open> request = verifyOnly
-                ? new Verify(id, producer, all, List.of())
-                : new Add(
-                        id,
-                        producer,
-                        all,
-                        List.of(),
-                        OptionalLong.of(call.client().openedNanos()));
+        if (verifyOnly) {
+            return verify(id, producer, partitions, call)
+                    .thenApply(errors -> results(
+                            topics,
+                            (name, partition) -> errors.getOrDefault(
+                                    new TopicPartition(
+                                            image.topic(name).orElseThrow().id(), partition),
+                                    Errors.NONE)));
+        }
+        Add request = new Add(
+                id,
+                producer,
+                PartitionSet.of(partitions),
+                List.of(),
+                OptionalLong.of(call.client().openedNanos()));
         return transactions.ask(request, GroupService.TIMEOUT_MS).thenApply(outcome -> {
             Errors error = error(outcome, call);
             return results(topics, (name, partition) -> error);
         });
+    }
+
+    /** Each partition has its own result. */
+    private CompletableFuture<Map<TopicPartition, Errors>> verify(
+            String id, ProducerEpoch producer, List<TopicPartition> partitions, RequestContext call) {
+        Map<TopicPartition, Errors> errors = new ConcurrentHashMap<>();
+        return CompletableFuture.allOf(partitions.stream()
+                        .distinct()
+                        .map(partition -> transactions
+                                .ask(
+                                        new Verify(id, producer, PartitionSet.of(List.of(partition)), List.of()),
+                                        GroupService.TIMEOUT_MS)
+                                .thenAccept(outcome -> errors.put(partition, error(outcome, call))))
+                        .toArray(CompletableFuture<?>[]::new))
+                .thenApply(_ -> errors);
     }
 
     private static Errors error(ClusterImage image, String name, int partition, RequestContext call) {
@@ -182,6 +203,9 @@ record TransactionHandlers(TransactionalProducers transactions, MetadataImages i
             return Errors.TOPIC_AUTHORIZATION_FAILED;
         }
         Optional<TopicImage> topic = image.topic(name);
+        if (topic.filter(TopicImage::internal).isPresent()) {
+            return Errors.TOPIC_AUTHORIZATION_FAILED;
+        }
         return topic.flatMap(known -> known.partition(partition)).isEmpty()
                 ? Errors.UNKNOWN_TOPIC_OR_PARTITION
                 : Errors.NONE;

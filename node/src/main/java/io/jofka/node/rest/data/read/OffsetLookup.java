@@ -43,6 +43,9 @@ final class OffsetLookup {
         };
         Isolation isolation =
                 ReadOptions.isolation(params.choice("isolation", "readCommitted", "readCommitted", "readUncommitted"));
+        offsets.awaitAcknowledged(topic.partitions().stream()
+                .map(one -> new TopicPartition(topic.id(), one.partition()))
+                .toList());
         JsonOut out = new JsonOut(64 + 64 * topic.partitions().size());
         out.ascii("{\"topic\":").string(topic.name()).ascii(",\"at\":").string(at);
         out.ascii(",\"offsets\":[");

@@ -53,6 +53,7 @@ final class RecordDeletion {
         if (beforeOffset < -1) {
             throw BodyFields.invalid("/beforeOffset", "The value must be 0 or more, or -1 for the high watermark.");
         }
+        offsets.awaitAcknowledged(List.of(partition));
         PartitionOffsets now = Lookups.value(offsets.offsets(partition, -1));
         if (beforeOffset > now.highWatermark()) {
             throw new ProblemException(Problem.of(
