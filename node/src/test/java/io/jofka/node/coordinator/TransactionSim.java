@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
  * coordinators move and messages are delayed, repeated and lost. {@code -Dseed=} runs one seed, {@code -Dsim.seeds=}
  * sets their number, {@code -Dsim.first=} the first one.
  */
-final class TransactionSim {
+public final class TransactionSim {
     private static final int FAULTY_MS = 20_000;
     private static final int QUIET_MS = 30_000;
 
@@ -165,6 +165,17 @@ final class TransactionSim {
                 check(() -> "offset of an aborted transaction: " + of, of.committed.orElse(of.commitSent));
             }
         }
+    }
+
+    /** What the coordinator answers in the first histories. */
+    public static List<Outcome<?>> outcomes(int seeds) {
+        List<Outcome<?>> all = new ArrayList<>();
+        for (long seed = 1; seed <= seeds; seed++) {
+            Run run = new Run(seed);
+            run.run();
+            all.addAll(run.world.outcomes);
+        }
+        return all;
     }
 
     @Test

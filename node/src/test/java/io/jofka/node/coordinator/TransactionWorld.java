@@ -48,6 +48,9 @@ final class TransactionWorld implements MetadataImages {
 
     final VirtualTime time = new VirtualTime();
     final Random random;
+    /** What the coordinator of transactions has answered. */
+    final List<Outcome<?>> outcomes = new ArrayList<>();
+
     final List<SimulatedPartition> partitions = new ArrayList<>();
     final SimulatedShard<TransactionRequest<?>, TransactionRecord> transactions;
     final SimulatedShard<GroupRequest<?>, GroupRecord> groups;
@@ -111,7 +114,7 @@ final class TransactionWorld implements MetadataImages {
 
     CompletableFuture<Outcome<?>> coordinator(TransactionRequest<?> request) {
         return call(
-                () -> transactions.ask(request, chance(20)),
+                () -> transactions.ask(request, chance(20)).whenComplete((outcome, _) -> outcomes.add(outcome)),
                 new Outcome.Refused<>(Fault.COORDINATOR_NOT_AVAILABLE, "no answer"));
     }
 

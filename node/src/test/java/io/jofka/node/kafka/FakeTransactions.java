@@ -28,6 +28,8 @@ import io.jofka.node.transaction.TransactionRequest.ListIds;
 import io.jofka.node.transaction.TransactionSettings;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /** Transactions of one node without partitions: markers are written immediately. */
 final class FakeTransactions implements TransactionalProducers {
@@ -35,6 +37,9 @@ final class FakeTransactions implements TransactionalProducers {
 
     private final TransactionMachine<CompletableFuture<Outcome<?>>> machine =
             new TransactionMachine<>(TransactionSettings.DEFAULTS, 0);
+    /** If set, the answer to the next request. */
+    final AtomicReference<@Nullable Outcome<?>> next = new AtomicReference<>();
+
     private final FakeCluster cluster;
     private long nextId = 500;
 
@@ -66,6 +71,10 @@ final class FakeTransactions implements TransactionalProducers {
     @SuppressWarnings("unchecked")
     public synchronized <A extends TransactionAnswer> CompletableFuture<Outcome<A>> ask(
             TransactionRequest<A> request, int timeoutMs) {
+        Outcome<?> planned = next.getAndSet(null);
+        if (planned != null) {
+            return CompletableFuture.completedFuture((Outcome<A>) planned);
+        }
         return send(request).thenApply(outcome -> (Outcome<A>) outcome);
     }
 

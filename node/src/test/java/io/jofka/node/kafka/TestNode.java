@@ -42,6 +42,7 @@ final class TestNode implements AutoCloseable {
     final FakeAdmin admin = new FakeAdmin(cluster);
     final MeterRegistry registry = new SimpleMeterRegistry();
     final FakeGroups groups = new FakeGroups(cluster);
+    final FakeTransactions transactions = new FakeTransactions(cluster);
     final ApiTable apis;
     final KafkaListener listener;
     final MemoryUsers users = new MemoryUsers();
@@ -83,7 +84,7 @@ final class TestNode implements AutoCloseable {
                         cluster.access),
                 new PartitionServices(log, log, log, admin),
                 admin,
-                new HandlerServices.Coordinators(groups, new FakeTransactions(cluster)),
+                new HandlerServices.Coordinators(groups, transactions),
                 new UserAccounts(users, users, new SimulatedSeed(1)),
                 TrafficListener.UNWATCHED);
         apis = Handlers.of(config, services);

@@ -191,7 +191,12 @@ final class TransactionMachineSim {
         }
     }
 
-    private static int run(long seed) {
+    /** The coordinator at the end of a history. */
+    static Transactions coordinator(long seed) {
+        return run(seed).coordinator;
+    }
+
+    private static Run run(long seed) {
         Run sim = new Run(seed);
         for (int i = 0; i < 600; i++) {
             sim.step();
@@ -202,7 +207,7 @@ final class TransactionMachineSim {
             Outcome<?> answer = sim.coordinator.ask(new Init(id, 1_000, Optional.empty()));
             sim.check(answer instanceof Outcome.Done<?>, "a new producer must be able to start: " + answer);
         }
-        return sim.committed;
+        return sim;
     }
 
     @Test
@@ -214,7 +219,7 @@ final class TransactionMachineSim {
         }
         int committed = 0;
         for (long seed = 1; seed <= Integer.getInteger("sim.seeds", 200); seed++) {
-            committed += run(seed);
+            committed += run(seed).committed;
         }
         assertThat("some transactions are committed", committed, greaterThan(0));
     }

@@ -8,7 +8,9 @@ import io.jofka.node.shard.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -93,6 +95,21 @@ final class TransactionTableTest {
         requests.put("abort with the last epoch", scene -> Transactions.end(scene.last, false, true));
         requests.put("abort by an operator", _ -> new TransactionRequest.Abort(Transactions.ID, false));
         return requests;
+    }
+
+    /** For each cell of the table, a coordinator that has answered its request. */
+    static List<Transactions> coordinators() {
+        List<Transactions> all = new ArrayList<>();
+        requests()
+                .values()
+                .forEach(request -> states().values().forEach(reach -> {
+                    Scene scene = new Scene();
+                    reach.accept(scene);
+                    scene.coordinator.send(request.apply(scene));
+                    scene.coordinator.pass(5_000);
+                    all.add(scene.coordinator);
+                }));
+        return all;
     }
 
     @Test

@@ -164,6 +164,21 @@ final class Transactions {
         return restored;
     }
 
+    /** All answers so far, and how a coordinator describes the transactional ids after each stored record. */
+    List<Outcome<?>> outcomes() {
+        List<Outcome<?>> all = new ArrayList<>(answers.values());
+        TransactionMachine<Integer> copy = new TransactionMachine<>(settings, startedNanos);
+        for (TransactionRecord stored : log) {
+            copy.replay(stored);
+            for (TransactionRequest<?> question : List.of(
+                    new TransactionRequest.Describe(stored.key().transactionalId()),
+                    new TransactionRequest.ListIds())) {
+                copy.decide(0, question, now(), NO_TOPICS).replies().forEach(reply -> all.add(reply.outcome()));
+            }
+        }
+        return all;
+    }
+
     int logSize() {
         return log.size();
     }
