@@ -60,7 +60,7 @@ final class GroupAnswersTest {
 
     @Test
     void everyAnswerIsEncodedInEveryVersion() throws Throwable {
-        GroupHistories histories = new GroupHistories(Long.getLong("sim.first", 1), Integer.getInteger("sim.seeds", 4));
+        GroupHistories histories = new GroupHistories(Long.getLong("sim.first", 1), Integer.getInteger("sim.seeds", 8));
         Set<Class<?>> seen = new HashSet<>();
         try (TestNode node = new TestNode();
                 Wire wire = node.connect()) {

@@ -73,6 +73,8 @@ public final class GroupsResource {
         CallerAccess access = CallerAccess.current();
         access.requireLoginForList(AclOperation.DESCRIBE, ResourceType.GROUP);
         List<Listed> all = groups.list(request).stream()
+                // Kafka clients can commit with an empty group id, which no path can name
+                .filter(group -> !group.group().isEmpty())
                 .filter(group ->
                         group.group().startsWith(prefix) && group.group().contains(part))
                 .filter(group -> access.shows(AclOperation.DESCRIBE, ResourceType.GROUP, group.group()))

@@ -8,8 +8,16 @@ import static org.hamcrest.Matchers.is;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.group.GroupAnswer.Committed;
+import io.jofka.node.group.GroupRequest.CommitOffsets;
+import io.jofka.node.group.GroupRequest.NewOffset;
+import io.jofka.node.shard.Outcome;
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -177,5 +185,21 @@ class GroupsTest {
         assertThat(call(200, "DELETE", group + "?dryRun=true", "").path("total").asInt(), is(1));
         call(204, "DELETE", group, "");
         call(404, "DELETE", group, "");
+    }
+
+    @Test
+    void negativeOffsetsAndTheGroupWithoutAnIdOfKafkaClientsAreNotShown() {
+        TopicPartition first = new TopicPartition(
+                node.cluster.current().topic("t").orElseThrow().id(), 0);
+        for (String group : List.of("", "reset")) {
+            NewOffset offset = new NewOffset(first, -2, OptionalInt.empty(), "");
+            assertThat(
+                    node.groups
+                            .ask(new CommitOffsets(group, "", -1, Optional.empty(), List.of(offset), false), 10_000)
+                            .join(),
+                    is(new Outcome.Done<>(new Committed(List.of(Optional.empty())))));
+        }
+        assertThat(get("/groups").path("items").path(0).path("name").asText().isEmpty(), is(false));
+        assertThat(get("/groups/reset/offsets").path("total").asInt(), is(0));
     }
 }
