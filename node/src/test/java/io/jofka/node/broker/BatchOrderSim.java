@@ -1,0 +1,109 @@
+package io.jofka.node.broker;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.lessThan;
+
+import io.jofka.api.batch.BatchHeader;
+import io.jofka.node.sim.SimulatedClock;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Random;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A producer with up to five batches in flight meets a partition that does not know it. Batches are rejected at random, and
+ * some are still on their way to the previous leader. The first batch that is stored must be the producer's oldest. {@code
+ * -Dseed=} runs one seed, {@code -Dsim.seeds=} sets their number.
+ */
+final class BatchOrderSim {
+    private static final int IN_FLIGHT = 5;
+
+    private static final class Run {
+        private final Random random;
+        private final SimulatedClock clock = new SimulatedClock();
+        private final BatchOrder order = new BatchOrder(clock);
+        private final long leaderSinceNanos = clock.nanos();
+        private final int leaderEpoch;
+        /** Whether the producer sends one retry at a time, or all of them once nothing is in flight. */
+        private final boolean retriesSingly;
+
+        private final int oldest;
+        private final Deque<Integer> toPreviousLeader = new ArrayDeque<>();
+        private final Deque<Integer> requests = new ArrayDeque<>();
+        private final Deque<Integer> errors = new ArrayDeque<>();
+        private final TreeSet<Integer> failed = new TreeSet<>();
+        private int next;
+
+        Run(long seed) {
+            random = new Random(seed);
+            oldest = random.nextInt(3);
+            next = oldest;
+            leaderEpoch = random.nextInt(3);
+            retriesSingly = random.nextBoolean();
+            for (int i = leaderEpoch == 0 ? 0 : random.nextInt(IN_FLIGHT); i > 0; i--) {
+                toPreviousLeader.add(next++);
+            }
+        }
+
+        private void send() {
+            if (failed.isEmpty()) {
+                if (next - oldest < IN_FLIGHT) {
+                    requests.add(next++);
+                }
+            } else if (retriesSingly) {
+                if (failed.remove(oldest)) {
+                    requests.add(oldest);
+                }
+            } else if (failed.size() == next - oldest) {
+                requests.addAll(failed);
+                failed.clear();
+            }
+        }
+
+        /** Whether the leader stores the batch. */
+        private boolean stores(int sequence) {
+            ByteBuffer batch = Batches.producer(7, 0, sequence, 0, "v");
+            if (random.nextInt(3) == 0
+                    && (sequence == 0 || order.isOldest(0, BatchHeader.read(batch, 0), leaderEpoch, leaderSinceNanos))) {
+                return true;
+            }
+            order.reported(0, batch);
+            errors.add(sequence);
+            return false;
+        }
+
+        /** Returns the sequence of the first batch that is stored. */
+        int firstStored() {
+            for (int step = 0; ; step++) {
+                assertThat("the producer makes progress", step, lessThan(100_000));
+                clock.advanceMs(random.nextInt(20));
+                int event = random.nextInt(10);
+                if (event < 3) {
+                    send();
+                } else if (event < 6 && !requests.isEmpty()) {
+                    int sequence = requests.remove();
+                    if (stores(sequence)) {
+                        return sequence;
+                    }
+                } else if (event < 9 && !errors.isEmpty()) {
+                    failed.add(errors.remove());
+                } else if (event == 9 && !toPreviousLeader.isEmpty()) {
+                    failed.add(toPreviousLeader.remove());
+                }
+            }
+        }
+    }
+
+    @Test
+    void noBatchOvertakesAnEarlierOne() {
+        long first = Long.getLong("seed", 1);
+        long seeds = Long.getLong("seed") == null ? Integer.getInteger("sim.seeds", 2_000) : 1;
+        for (long seed = first; seed < first + seeds; seed++) {
+            Run run = new Run(seed);
+            assertThat("seed " + seed, run.firstStored(), is(run.oldest));
+        }
+    }
+}
