@@ -67,7 +67,8 @@ final class BatchOrderSim {
         private boolean stores(int sequence) {
             ByteBuffer batch = Batches.producer(7, 0, sequence, 0, "v");
             if (random.nextInt(3) == 0
-                    && (sequence == 0 || order.isOldest(0, BatchHeader.read(batch, 0), leaderEpoch, leaderSinceNanos))) {
+                    && (sequence == 0
+                            || order.isOldest(0, BatchHeader.read(batch, 0), leaderEpoch, leaderSinceNanos))) {
                 return true;
             }
             order.reported(0, batch);

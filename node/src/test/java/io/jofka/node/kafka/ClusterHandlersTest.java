@@ -1,6 +1,5 @@
 package io.jofka.node.kafka;
 
-import org.apache.kafka.common.message.ProduceResponseData;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.empty;
@@ -26,6 +25,7 @@ import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.ElectLeadersResponseData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData;
+import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterEach;
@@ -146,7 +146,10 @@ final class ClusterHandlersTest {
 
     private Errors produceError(int partition) throws IOException {
         var request = PlainData.produce(node.cluster, "t", partition, -1, PlainData.records("x"));
-        var topic = wire.call(ProduceResponseData.class, ApiKeys.PRODUCE, 9, request).responses().iterator().next();
+        var topic = wire.call(ProduceResponseData.class, ApiKeys.PRODUCE, 9, request)
+                .responses()
+                .iterator()
+                .next();
         return Errors.forCode(topic.partitionResponses().getFirst().errorCode());
     }
 

@@ -54,9 +54,6 @@ final class FetchHandler {
     }
 
     HandlerReply handle(FetchRequestData request, RequestContext call) {
-        if (Math.max(request.replicaId(), request.replicaState().replicaId()) >= 0) {
-            return new HandlerReply.Now(new FetchResponseData().setErrorCode(Errors.INVALID_REQUEST.code()));
-        }
         boolean byId = call.version() >= FIRST_VERSION_WITH_IDS;
         FetchSessions.Asked asked = sessions.ask(request, byId);
         return switch (asked) {
@@ -87,7 +84,7 @@ final class FetchHandler {
             // also for the topics of a session, since ACLs may have changed
             boolean permitted = TopicAccess.permits(call, known, topic.topic());
             for (FetchPartition partition : topic.partitions()) {
-                Fault fault = permitted ? check(known, partition, call) : Fault.FORBIDDEN;
+                Fault fault = permitted ? check(known, partition, request, call) : Fault.FORBIDDEN;
                 if (fault == null) {
                     slots.add(FetchResponseBuilder.Slot.asked(topicIndex, topic, partition, positions.size()));
                     positions.add(position(known.orElseThrow(), partition));
@@ -133,11 +130,19 @@ final class FetchHandler {
         return Math.min(request.replicaId(), request.replicaState().replicaId()) == VERIFIER;
     }
 
-    private static @Nullable Fault check(Optional<TopicImage> topic, FetchPartition partition, RequestContext call) {
+    private static @Nullable Fault check(
+            Optional<TopicImage> topic, FetchPartition partition, FetchRequestData request, RequestContext call) {
         if (topic.isEmpty()) {
             return call.version() >= FIRST_VERSION_WITH_IDS ? Fault.UNKNOWN_TOPIC_ID : Fault.UNKNOWN_TOPIC_OR_PARTITION;
         }
-        return topic.get().partition(partition.partition()).isPresent() ? null : Fault.UNKNOWN_TOPIC_OR_PARTITION;
+        if (topic.get().partition(partition.partition()).isEmpty()) {
+            return Fault.UNKNOWN_TOPIC_OR_PARTITION;
+        }
+        if (Math.max(request.replicaId(), request.replicaState().replicaId()) < 0) {
+            return null;
+        }
+        // what Kafka answers to a follower that it does not know
+        return partition.currentLeaderEpoch() < 0 ? Fault.NOT_LEADER : Fault.UNKNOWN_LEADER_EPOCH;
     }
 
     private static FetchPosition position(TopicImage topic, FetchPartition partition) {

@@ -113,7 +113,7 @@ final class FetchResponseBuilder {
         PartitionData answer = new PartitionData()
                 .setPartitionIndex(slot.partition().partition())
                 .setRecords(MemoryRecords.EMPTY);
-        if (slot.outcome() >= 0) {
+        if (!isUnknownOrDenied(outcome)) {
             answer.setAbortedTransactions(null);
         }
         switch (outcome) {
@@ -150,6 +150,13 @@ final class FetchResponseBuilder {
             }
         }
         return answer;
+    }
+
+    private static boolean isUnknownOrDenied(FetchOutcome outcome) {
+        return outcome instanceof FetchOutcome.Refused refused
+                && (refused.fault() == Fault.UNKNOWN_TOPIC_OR_PARTITION
+                        || refused.fault() == Fault.UNKNOWN_TOPIC_ID
+                        || refused.fault() == Fault.FORBIDDEN);
     }
 
     private static PartitionData positions(PartitionData answer, PartitionOffsets offsets) {
