@@ -9,6 +9,7 @@ import io.jofka.node.controller.TopicAdmin.Outcome;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.KafkaLimits;
 import io.jofka.node.kafka.RequestContext;
+import io.jofka.node.metadata.MetadataLimits;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -99,10 +100,16 @@ final class CreatePartitionsHandler {
             CreatePartitionsResponseData response, List<Growth> growths, List<Outcome<Grown>> outcomes) {
         for (int i = 0; i < growths.size(); i++) {
             String name = growths.get(i).topic();
+            boolean tooMany =
+                    growths.get(i).totalPartitions() > MetadataLimits.defaults().maxPartitionsPerTopic();
             AdminHandling.report(
                     outcomes.get(i),
                     grown -> add(response, name, Errors.NONE, null),
-                    (error, message) -> add(response, name, error, message));
+                    (error, message) -> add(
+                            response,
+                            name,
+                            tooMany && error == Errors.INVALID_PARTITIONS ? Errors.POLICY_VIOLATION : error,
+                            message));
         }
         return new HandlerReply.Now(response);
     }

@@ -32,12 +32,15 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Metadata: topics by name or id, from this node's image. If the client and the configuration allow it, missing topics
- * are created. As with Kafka, the response calls them unknown; the client's next request finds them.
+ * are created. As with Kafka, the response calls them unknown and the client's next request finds them.
  */
 final class MetadataHandler {
     private static final int MAX_CREATED_AT_ONCE = 100;
     private static final int CREATE_TIMEOUT_MS = 15_000;
     private static final short FIRST_VERSION_WITH_IDS = 12;
+
+    /** Clients of these versions, such as kafkajs, do not ask again for an unknown topic: they get the new one at once. */
+    private static final short LAST_VERSION_WITH_CREATED = 6;
 
     private static final ConfigKey AUTO_CREATE =
             NodeConfigKeys.table().key(NodeConfigKeys.AUTO_CREATE_TOPICS).orElseThrow();
@@ -58,8 +61,7 @@ final class MetadataHandler {
 
     HandlerReply handle(MetadataRequestData request, RequestContext call) {
         ClusterImage image = images.current();
-        MetadataResponseBuilder answer = new MetadataResponseBuilder(
-                new BrokerEndpoints(image, call.client().listener()), request, call, config.nodeId());
+        MetadataResponseBuilder answer = builder(image, request, call);
         if (request.topics() == null || (call.version() == 0 && request.topics().isEmpty())) {
             image.topics().stream()
                     .filter(topic -> call.shows(ResourceType.TOPIC, topic.name()))
@@ -87,8 +89,20 @@ final class MetadataHandler {
                 : new HandlerReply.Later(
                         topics.createTopics(missing, false, CREATE_TIMEOUT_MS).thenApply(made -> {
                             report(missing, made.outcomes(), call);
-                            return reply;
+                            return call.version() > LAST_VERSION_WITH_CREATED ? reply : afterCreation(request, call);
                         }));
+    }
+
+    private HandlerReply afterCreation(MetadataRequestData request, RequestContext call) {
+        ClusterImage image = images.current();
+        MetadataResponseBuilder answer = builder(image, request, call);
+        addByName(answer, image, request, call);
+        return new HandlerReply.Now(answer.build());
+    }
+
+    private MetadataResponseBuilder builder(ClusterImage image, MetadataRequestData request, RequestContext call) {
+        return new MetadataResponseBuilder(
+                new BrokerEndpoints(image, call.client().listener()), request, call, config.nodeId());
     }
 
     /** Returns the topics to create. */
