@@ -15,13 +15,11 @@ import io.jofka.tests.harness.Ports;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
@@ -70,20 +68,14 @@ class AdministrationIT {
         cluster.createTopicOn(topic, List.of(replicas), Map.of());
     }
 
-    /** The keys make it safe to repeat a request. */
+    /** Repeats a request only after a 503, which has stored nothing. */
     private void produce(int at, String topic, int records) {
         for (int i = 0; i < records; i++) {
-            byte[] body = ("{\"records\":[{\"value\":\"record " + i + "\"}]}").getBytes(StandardCharsets.UTF_8);
-            Map<String, String> headers = Map.of(
-                    "Content-Type",
-                    "application/json",
-                    "Idempotency-Key",
-                    UUID.randomUUID().toString());
-            Await.until(
-                    DEADLINE,
-                    "a record for " + topic,
-                    () -> api(at).post("/topics/" + topic + "/records", body, headers)
-                            .served());
+            String body = "{\"records\":[{\"value\":\"record " + i + "\"}]}";
+            Await.until(DEADLINE, "a record for " + topic, () -> {
+                Rest.Answer answer = api(at).post("/topics/" + topic + "/records", body);
+                return answer.status() != 503 && answer.orFail().status() == 200;
+            });
         }
     }
 

@@ -29,6 +29,9 @@ class SdkFaultsIT {
     /** Enough for the load to outlast the faults on a slow machine. It ends soon after them. */
     private static final int MAX_RECORDS = 2_000_000;
 
+    /** Records of each thread. */
+    private static final int PER_SECOND = 1_000;
+
     @RegisterExtension
     static final SharedCluster SHARED = SharedCluster.common();
 
@@ -79,7 +82,7 @@ class SdkFaultsIT {
             cluster.createTopic(TOPIC, 12, 3, Map.of());
             try (SdkLoad load = new SdkLoad(client, TOPIC, ledger)) {
                 // after the faults, the rest comes at full speed
-                load.pace(1_000);
+                load.pace(PER_SECOND);
                 load.consume(GROUP);
                 load.consume(GROUP);
                 load.consume(GROUP);
@@ -88,7 +91,7 @@ class SdkFaultsIT {
                 for (int node : cluster.ids()) {
                     int before = ledger.seen();
                     cluster.node(node).stop();
-                    cluster.start(node);
+                    start(cluster, node, load);
                     cluster.awaitInSync(TOPIC, 3);
                     System.out.println(
                             "node " + node + " restarted; " + (ledger.seen() - before) + " records read meanwhile");
@@ -97,7 +100,7 @@ class SdkFaultsIT {
                 cluster.node(leader).kill();
                 int killed = ledger.seen();
                 Await.until(DEADLINE, "reading goes on without " + leader, () -> ledger.seen() > killed + 20_000);
-                cluster.start(leader);
+                start(cluster, leader, load);
                 ledger.shortenTo(records);
                 finish(client, load, producing, ledger);
             }
@@ -105,5 +108,12 @@ class SdkFaultsIT {
         System.out.println("SDK over a rolling restart and a kill: " + ledger.records() + " records, " + ledger.again()
                 + " of them given again");
         assertThat(ledger.faults(), empty());
+    }
+
+    /** Beside the full load, a node takes several times as long to start. */
+    private static void start(TestCluster cluster, int node, SdkLoad load) {
+        load.pace(PER_SECOND / 5);
+        cluster.start(node);
+        load.pace(PER_SECOND);
     }
 }
