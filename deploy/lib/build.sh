@@ -36,11 +36,10 @@ run_maven() {
   }
 }
 
-# With JOFKA_PACKAGED set, Maven has already packaged the jars: a second build would replace them under running tests.
 build() {
   find_maven
   say "Building the node; the first build also downloads libraries, which takes most of the time ..."
-  [ -n "${JOFKA_PACKAGED:-}" ] || run_maven "$home/.jofka/build.log" package -pl node -am
+  run_maven "$home/.jofka/build.log" package -pl node -am
   rm -rf "$dist.new"
   mkdir -p "$dist.new"
   cp "$home/node/target/jofka-node.jar" "$dist.new/"
@@ -59,7 +58,7 @@ build_cli() {
   find_maven
   mkdir -p "$home/.jofka"
   say "Building the command line tool ..."
-  [ -n "${JOFKA_PACKAGED:-}" ] || run_maven "$home/.jofka/build-cli.log" package -pl sdk-java/cli -am
+  run_maven "$home/.jofka/build-cli.log" package -pl sdk-java/cli -am
   rm -rf "$cli"
   mkdir -p "$cli"
   cp "$home/sdk-java/cli/target/jofka-cli.jar" "$cli/"

@@ -47,8 +47,6 @@ run_tests() {
   cd "$home" || exit
   # Maven runs too briefly for the C2 compiler, and its libraries would make the JVM warn of sun.misc.Unsafe
   export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m --sun-misc-unsafe-memory-access=allow ${MAVEN_OPTS:-}"
-  # tests that call this launcher use the jars that Maven has just packaged
-  export JOFKA_PACKAGED=1
   began_tests=$(date +%s)
   if [ "${1:-}" = --all ]; then
     shift

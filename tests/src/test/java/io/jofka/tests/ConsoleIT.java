@@ -5,14 +5,17 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.jofka.tests.harness.ClusterSupervisor;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.TestCluster;
+import io.jofka.tests.launcher.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The browser tests of the web console against three nodes of this build; {@code -Dconsole.tests=all} runs all of them. */
 @Tag("cluster")
@@ -27,7 +30,7 @@ class ConsoleIT {
     }
 
     @Test
-    void theConsoleShowsWhatANewcomerWantsToSee() {
+    void theConsoleShowsWhatANewcomerWantsToSee(@TempDir Path scratch) {
         assumeTrue(
                 Files.isDirectory(CONSOLE.resolve("node_modules"))
                         && Commands.find("npm").isPresent(),
@@ -43,13 +46,17 @@ class ConsoleIT {
                 options -> options.withProperty("jofka.lab.enabled", "true")
                         .withProperty("jofka.lab.supervisor", supervisor.program()))) {
             supervisor.supervise(cluster);
-            String url = "http://localhost:" + cluster.node(1).rest().getPort();
+            Checkout checkout = new Checkout(scratch);
+            Map<String, String> environment = new HashMap<>(checkout.environment());
+            environment.put("JOFKA_LAUNCHER", checkout.launcher().toString());
+            environment.put(
+                    "JOFKA_URL", "http://localhost:" + cluster.node(1).rest().getPort());
             String tests = System.getProperty("console.tests", "build");
             String told = Commands.run(
                             DEADLINE,
                             List.of("npm", "run", "e2e", "--", "--project=" + tests),
                             new byte[0],
-                            Map.of("JOFKA_URL", url),
+                            environment,
                             CONSOLE)
                     .orFail();
             System.out.println(told);

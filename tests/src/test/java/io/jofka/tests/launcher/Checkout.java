@@ -16,12 +16,12 @@ import java.util.Map;
  * A copy of the checkout's launcher that runs the build under test. In the checkout itself it would start Maven, and replace
  * the jars that other tests are using.
  */
-final class Checkout {
+public final class Checkout {
     private static final Duration DEADLINE = Duration.ofMinutes(6);
 
     private final Path home;
 
-    Checkout(Path home) {
+    public Checkout(Path home) {
         this.home = home;
         Path root = Folders.root();
         try {
@@ -35,13 +35,13 @@ final class Checkout {
         }
     }
 
-    Path launcher() {
+    public Path launcher() {
         return home.resolve("jofka");
     }
 
-    /** Runs a command in the folder of the launcher. */
-    Commands.Result run(List<String> command) {
-        Map<String, String> environment = Map.of(
+    /** The variables that the launcher must be called with. */
+    public Map<String, String> environment() {
+        return Map.of(
                 "JAVA_HOME",
                 System.getProperty("java.home"),
                 "JOFKA_AS_BUILT",
@@ -50,6 +50,10 @@ final class Checkout {
                 "256m",
                 "JOFKA_OPTS",
                 String.join(" ", NodeProcess.quickStart()));
-        return Commands.run(DEADLINE, command, new byte[0], environment, home);
+    }
+
+    /** Runs a command in the folder of the launcher. */
+    Commands.Result run(List<String> command) {
+        return Commands.run(DEADLINE, command, new byte[0], environment(), home);
     }
 }
