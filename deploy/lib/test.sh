@@ -52,6 +52,8 @@ run_tests() {
     shift
     set -- -Pall "$@"
     tests/prepare
+  else
+    set -- -Dseeds.percent=20 "$@"
   fi
   PATH=$home/tests/target/tools/bin:$PATH
   report_folders | while read -r folder; do rm -rf "$folder"; done

@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.node.sim.Seeds;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -15,11 +16,9 @@ import org.junit.jupiter.api.Test;
 /**
  * Random ACLs and requests: decisions must equal those of Apache Kafka's authorizer and of a plain scan of all ACLs.
  *
- * <p>{@code -Dseed=} runs one seed, {@code -Dsim.seeds=} sets their number, {@code -Dsim.first=} the first one.
+ * <p>{@code -Dseed=} runs one seed, {@code -Dseeds=} sets their number, {@code -Dfirst=} the first one.
  */
 final class AccessSim {
-    private static final int SEEDS = Integer.getInteger("sim.seeds", 1_000);
-    private static final long FIRST = Long.getLong("sim.first", 1);
     private static final int REQUESTS = 20;
 
     private interface Case {
@@ -157,14 +156,12 @@ final class AccessSim {
     }
 
     private static void forEachSeed(Case test) {
-        Long only = Long.getLong("seed");
-        long first = only == null ? FIRST : only;
-        for (long seed = first; seed < first + (only == null ? SEEDS : 1); seed++) {
+        Seeds.of(1_000).forEach(seed -> {
             try {
                 test.run(new AclDraw(seed));
-            } catch (AssertionError | RuntimeException | ReflectiveOperationException e) {
-                throw new AssertionError("failed with -Dseed=" + seed, e);
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException(e);
             }
-        }
+        });
     }
 }

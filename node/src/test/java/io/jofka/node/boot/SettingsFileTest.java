@@ -113,6 +113,8 @@ final class SettingsFileTest {
 
     @Test
     void aTimeInHoursIsToldItsKeyInMilliseconds() {
-        assertThat(SettingKeyCheck.fault("log.roll.hours").orElse(""), containsString("set log.roll.ms"));
+        assertThat(
+                SettingKeyCheck.fault("log.cleaner.min.compaction.lag.hours").orElse(""),
+                containsString("set log.cleaner.min.compaction.lag.ms"));
     }
 }

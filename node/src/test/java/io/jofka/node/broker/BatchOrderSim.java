@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThan;
 
 import io.jofka.api.batch.BatchHeader;
+import io.jofka.node.sim.Seeds;
 import io.jofka.node.sim.SimulatedClock;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /**
  * A producer with up to five batches in flight meets a partition that does not know it. Batches are rejected at random, and
  * some are still on their way to the previous leader. The first batch that is stored must be the producer's oldest. {@code
- * -Dseed=} runs one seed, {@code -Dsim.seeds=} sets their number.
+ * -Dseed=} runs one seed, {@code -Dseeds=} sets their number.
  */
 final class BatchOrderSim {
     private static final int IN_FLIGHT = 5;
@@ -100,11 +101,9 @@ final class BatchOrderSim {
 
     @Test
     void noBatchOvertakesAnEarlierOne() {
-        long first = Long.getLong("seed", 1);
-        long seeds = Long.getLong("seed") == null ? Integer.getInteger("sim.seeds", 2_000) : 1;
-        for (long seed = first; seed < first + seeds; seed++) {
+        Seeds.of(2_000).forEach(seed -> {
             Run run = new Run(seed);
-            assertThat("seed " + seed, run.firstStored(), is(run.oldest));
-        }
+            assertThat(run.firstStored(), is(run.oldest));
+        });
     }
 }

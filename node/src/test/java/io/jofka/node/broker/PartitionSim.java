@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.is;
 
 import io.jofka.node.broker.SimPartition.Planted;
 import io.jofka.node.sim.PowerCut;
+import io.jofka.node.sim.Seeds;
 import io.jofka.node.storage.StorageFailure;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -26,7 +27,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * the responses that clients received.
  */
 class PartitionSim {
-    private static final int SEEDS = Integer.getInteger("seeds", 1_000);
     private static final int STEPS = 90;
     private static final long DEADLINE_NANOS = 30_000_000_000L;
 
@@ -56,21 +56,12 @@ class PartitionSim {
     @Test
     void promisesHoldUnderFaults() {
         Map<Covered, Integer> covered = new EnumMap<>(Covered.class);
-        String only = System.getProperty("seed");
-        if (only != null) {
-            run(Long.parseLong(only), Planted.NOTHING, covered);
-            return;
-        }
-        for (long seed = 1; seed <= SEEDS; seed++) {
-            try {
-                run(seed, Planted.NOTHING, covered);
-            } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError(
-                        "seed " + seed + " (repeat it with -Dseed=" + seed + "): " + e.getMessage(), e);
+        Seeds seeds = Seeds.of(1_000);
+        seeds.forEach(seed -> run(seed, Planted.NOTHING, covered));
+        if (seeds.isComplete()) {
+            for (Covered path : Covered.values()) {
+                assertThat("seeds that cover " + path, covered.getOrDefault(path, 0), greaterThan(0));
             }
-        }
-        for (Covered path : Covered.values()) {
-            assertThat(path + " in " + SEEDS + " seeds", covered.getOrDefault(path, 0), greaterThan(0));
         }
     }
 

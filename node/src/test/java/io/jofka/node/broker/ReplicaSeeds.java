@@ -5,18 +5,17 @@ import static org.hamcrest.Matchers.empty;
 
 import io.jofka.node.broker.ReplicaWorld.Mark;
 import io.jofka.node.broker.ReplicaWorld.Planted;
+import io.jofka.node.sim.Seeds;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import java.util.stream.LongStream;
 
 /**
  * Runs seeds of the simulated cluster, with an ideal controller or a quorum, with or without transactions. {@code -Dseed=} runs one seed, {@code
- * -Dsim.seeds=} sets their number, {@code -Dsim.first=} the first one.
+ * -Dseeds=} sets their number, {@code -Dfirst=} the first one.
  */
 record ReplicaSeeds(boolean quorum, boolean transactions, int defaultSeeds, long... regressions) {
     /** Loggers of expected failures. Referenced here, since the logging framework holds loggers only weakly. */
@@ -41,29 +40,11 @@ record ReplicaSeeds(boolean quorum, boolean transactions, int defaultSeeds, long
 
     /** Checks that every seed keeps the guarantees, and that together they cover all expected rare paths. */
     void checkGuarantees(Set<Mark> expected) {
-        Long only = Long.getLong("seed");
-        if (only != null) {
-            run(only);
-            return;
-        }
-        int seeds = Integer.getInteger("sim.seeds", defaultSeeds);
-        long first = Long.getLong("sim.first", 1);
-        Map<Mark, Integer> marks = new EnumMap<>(Mark.class);
-        List<String> failed = new ArrayList<>();
-        LongStream.concat(LongStream.of(regressions), LongStream.range(first, first + seeds))
-                .forEach(seed -> {
-                    try {
-                        run(seed).forEach((mark, count) -> marks.merge(mark, count, Integer::sum));
-                    } catch (AssertionError | RuntimeException e) {
-                        failed.add("seed " + seed + ": " + e);
-                    }
-                });
-        assertThat(failed, empty());
-        // fewer seeds may miss a rare path
-        if (seeds >= defaultSeeds) {
-            List<Mark> missed = new ArrayList<>(expected);
-            missed.removeAll(marks.keySet());
-            assertThat("not covered by " + seeds + " seeds", missed, empty());
+        Seeds seeds = Seeds.of(defaultSeeds, regressions);
+        List<Mark> missed = new ArrayList<>(expected);
+        seeds.forEach(seed -> missed.removeAll(run(seed).keySet()));
+        if (seeds.isComplete()) {
+            assertThat("paths that no seed covers", missed, empty());
         }
     }
 

@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
 
 import io.jofka.node.consensus.SimulatedQuorum.Planted;
+import io.jofka.node.sim.Seeds;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -58,21 +59,20 @@ class ConsensusSim {
     }
 
     private static void run(boolean changesVoters, int usual, Set<Mark> unseen) {
-        long first = Long.getLong("seed", Long.getLong("first", 1));
-        long last = first + (Long.getLong("seed") != null ? 1 : Integer.getInteger("seeds", usual)) - 1;
+        Seeds seeds = Seeds.of(usual);
         Map<String, Integer> met = new TreeMap<>();
-        for (long seed = first; seed <= last; seed++) {
+        seeds.forEach(seed -> {
             SimulatedQuorum quorum = run(seed, changesVoters, Planted.NOTHING);
             quorum.marks.forEach((mark, times) -> {
                 unseen.remove(mark);
                 met.merge(mark.name(), times, Integer::sum);
             });
             quorum.failures.forEach((what, times) -> met.merge("ended: " + what, times, Integer::sum));
-        }
+        });
         if (Integer.getInteger("seeds") != null) {
-            System.out.println("seeds " + first + " to " + last + ", changes of voters " + changesVoters + ": " + met);
+            System.out.println("changes of voters " + changesVoters + ": " + met);
         }
-        if (last > first) {
+        if (seeds.isComplete()) {
             assertThat("paths that no seed met", unseen, empty());
         }
     }

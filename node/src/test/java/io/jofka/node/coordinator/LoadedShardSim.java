@@ -14,6 +14,7 @@ import io.jofka.node.group.GroupRequest.FetchOffsets;
 import io.jofka.node.group.GroupRequest.NewOffset;
 import io.jofka.node.group.GroupSettings;
 import io.jofka.node.shard.Outcome;
+import io.jofka.node.sim.Seeds;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.HashMap;
 import java.util.List;
@@ -23,11 +24,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /**
  * Committed offsets of applications that run from time to time. Machines sleep, clocks are changed and coordinators
- * move, but no offset may expire before its retention time. {@code -Dseed=} runs one seed, {@code -Dsim.seeds=} sets
+ * move, but no offset may expire before its retention time. {@code -Dseed=} runs one seed, {@code -Dseeds=} sets
  * their number.
  */
 final class LoadedShardSim {
@@ -146,15 +148,11 @@ final class LoadedShardSim {
 
     @Test
     void noOffsetExpiresBeforeItsRetentionTime() {
-        Long only = Long.getLong("seed");
-        if (only != null) {
-            run(only);
-            return;
+        Seeds seeds = Seeds.of(100);
+        AtomicInteger count = new AtomicInteger();
+        seeds.forEach(seed -> count.addAndGet(run(seed)));
+        if (seeds.isComplete()) {
+            assertThat("some offsets expire after their retention time", count.get(), greaterThan(0));
         }
-        int expired = 0;
-        for (long seed = 1; seed <= Integer.getInteger("sim.seeds", 100); seed++) {
-            expired += run(seed);
-        }
-        assertThat("some offsets expire after their retention time", expired, greaterThan(0));
     }
 }

@@ -1,7 +1,6 @@
 package io.jofka.node.coordinator;
 
 import static org.hamcrest.MatcherAssert.assertThat;
-import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 
@@ -10,20 +9,21 @@ import io.jofka.node.group.GroupAnswer.Offsets;
 import io.jofka.node.group.GroupRequest.FetchOffsets;
 import io.jofka.node.group.GroupRequest.WhilePending;
 import io.jofka.node.shard.Outcome;
+import io.jofka.node.sim.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
  * Producers of both protocols write transactions over several partitions and offsets of a group, while leaders and
- * coordinators move and messages are delayed, repeated and lost. {@code -Dseed=} runs one seed, {@code -Dsim.seeds=}
- * sets their number, {@code -Dsim.first=} the first one.
+ * coordinators move and messages are delayed, repeated and lost. {@code -Dseed=} runs one seed, {@code -Dseeds=}
+ * sets their number, {@code -Dfirst=} the first one.
  */
 public final class TransactionSim {
     private static final int FAULTY_MS = 20_000;
@@ -180,23 +180,11 @@ public final class TransactionSim {
 
     @Test
     void everyTransactionIsVisibleAsAWholeOrNotAtAll() {
-        Long only = Long.getLong("seed");
-        if (only != null) {
-            new Run(only).run();
-            return;
+        Seeds seeds = Seeds.of(1_000);
+        AtomicInteger count = new AtomicInteger();
+        seeds.forEach(seed -> count.addAndGet(new Run(seed).run()));
+        if (seeds.isComplete()) {
+            assertThat("some transactions are committed", count.get(), greaterThan(0));
         }
-        long first = Long.getLong("sim.first", 1);
-        List<String> failed = new ArrayList<>();
-        int committed = 0;
-        for (long one : LongStream.range(first, first + Integer.getInteger("sim.seeds", 1_000))
-                .toArray()) {
-            try {
-                committed += new Run(one).run();
-            } catch (AssertionError | RuntimeException e) {
-                failed.add("seed " + one + ": " + e);
-            }
-        }
-        assertThat(failed, empty());
-        assertThat("some transactions are committed", committed, greaterThan(0));
     }
 }

@@ -1,14 +1,11 @@
 package io.jofka.node.group;
 
 import static org.hamcrest.MatcherAssert.assertThat;
-import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.node.group.GroupWorld.Planted;
-import java.util.ArrayList;
-import java.util.List;
+import io.jofka.node.sim.Seeds;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,13 +16,10 @@ import org.junit.jupiter.params.provider.EnumSource;
  * coordinators crash with uncommitted records, requests are lost, delayed or duplicated, and topics change. {@link
  * GroupChecks} and {@link GroupRun} check the invariants.
  *
- * <p>{@code -Dseed=} runs one seed, {@code -Dsim.seeds=} sets their number, {@code -Dsim.first=} the first one; {@code
+ * <p>{@code -Dseed=} runs one seed, {@code -Dseeds=} sets their number, {@code -Dfirst=} the first one; {@code
  * -Dtrace=true} prints every request, record and response.
  */
 class GroupSim {
-    private static final int SEEDS = Integer.getInteger("sim.seeds", 1_000);
-    private static final long FIRST = Long.getLong("sim.first", 1);
-
     /** Seeds that once found a bug. */
     private static final long[] FOUND = {10, 42, 6_977, 18_343, 21_382, 21_833, 22_471, 99_304, 103_801};
 
@@ -33,37 +27,14 @@ class GroupSim {
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void promisesHoldUnderFaults() {
-        Long only = Long.getLong("seed");
-        if (only != null) {
-            GroupRun.of(only, Planted.NOTHING);
-            return;
-        }
-        List<String> failed = new ArrayList<>();
-        LongStream.concat(LongStream.of(FOUND), LongStream.range(FIRST, FIRST + SEEDS))
-                .forEach(seed -> {
-                    try {
-                        GroupRun.of(seed, Planted.NOTHING);
-                    } catch (AssertionError | RuntimeException e) {
-                        failed.add("seed " + seed + ": " + e);
-                    }
-                });
-        assertThat(failed, empty());
+        Seeds.of(1_000, FOUND).forEach(seed -> GroupRun.of(seed, Planted.NOTHING));
     }
 
     /** The same with Kafka Streams: no task is ever active twice, or in two roles in one process. */
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void promisesToStreamsGroupsHoldUnderFaults() {
-        Long only = Long.getLong("seed");
-        List<String> failed = new ArrayList<>();
-        (only == null ? LongStream.range(FIRST, FIRST + SEEDS / 3) : LongStream.of(only)).forEach(seed -> {
-            try {
-                GroupRun.ofStreams(seed, Planted.NOTHING);
-            } catch (AssertionError | RuntimeException e) {
-                failed.add("seed " + seed + ": " + e);
-            }
-        });
-        assertThat(failed, empty());
+        Seeds.of(333).forEach(seed -> GroupRun.ofStreams(seed, Planted.NOTHING));
     }
 
     @ParameterizedTest

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Every answer of the group machine can be sent in every announced version: a field that a version lacks would close
- * the connection. {@code -Dsim.seeds=} and {@code -Dsim.first=} select the simulated histories.
+ * the connection. {@code -Dseeds=} and {@code -Dfirst=} select the simulated histories.
  */
 final class GroupAnswersTest {
     private static final Map<Class<?>, List<ApiKeys>> APIS = Map.ofEntries(
@@ -60,7 +60,7 @@ final class GroupAnswersTest {
 
     @Test
     void everyAnswerIsEncodedInEveryVersion() throws Throwable {
-        GroupHistories histories = new GroupHistories(Long.getLong("sim.first", 1), Integer.getInteger("sim.seeds", 8));
+        GroupHistories histories = new GroupHistories(Long.getLong("first", 1), Integer.getInteger("seeds", 8));
         Set<Class<?>> seen = new HashSet<>();
         try (TestNode node = new TestNode();
                 Wire wire = node.connect()) {

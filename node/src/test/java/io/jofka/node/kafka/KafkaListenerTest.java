@@ -134,8 +134,11 @@ final class KafkaListenerTest {
                     .setTopics(List.of(new MetadataRequestData.MetadataRequestTopic().setName("fresh")));
             MetadataResponseData without = wire.call(MetadataResponseData.class, ApiKeys.METADATA, 12, request);
             assertThat(without.topics().iterator().next().errorCode(), is(Errors.UNKNOWN_TOPIC_OR_PARTITION.code()));
-            MetadataResponseData with = wire.call(
+            assertThat(node.cluster.current().topic("fresh").isPresent(), is(false));
+            MetadataResponseData creating = wire.call(
                     MetadataResponseData.class, ApiKeys.METADATA, 12, request.setAllowAutoTopicCreation(true));
+            assertThat(creating.topics().find("fresh").errorCode(), is(Errors.UNKNOWN_TOPIC_OR_PARTITION.code()));
+            MetadataResponseData with = wire.call(MetadataResponseData.class, ApiKeys.METADATA, 12, request);
             assertThat(with.topics().find("fresh").errorCode(), is((short) 0));
             assertThat(with.topics().find("fresh").partitions().size(), is(1));
             assertThat(with.brokers().iterator().next().port(), is(node.port()));

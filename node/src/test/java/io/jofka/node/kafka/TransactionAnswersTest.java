@@ -32,10 +32,10 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Every answer of the transaction machine can be sent in every announced version: a field that a version lacks would close
- * the connection. {@code -Dsim.seeds=} sets the number of simulated histories.
+ * the connection. {@code -Dseeds=} sets the number of simulated histories.
  */
 final class TransactionAnswersTest {
-    private static final int SEEDS = Integer.getInteger("sim.seeds", 5);
+    private static final int SEEDS = Integer.getInteger("seeds", 5);
     /** The other answers go to nodes only. */
     private static final Map<Class<?>, List<ApiKeys>> APIS = Map.of(
             TransactionAnswer.Owner.class, List.of(ApiKeys.INIT_PRODUCER_ID, ApiKeys.END_TXN),

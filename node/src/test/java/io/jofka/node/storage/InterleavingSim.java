@@ -3,6 +3,7 @@ package io.jofka.node.storage;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.node.sim.Seeds;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -37,15 +38,7 @@ class InterleavingSim {
 
     @Test
     void noRecordIsLostWhenOperationsInterleave() {
-        Long one = Long.getLong("seed");
-        long first = one == null ? 0 : one;
-        long seeds = one == null ? Integer.getInteger("seeds", 300) : 1;
-        for (long seed = first; seed < first + seeds; seed++) {
-            run(seed);
-        }
-        if (one == null) {
-            run(POWER_CUT_AFTER_RETENTION);
-        }
+        Seeds.of(300, POWER_CUT_AFTER_RETENTION).forEach(InterleavingSim::run);
     }
 
     private static void run(long seed) {
@@ -55,7 +48,7 @@ class InterleavingSim {
         } catch (RuntimeException | Error failure) {
             List<String> trace = history.trace;
             String last = String.join("\n  ", trace.subList(Math.max(0, trace.size() - 60), trace.size()));
-            throw new AssertionError("seed " + seed + " failed (-Dseed=" + seed + "):\n  " + last, failure);
+            throw new AssertionError("the last steps:\n  " + last, failure);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.jofka.node.storage;
 
-import java.util.Arrays;
+import io.jofka.node.sim.Seeds;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -33,15 +33,7 @@ class LogLifeSim {
 
     @Test
     void flushedRecordsSurviveEveryHistory() {
-        Long only = Long.getLong("seed");
-        long first = only == null ? 0 : only;
-        long end = only == null ? Integer.getInteger("seeds", 600) : only + 1;
-        for (long seed = first; seed < end; seed++) {
-            run(seed);
-        }
-        if (only == null) {
-            Arrays.stream(REGRESSIONS).forEach(LogLifeSim::run);
-        }
+        Seeds.of(600, REGRESSIONS).forEach(LogLifeSim::run);
     }
 
     private static void run(long seed) {
@@ -51,7 +43,7 @@ class LogLifeSim {
         } catch (RuntimeException | Error failure) {
             List<String> trace = history.trace();
             String last = String.join("\n  ", trace.subList(Math.max(0, trace.size() - 40), trace.size()));
-            throw new AssertionError("seed " + seed + " failed (-Dseed=" + seed + "):\n  " + last, failure);
+            throw new AssertionError("the last steps:\n  " + last, failure);
         }
     }
 }

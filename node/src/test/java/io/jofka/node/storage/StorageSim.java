@@ -3,6 +3,7 @@ package io.jofka.node.storage;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.lessThanOrEqualTo;
 
+import io.jofka.node.sim.Seeds;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -32,17 +33,7 @@ class StorageSim {
 
     @Test
     void noHistoryLosesFlushedRecordsOrInventsRecords() {
-        Long one = Long.getLong("seed");
-        if (one != null) {
-            run(one);
-            return;
-        }
-        int seeds = Integer.getInteger("seeds", 1_000);
-        int falseAlarms = 0;
-        for (long seed = 0; seed < seeds; seed++) {
-            falseAlarms += run(seed);
-        }
-        assertThat("power cuts taken for damage", falseAlarms, lessThanOrEqualTo(0));
+        Seeds.of(1_000).forEach(seed -> assertThat("power cuts taken for damage", run(seed), lessThanOrEqualTo(0)));
     }
 
     private static int run(long seed) {
@@ -53,7 +44,7 @@ class StorageSim {
         } catch (RuntimeException | Error failure) {
             List<String> trace = history.trace();
             String last = String.join("\n  ", trace.subList(Math.max(0, trace.size() - 40), trace.size()));
-            throw new AssertionError("seed " + seed + " failed (-Dseed=" + seed + "):\n  " + last, failure);
+            throw new AssertionError("the last steps:\n  " + last, failure);
         }
     }
 }

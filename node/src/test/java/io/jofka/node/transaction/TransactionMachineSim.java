@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.is;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.PartitionSet;
+import io.jofka.node.sim.Seeds;
 import io.jofka.node.transaction.TransactionAnswer.Open;
 import io.jofka.node.transaction.TransactionAnswer.Owner;
 import io.jofka.node.transaction.TransactionOrder.WriteMarkers;
@@ -20,12 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
  * Producers of both protocols that compete for transactional ids, with coordinators that move, transactions that time
- * out, epochs that run out and late messages. {@code -Dseed=} runs one seed, {@code -Dsim.seeds=} sets their number.
+ * out, epochs that run out and late messages. {@code -Dseed=} runs one seed, {@code -Dseeds=} sets their number.
  */
 final class TransactionMachineSim {
     private static final List<String> IDS = List.of("a", "b");
@@ -212,15 +214,11 @@ final class TransactionMachineSim {
 
     @Test
     void everyTransactionHasOneOutcomeAndItsProducerKnowsIt() {
-        Long only = Long.getLong("seed");
-        if (only != null) {
-            run(only);
-            return;
+        Seeds seeds = Seeds.of(200);
+        AtomicInteger count = new AtomicInteger();
+        seeds.forEach(seed -> count.addAndGet(run(seed).committed));
+        if (seeds.isComplete()) {
+            assertThat("some transactions are committed", count.get(), greaterThan(0));
         }
-        int committed = 0;
-        for (long seed = 1; seed <= Integer.getInteger("sim.seeds", 200); seed++) {
-            committed += run(seed).committed;
-        }
-        assertThat("some transactions are committed", committed, greaterThan(0));
     }
 }
