@@ -64,11 +64,7 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
                     && first.hasProducerId()
                     && first.baseSequence() > 0
                     && producers.entry(first.producerId()) == null
-                    && !order.isOldest(
-                            leader.partition().partition(),
-                            first,
-                            leader.offsets().leaderEpoch(),
-                            leader.startNanos());
+                    && !order.isOldest(leader.partition(), first);
         }
 
         LeaderEvent<LeaderCommand> proposal(long nowMs) {

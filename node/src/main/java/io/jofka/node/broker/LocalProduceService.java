@@ -114,9 +114,7 @@ final class LocalProduceService implements ProduceService {
             List<BatchHeader> headers) {
         count(outcome, bytes, headers);
         BatchOrder order = options.order().orElse(null);
-        if (order != null && outcome instanceof ProduceOutcome.Appended) {
-            order.stored(leader.partition().partition(), headers.getFirst());
-        } else if (order != null) {
+        if (order != null && !(outcome instanceof ProduceOutcome.Appended)) {
             order.notStored(leader.partition().partition(), headers.getFirst());
         }
     }

@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThan;
 
 import io.jofka.api.batch.BatchHeader;
+import io.jofka.node.common.TopicPartition;
 import io.jofka.node.sim.Seeds;
 import io.jofka.node.sim.SimulatedClock;
 import java.nio.ByteBuffer;
@@ -12,27 +13,27 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Random;
 import java.util.TreeSet;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /**
  * A producer with up to five batches in flight meets a partition that does not know it. Batches are rejected at random, and
- * some are still on their way to the previous leader. The first batch that is stored must be the producer's oldest. {@code
+ * some are still on their way to another broker. The first batch that is stored must be the producer's oldest. {@code
  * -Dseed=} runs one seed, {@code -Dseeds=} sets their number.
  */
 final class BatchOrderSim {
     private static final int IN_FLIGHT = 5;
+    private static final TopicPartition PARTITION = new TopicPartition(new UUID(1, 1), 0);
 
     private static final class Run {
         private final Random random;
         private final SimulatedClock clock = new SimulatedClock();
-        private final BatchOrder order = new BatchOrder(clock);
-        private final long leaderSinceNanos = clock.nanos();
-        private final int leaderEpoch;
+        private final BatchOrder order;
         /** Whether the producer sends one retry at a time, or all of them once nothing is in flight. */
         private final boolean retriesSingly;
 
         private final int oldest;
-        private final Deque<Integer> toPreviousLeader = new ArrayDeque<>();
+        private final Deque<Integer> toOtherBroker = new ArrayDeque<>();
         private final Deque<Integer> requests = new ArrayDeque<>();
         private final Deque<Integer> errors = new ArrayDeque<>();
         private final TreeSet<Integer> failed = new TreeSet<>();
@@ -42,10 +43,11 @@ final class BatchOrderSim {
             random = new Random(seed);
             oldest = random.nextInt(3);
             next = oldest;
-            leaderEpoch = random.nextInt(3);
+            boolean severalBrokers = random.nextInt(3) > 0;
+            order = new BatchOrder(clock, () -> severalBrokers);
             retriesSingly = random.nextBoolean();
-            for (int i = leaderEpoch == 0 ? 0 : random.nextInt(IN_FLIGHT); i > 0; i--) {
-                toPreviousLeader.add(next++);
+            for (int i = severalBrokers ? random.nextInt(IN_FLIGHT) : 0; i > 0; i--) {
+                toOtherBroker.add(next++);
             }
         }
 
@@ -67,12 +69,11 @@ final class BatchOrderSim {
         /** Whether the leader stores the batch. */
         private boolean stores(int sequence) {
             ByteBuffer batch = Batches.producer(7, 0, sequence, 0, "v");
-            if (random.nextInt(3) == 0
-                    && (sequence == 0
-                            || order.isOldest(0, BatchHeader.read(batch, 0), leaderEpoch, leaderSinceNanos))) {
+            if (random.nextInt(3) == 0 && (sequence == 0 || order.isOldest(PARTITION, BatchHeader.read(batch, 0)))) {
                 return true;
             }
-            order.reported(0, batch);
+            order.notStored(0, batch);
+            order.reported(PARTITION, batch);
             errors.add(sequence);
             return false;
         }
@@ -92,8 +93,8 @@ final class BatchOrderSim {
                     }
                 } else if (event < 9 && !errors.isEmpty()) {
                     failed.add(errors.remove());
-                } else if (event == 9 && !toPreviousLeader.isEmpty()) {
-                    failed.add(toPreviousLeader.remove());
+                } else if (event == 9 && !toOtherBroker.isEmpty()) {
+                    failed.add(toOtherBroker.remove());
                 }
             }
         }

@@ -26,15 +26,15 @@ final class BatchOrderTest {
     private static final String HELD_BACK = Fault.UNKNOWN_PRODUCER_ID.name();
 
     private final TestImages images = new TestImages();
-    private final TopicPartition created = topic("created", 0);
-    private final TopicPartition moved = topic("moved", 3);
+    private final TopicPartition created = topic("created");
+    private final TopicPartition other = topic("other");
     private final SimulatedClock clock = new SimulatedClock();
     private final BrokerKit kit = new BrokerKit(new SimulatedDisk(), images);
-    private BatchOrder order = new BatchOrder(clock);
+    private BatchOrder order = new BatchOrder(clock, () -> false);
 
-    private TopicPartition topic(String name, int leaderEpoch) {
+    private TopicPartition topic(String name) {
         List<Integer> replicas = List.of(BrokerKit.NODE);
-        PartitionImage partition = new PartitionImage(0, replicas, replicas, List.of(), BrokerKit.NODE, leaderEpoch, 1);
+        PartitionImage partition = new PartitionImage(0, replicas, replicas, List.of(), BrokerKit.NODE, 0, 1);
         Map<String, String> configs = Map.of("max.message.bytes", "200");
         return new TopicPartition(images.put(name, new UUID(name.hashCode(), 1), partition, configs), 0);
     }
@@ -98,18 +98,28 @@ final class BatchOrderTest {
 
     @Test
     void batchThatTheProducerGaveUpHoldsUpOthersOnlyForAWhile() {
-        order.reported(0, batch(5));
+        order.notStored(0, batch(5));
         assertThat(send(created, batch(6)), is(HELD_BACK));
         clock.advanceMs(10_000);
         assertThat(send(created, batch(6)), is(STORED));
     }
 
     @Test
-    void newLeaderTakesOnlyARetryBecauseThePreviousOneMayHaveAnEarlierBatch() {
-        order = new BatchOrder(kit.clock());
-        assertThat(send(moved, batch(6)), is(HELD_BACK));
-        assertThat("an attempt of the node itself proves nothing", send(moved, batch(6)), is(HELD_BACK));
-        order.reported(0, batch(6));
-        assertThat(send(moved, batch(6)), is(STORED));
+    void batchForAnotherTopicDoesNotStandInForTheMissingOne() {
+        assertThat(send(new TopicPartition(new UUID(9, 9), 0), batch(5)), is(Fault.UNKNOWN_TOPIC_OR_PARTITION.name()));
+        assertThat(send(other, batch(5)), is(STORED));
+        assertThat(send(created, batch(6)), is(HELD_BACK));
+    }
+
+    @Test
+    void onlyARetryIsStoredWhereAnotherBrokerMayHaveAnEarlierBatch() {
+        order = new BatchOrder(clock, () -> true);
+        assertThat(send(created, batch(6)), is(HELD_BACK));
+        assertThat("an attempt of the node itself proves nothing", send(created, batch(6)), is(HELD_BACK));
+        order.reported(other, batch(6));
+        assertThat("nor does an error for another topic", send(created, batch(6)), is(HELD_BACK));
+        order.reported(created, batch(6));
+        clock.advanceMs(60_000);
+        assertThat(send(created, batch(6)), is(STORED));
     }
 }

@@ -16,6 +16,7 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.TopicImage;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -49,7 +50,12 @@ final class ProduceHandler {
 
     ProduceHandler(ProduceService service, MetadataImages images, Clock clock, int nodeId) {
         this.nodeId = nodeId;
-        this.order = new BatchOrder(clock);
+        this.order = new BatchOrder(
+                clock,
+                () -> images.current().nodes().stream()
+                                .filter(NodeImage::broker)
+                                .count()
+                        > 1);
         this.service = service;
         this.images = images;
         this.clock = clock;
@@ -277,7 +283,11 @@ final class ProduceHandler {
                 call.version(), request, call.client().listener());
         for (Slot slot : slots) {
             if (slot.hasFailed()) {
-                order.reported(slot.partition(), slot.batches());
+                order.notStored(slot.partition(), slot.batches());
+                slot.known()
+                        .filter(topic -> topic.partition(slot.partition()).isPresent())
+                        .ifPresent(topic ->
+                                order.reported(new TopicPartition(topic.id(), slot.partition()), slot.batches()));
             }
             answer.add(
                     isGapAtAnotherNode(slot)
