@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -39,8 +40,8 @@ final class Group {
     private final Map<String, GroupMember> members = new TreeMap<>();
     private final Map<String, String> instances = new HashMap<>();
     private final Map<TopicPartition, Offset> offsets = new HashMap<>();
-    /** Offsets in open transactions. */
-    private final Map<GroupKey, Pending> pending = new LinkedHashMap<>();
+    /** Offsets in open transactions, in the order in which they were last sent. */
+    private final SequencedMap<GroupKey, Pending> pending = new LinkedHashMap<>();
     /**
      * Current and target assignments whose member record has not been replayed yet: compaction can change the order.
      */
@@ -202,7 +203,7 @@ final class Group {
                                 member -> member.retarget(target.partitions()),
                                 () -> looseTargets.put(target.member(), target));
             case Offset offset -> offsets.put(offset.offset().partition(), offset);
-            case Pending offset -> pending.put(offset.key(), offset);
+            case Pending offset -> pending.putLast(offset.key(), offset);
             case Gone(GroupKey key) -> remove(key);
         }
     }

@@ -10,11 +10,13 @@ import io.jofka.node.group.GroupRequest.FetchOffsets;
 import io.jofka.node.group.GroupRequest.NewOffset;
 import io.jofka.node.group.GroupRequest.WhilePending;
 import io.jofka.node.shard.PartitionSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 
 /** Offsets in transactions: pending until the end of the transaction, then committed or forgotten. */
@@ -53,8 +55,9 @@ final class PendingOffsets {
 
     void end(Step step, long ticket, EndTransaction request) {
         ended.merge(request.producerId(), request.transaction(), Math::max);
-        List<Pending> decided = step.shard.group(request.group()).stream()
-                .flatMap(group -> group.pending().stream())
+        List<Pending> all =
+                step.shard.group(request.group()).map(Group::pending).orElse(List.of());
+        List<Pending> decided = all.stream()
                 .filter(pending ->
                         pending.producerId() == request.producerId() && pending.transaction() == request.transaction())
                 .toList();
@@ -64,6 +67,9 @@ final class PendingOffsets {
             }
             step.remove(pending.key());
         }
+        if (request.commit()) {
+            dropEarlier(step, all, decided);
+        }
         if (decided.isEmpty()) {
             // only an append shows that no later coordinator has offsets of the transaction
             step.remove(new GroupKey.OfPending(request.group(), request.producerId(), NOWHERE));
@@ -71,6 +77,19 @@ final class PendingOffsets {
             step.keepGroup(request.group());
         }
         step.done(ticket, new GroupAnswer.Beat());
+    }
+
+    /** As in Kafka, the offset that was sent last wins, in whichever order the transactions commit. */
+    private static void dropEarlier(Step step, List<Pending> all, List<Pending> committed) {
+        Set<Pending> own = new HashSet<>(committed);
+        Set<TopicPartition> overtaken = new HashSet<>();
+        for (Pending pending : all.reversed()) {
+            if (own.contains(pending)) {
+                overtaken.add(pending.offset().partition());
+            } else if (overtaken.contains(pending.offset().partition())) {
+                step.remove(pending.key());
+            }
+        }
     }
 
     /** The requested partitions whose offsets a transaction may still change, if the caller cares. */
