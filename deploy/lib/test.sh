@@ -14,7 +14,7 @@ watch_tests() {
     sleep 1
     kill -0 "$2" 2>/dev/null || return 0
   done
-  say "jofka: the tests have not ended within $1 minutes (JOFKA_TEST_MINUTES). These threads were running:"
+  say "jofka: the tests have not ended within $1 minutes (TEST_MINUTES). These threads were running:"
   victims=$(descendants "$2")
   dump=$(mktemp)
   for pid in $victims; do
@@ -61,7 +61,7 @@ run_tests() {
   # Maven stays in the foreground, where Ctrl-C reaches it. Unit tests keep their cores busy; black-box tests often wait.
   (
     maven=$(exec sh -c 'echo $PPID')
-    (watch_tests "${JOFKA_TEST_MINUTES:-75}" "$maven" &)
+    (watch_tests "${TEST_MINUTES:-75}" "$maven" &)
     exec mvn -B -ntp -T 3 verify -Dprotobuf.compiler.incremental=false -Dunit.forks=2 -Dit.forks=4 "$@"
   ) || code=$?
   print_slowest

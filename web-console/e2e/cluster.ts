@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { resolve } from 'node:path';
 
-const launcher = process.env.JOFKA_LAUNCHER ?? resolve(import.meta.dirname, '../../jofka');
+const launcher = process.env.E2E_LAUNCHER ?? resolve(import.meta.dirname, '../../jofka');
 const folders = resolve(import.meta.dirname, '../target/e2e');
 
 /** The launcher increases the ports by this number for each node. */

@@ -24,9 +24,11 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node without passwords: certificates say who its clients are. */
+@Tag("slow")
 class CertificateLoginIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 

@@ -48,7 +48,7 @@ class ConsoleIT {
             supervisor.supervise(cluster);
             Checkout checkout = new Checkout(scratch);
             Map<String, String> environment = new HashMap<>(checkout.environment());
-            environment.put("JOFKA_LAUNCHER", checkout.launcher().toString());
+            environment.put("E2E_LAUNCHER", checkout.launcher().toString());
             environment.put(
                     "JOFKA_URL", "http://localhost:" + cluster.node(1).rest().getPort());
             String tests = System.getProperty("console.tests", "build");

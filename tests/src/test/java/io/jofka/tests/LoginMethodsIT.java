@@ -34,10 +34,12 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Unchanged clients log in with every mechanism that they have, as a user with ACLs. */
+@Tag("slow")
 class LoginMethodsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final String TOPIC = "logins";

@@ -21,10 +21,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node behind a real nginx: without any setting, and below a path as docs/proxies.md has it. */
+@Tag("slow")
 class ProxyIT {
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -53,7 +55,15 @@ class ProxyIT {
             }
             """.formatted(folder, servers, System.getProperty("user.name")));
         return new ProcessBuilder(
-                        nginx.toString(), "-p", folder.toString(), "-c", config.toString(), "-e", "stderr", "-g", "daemon off;")
+                        nginx.toString(),
+                        "-p",
+                        folder.toString(),
+                        "-c",
+                        config.toString(),
+                        "-e",
+                        "stderr",
+                        "-g",
+                        "daemon off;")
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("out.log").toFile())
                 .start();

@@ -22,10 +22,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that cannot serve says why and ends. */
+@Tag("slow")
 class StartIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 

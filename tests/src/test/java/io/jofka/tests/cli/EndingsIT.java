@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** However a command ends, it says so in one line or not at all, and by its exit code. */
+@Tag("slow")
 class EndingsIT {
     @SuppressWarnings("NullAway.Init")
     private static NodeProcess node;

@@ -19,8 +19,10 @@ import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeProcess;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class StreamsCommandsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
  * Whatever is asked, right or wrong by the OpenAPI document, is answered as the document says: no 5xx without a reason, no
  * hang, no success for what is wrong. {@code -Dseed=} chooses other requests.
  */
+@Tag("slow")
 class ContractFuzzIT {
     private static final int REQUESTS = Integer.getInteger("fuzz.requests", 2_000);
 

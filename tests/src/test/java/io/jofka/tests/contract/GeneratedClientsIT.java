@@ -19,12 +19,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Clients are generated with the settings of {@code openapi/generators}, compiled, and do what the examples there show:
  * the same in every language.
  */
+@Tag("slow")
 class GeneratedClientsIT {
     private static final Duration LONG = Duration.ofMinutes(3);
     private static final Path SETTINGS = Folders.root().resolve("openapi/generators");

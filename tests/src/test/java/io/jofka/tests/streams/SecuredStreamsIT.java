@@ -29,11 +29,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application on a node that denies everything that no ACL allows: the rights are those of docs/streams.md. */
+@Tag("slow")
 class SecuredStreamsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final Topic<String, String> EVENTS = Topic.of("events", Serde.text(), Serde.text());
