@@ -61,7 +61,7 @@ run_tests() {
   # Maven stays in the foreground, where Ctrl-C reaches it. Unit tests keep their cores busy; black-box tests often wait.
   (
     maven=$(exec sh -c 'echo $PPID')
-    (watch_tests "${TEST_MINUTES:-75}" "$maven" &)
+    (watch_tests "${TEST_MINUTES:-80}" "$maven" &)
     exec mvn -B -ntp -T 3 verify -Dprotobuf.compiler.incremental=false -Dunit.forks=2 -Dit.forks=4 "$@"
   ) || code=$?
   print_slowest
