@@ -80,6 +80,12 @@ public final class TransactionResource {
     @PUT
     public Transaction own(@PathParam("transaction") String id, @Context UriInfo uri, InputStream entity) {
         new Parameters(uri.getQueryParameters());
+        if (id.length() > TransactionsResource.MAX_ID) {
+            // Kafka clients may use longer ones, but the id is part of every cursor
+            throw ProblemException.parameter(
+                    "transaction",
+                    "A transactional id must have at most " + TransactionsResource.MAX_ID + " characters.");
+        }
         int timeoutMs = bodies.readOptional(TransactionSpec.class, entity)
                 .map(spec -> BodyFields.whole("timeoutMs", spec.timeoutMs(), 1, Integer.MAX_VALUE, DEFAULT_TIMEOUT_MS))
                 .orElse(DEFAULT_TIMEOUT_MS);

@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 @Path("/transactions")
 @Produces(MediaType.APPLICATION_JSON)
 public final class TransactionsResource {
-    private static final int MAX_ID = 1_000;
+    static final int MAX_ID = 1_000;
     private static final long LONGEST_MS = Long.MAX_VALUE / 4;
 
     private final ClusterTransactions transactions;

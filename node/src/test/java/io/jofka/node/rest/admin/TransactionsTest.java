@@ -80,6 +80,13 @@ final class TransactionsTest {
     }
 
     @Test
+    void anIdHasAtMostAThousandCharacters() {
+        String path = "/api/v1/transactions/" + "a".repeat(1_000);
+        assertThat(node.send("PUT", path, "{}").statusCode(), is(200));
+        assertThat(node.send("PUT", path + "a", "{}").body(), containsString("at most 1000 characters"));
+    }
+
+    @Test
     void anOperatorAbortsAnOpenTransactionAndMayRepeatThat() {
         HttpResponse<String> planned = node.post(PATH + "/abort?dryRun=true", "");
         assertThat(planned.body(), containsString("\"state\":\"ongoing\""));
