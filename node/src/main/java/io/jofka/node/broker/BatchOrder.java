@@ -29,39 +29,51 @@ public final class BatchOrder {
     /** By then, the batches that a producer sent before it learned of the failure have arrived. */
     private static final long KEEP_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /**
-     * Where a batch ends. It names no topic, because the next batch may find another topic of that name. So a batch may
-     * hold up one for a different topic, which only delays it.
-     */
-    private record End(long producerId, short epoch, int partition, int lastSequence) {
-        End(int partition, BatchHeader batch, int lastSequence) {
-            this(batch.producerId(), batch.producerEpoch(), partition, lastSequence);
+    /** In the place of a topic id: the next batch may find another topic of the same name, or the first one. */
+    private static final UUID ANY_TOPIC = new UUID(0, 0);
+
+    /** Where a batch ends. */
+    private record End(UUID topic, int partition, long producerId, short epoch, int lastSequence) {
+        End(UUID topic, int partition, BatchHeader batch, int lastSequence) {
+            this(topic, partition, batch.producerId(), batch.producerEpoch(), lastSequence);
+        }
+
+        End(UUID topic, int partition, BatchHeader batch) {
+            this(topic, partition, batch, batch.lastSequence());
         }
     }
-
-    private record Reported(UUID topic, End end) {}
 
     private final Clock clock;
     private final BooleanSupplier severalBrokers;
     /** When each batch was last not stored, oldest first. */
     private final SequencedMap<End, Long> missing = new LinkedHashMap<>();
 
-    private final SequencedSet<Reported> reported = new LinkedHashSet<>();
+    private final SequencedSet<End> reported = new LinkedHashSet<>();
 
     public BatchOrder(Clock clock, BooleanSupplier severalBrokers) {
         this.clock = clock;
         this.severalBrokers = severalBrokers;
     }
 
-    /** Notes a batch that was rejected or is held up; the bytes need not be valid. */
+    /** Notes a batch for a topic or partition that does not exist; the bytes need not be valid. */
     public void notStored(int partition, ByteBuffer batch) {
+        header(batch).ifPresent(header -> note(ANY_TOPIC, partition, header));
+    }
+
+    /** Notes a batch that was rejected or is held up; the bytes need not be valid. */
+    public void notStored(TopicPartition partition, ByteBuffer batch) {
         header(batch).ifPresent(header -> notStored(partition, header));
     }
 
-    void notStored(int partition, BatchHeader batch) {
+    void notStored(TopicPartition partition, BatchHeader batch) {
+        note(ANY_TOPIC, partition.partition(), batch);
+        note(partition.topicId(), partition.partition(), batch);
+    }
+
+    private void note(UUID topic, int partition, BatchHeader batch) {
         if (batch.hasProducerId()) {
             synchronized (this) {
-                missing.putLast(new End(partition, batch, batch.lastSequence()), clock.nanos());
+                missing.putLast(new End(topic, partition, batch), clock.nanos());
                 if (missing.size() > MAX_ENTRIES) {
                     missing.pollFirstEntry();
                 }
@@ -72,24 +84,26 @@ public final class BatchOrder {
     /** Notes that the producer gets an error for the batch: if it arrives again, it is a retry. */
     public synchronized void reported(TopicPartition partition, ByteBuffer batch) {
         header(batch).filter(BatchHeader::hasProducerId).ifPresent(header -> {
-            reported.addLast(retry(partition, header));
+            reported.addLast(new End(partition.topicId(), partition.partition(), header));
             if (reported.size() > MAX_ENTRIES) {
                 reported.removeFirst();
             }
         });
     }
 
-    /** Whether the producer has no earlier batch that still needs to be stored. */
+    /**
+     * Whether the producer has no earlier batch that still needs to be stored. A retry follows that of the earlier batch,
+     * so only a failure in the same topic holds it up.
+     */
     synchronized boolean isOldest(TopicPartition partition, BatchHeader batch) {
-        Long failedNanos = missing.get(new End(partition.partition(), batch, batch.baseSequence() - 1));
-        if (failedNanos != null && clock.nanos() - failedNanos < KEEP_NANOS) {
-            return false;
-        }
-        return !severalBrokers.getAsBoolean() || reported.contains(retry(partition, batch));
+        return reported.contains(new End(partition.topicId(), partition.partition(), batch))
+                ? !followsFailure(partition.topicId(), partition.partition(), batch)
+                : !severalBrokers.getAsBoolean() && !followsFailure(ANY_TOPIC, partition.partition(), batch);
     }
 
-    private static Reported retry(TopicPartition partition, BatchHeader batch) {
-        return new Reported(partition.topicId(), new End(partition.partition(), batch, batch.lastSequence()));
+    private boolean followsFailure(UUID topic, int partition, BatchHeader batch) {
+        Long failedNanos = missing.get(new End(topic, partition, batch, batch.baseSequence() - 1));
+        return failedNanos != null && clock.nanos() - failedNanos < KEEP_NANOS;
     }
 
     private static Optional<BatchHeader> header(ByteBuffer batch) {

@@ -7,7 +7,7 @@ import io.jofka.node.broker.OffsetService.Result;
 import io.jofka.node.broker.ProduceService.Transaction;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.partition.LeaderEvent;
-import io.jofka.node.partition.ProducerState;
+import io.jofka.node.partition.LeaderMachine;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -58,12 +58,12 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
         }
 
         /** Whether this would be the first batch of its producer here, although an earlier one may still come. */
-        boolean mayOvertake(LeaderReplica leader, ProducerState producers) {
+        boolean mayOvertake(LeaderReplica leader, LeaderMachine<?> machine) {
             BatchHeader first = headers.getFirst();
             return order != null
                     && first.hasProducerId()
                     && first.baseSequence() > 0
-                    && producers.entry(first.producerId()) == null
+                    && !machine.hasProducerOf(first)
                     && !order.isOldest(leader.partition(), first);
         }
 

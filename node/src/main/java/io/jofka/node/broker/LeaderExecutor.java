@@ -209,7 +209,7 @@ final class LeaderExecutor {
                 && gatheredBytes + append.sizeBytes() > context.config().drainBytes()) {
             flush();
         }
-        if (append.mayOvertake(leader, machine.producers())) {
+        if (append.mayOvertake(leader, machine)) {
             append.future.complete(new ProduceOutcome.Refused(
                     Fault.UNKNOWN_PRODUCER_ID, "An earlier batch of the producer may be missing; retry in order."));
             return;

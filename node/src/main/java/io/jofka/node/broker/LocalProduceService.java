@@ -44,7 +44,7 @@ final class LocalProduceService implements ProduceService {
     }
 
     private static void notStored(TopicPartition partition, ByteBuffer batches, ProduceOptions options) {
-        options.order().ifPresent(order -> order.notStored(partition.partition(), batches));
+        options.order().ifPresent(order -> order.notStored(partition, batches));
     }
 
     @Override
@@ -115,7 +115,7 @@ final class LocalProduceService implements ProduceService {
         count(outcome, bytes, headers);
         BatchOrder order = options.order().orElse(null);
         if (order != null && !(outcome instanceof ProduceOutcome.Appended)) {
-            order.notStored(leader.partition().partition(), headers.getFirst());
+            order.notStored(leader.partition(), headers.getFirst());
         }
     }
 

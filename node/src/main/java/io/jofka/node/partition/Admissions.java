@@ -40,6 +40,11 @@ final class Admissions<T> {
         return earlier != null && earlier.batches().add(batch);
     }
 
+    /** Whether a batch of this producer epoch waits for the coordinator. */
+    boolean has(BatchHeader batch) {
+        return waiting != null && waiting.containsKey(producer(batch));
+    }
+
     /** Asks the coordinator about the transaction that this batch would start here. */
     void request(Proposed<T> batch, List<LeaderEffect<T>> effects) {
         BatchHeader header = batch.batches().getFirst();

@@ -120,6 +120,10 @@ public final class LeaderMachine<T> {
         return producers;
     }
 
+    public boolean hasProducerOf(BatchHeader batch) {
+        return plan.producer(batch.producerId(), producers) != null || admissions.has(batch);
+    }
+
     /** Whether the high watermark waits for nothing but this node's flush. */
     public boolean isAlone() {
         return replicas.size() == 1 && replicas.enough(rules.minInsyncReplicas());
@@ -197,10 +201,7 @@ public final class LeaderMachine<T> {
             accept(e.ticket(), decide(e.batches(), e.nowMs()), e.ack(), e.deadlineNanos(), null, null, effects);
             return;
         }
-        Invariant.check(
-                e.batches().size() == 1,
-                "%s batches of one producer in one append",
-                e.batches().size());
+        Invariant.check(e.batches().size() == 1, "a producer has several batches in one append");
         if (first.isTransactional() && admissions.join(e)) {
             return;
         }

@@ -72,7 +72,7 @@ final class BatchOrderSim {
             if (random.nextInt(3) == 0 && (sequence == 0 || order.isOldest(PARTITION, BatchHeader.read(batch, 0)))) {
                 return true;
             }
-            order.notStored(0, batch);
+            order.notStored(PARTITION, batch);
             order.reported(PARTITION, batch);
             errors.add(sequence);
             return false;

@@ -112,6 +112,14 @@ final class BatchOrderTest {
     }
 
     @Test
+    void failureInAnotherTopicCostsOnlyOneRetry() {
+        order.notStored(other, batch(5));
+        assertThat(send(created, batch(6)), is(HELD_BACK));
+        order.reported(created, batch(6));
+        assertThat(send(created, batch(6)), is(STORED));
+    }
+
+    @Test
     void onlyARetryIsStoredWhereAnotherBrokerMayHaveAnEarlierBatch() {
         order = new BatchOrder(clock, () -> true);
         assertThat(send(created, batch(6)), is(HELD_BACK));

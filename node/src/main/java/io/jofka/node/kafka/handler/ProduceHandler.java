@@ -72,6 +72,11 @@ final class ProduceHandler {
             return data.index();
         }
 
+        /** Empty if the topic or the partition does not exist. */
+        Optional<TopicPartition> target() {
+            return RequestedPartitions.find(known, partition());
+        }
+
         ByteBuffer batches() {
             return ProduceHandler.batches(data);
         }
@@ -113,7 +118,7 @@ final class ProduceHandler {
                         : refused(Fault.FORBIDDEN, "the client may not write to the topic");
                 Slot slot = new Slot(topicIndex, topic, known, partition, outcome);
                 if (slot.hasFailed()) {
-                    order.notStored(slot.partition(), slot.batches());
+                    notStored(slot);
                 }
                 full |= slot.isFull();
                 slots.add(slot);
@@ -268,6 +273,13 @@ final class ProduceHandler {
         return CompletableFuture.completedFuture(new ProduceOutcome.Refused(fault, detail));
     }
 
+    private void notStored(Slot slot) {
+        slot.target()
+                .ifPresentOrElse(
+                        target -> order.notStored(target, slot.batches()),
+                        () -> order.notStored(slot.partition(), slot.batches()));
+    }
+
     /** Only the leader can tell whether a producer may start with a sequence above 0: see {@link BatchOrder}. */
     private boolean isGapAtAnotherNode(Slot slot) {
         return slot.outcome().resultNow() instanceof ProduceOutcome.Refused refused
@@ -283,11 +295,8 @@ final class ProduceHandler {
                 call.version(), request, call.client().listener());
         for (Slot slot : slots) {
             if (slot.hasFailed()) {
-                order.notStored(slot.partition(), slot.batches());
-                slot.known()
-                        .filter(topic -> topic.partition(slot.partition()).isPresent())
-                        .ifPresent(topic ->
-                                order.reported(new TopicPartition(topic.id(), slot.partition()), slot.batches()));
+                notStored(slot);
+                slot.target().ifPresent(target -> order.reported(target, slot.batches()));
             }
             answer.add(
                     isGapAtAnotherNode(slot)
