@@ -279,9 +279,12 @@
 
   <profiles>
     <profile>
-      <!-- what ./jofka up builds: only what runs; linters and type checks belong to the build with tests -->
+      <!-- for ./jofka up and the quick tests: no linters, type checks or format check -->
       <id>quick</id>
-      <properties><console.script>bundle</console.script></properties>
+      <properties>
+        <console.script>bundle</console.script>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>
@@ -289,7 +292,6 @@
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
                 <showWarnings>false</showWarnings>
-                <proc>none</proc>
                 <compilerArgs combine.self="override"><arg>-J-XX:+UseSerialGC</arg><arg>-J-XX:TieredStopAtLevel=1</arg></compilerArgs>
                 <annotationProcessorPaths combine.self="override"/>
               </configuration>

@@ -52,8 +52,10 @@ run_tests() {
     shift
     set -- -Pall "$@"
     tests/prepare
+    # without its list of sources, Maven compiles again, and so lints, what a quick build has compiled
+    find "$home" -name node_modules -prune -o -path '*/target/maven-status/*' -name inputFiles.lst -exec rm {} +
   else
-    set -- -Dseeds.percent=20 "$@"
+    set -- -Pquick -Dseeds.percent=20 "$@"
   fi
   PATH=$home/tests/target/tools/bin:$PATH
   report_folders | while read -r folder; do rm -rf "$folder"; done

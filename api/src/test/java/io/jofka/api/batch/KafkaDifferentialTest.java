@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Our codec against Kafka's own, on valid batches, in both directions. */
 class KafkaDifferentialTest {
     private static final InflationLimits LIMITS = InflationLimits.defaults();
-    private static final int SEEDS = 400;
+    private static final int SEEDS = RandomRecords.seeds(400);
 
     @Test
     void weReadWhatKafkaBuilds() {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  */
 class KafkaHostileTest {
     private static final InflationLimits LIMITS = InflationLimits.defaults();
-    private static final int SEEDS = Integer.getInteger("seeds", 1_500);
+    private static final int SEEDS = RandomRecords.seeds(1_500);
 
     /** Where Kafka's reader is laxer, by what we say; each is a row of docs/format.md. */
     private static final List<Pattern> STRICTER = List.of(

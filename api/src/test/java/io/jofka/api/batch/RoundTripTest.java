@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class RoundTripTest {
     private static final InflationLimits LIMITS = InflationLimits.defaults();
-    private static final int SEEDS = 60;
+    private static final int SEEDS = RandomRecords.seeds(60);
 
     @ParameterizedTest
     @EnumSource
