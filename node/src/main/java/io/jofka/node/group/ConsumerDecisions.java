@@ -201,8 +201,9 @@ final class ConsumerDecisions {
                 request.instance().or(() -> known.flatMap(Member::instance)),
                 request.rack().or(() -> known.flatMap(Member::rack)),
                 joins ? request.client() : known.map(Member::client).orElse(request.client()),
-                request.sessionTimeoutMs()
-                        .orElse(known.map(Member::sessionTimeoutMs).orElse(settings.consumerSessionTimeoutMs())),
+                request.sessionTimeoutMs().isPresent()
+                        ? heartbeats.chosenSessionMs(request.sessionTimeoutMs().getAsInt())
+                        : known.map(Member::sessionTimeoutMs).orElse(settings.consumerSessionTimeoutMs()),
                 request.rebalanceTimeoutMs()
                         .orElse(known.map(Member::rebalanceTimeoutMs).orElse(DEFAULT_REBALANCE_TIMEOUT_MS)),
                 request.assignor().or(() -> known.map(Member::assignor)).orElse(""),

@@ -13,6 +13,13 @@ final class MemberHeartbeats {
         this.settings = settings;
     }
 
+    /** What to store for a timeout that a member chose: never the default, which stands for the group's setting. */
+    int chosenSessionMs(int chosenMs) {
+        return chosenMs == settings.consumerSessionTimeoutMs() && chosenMs < Integer.MAX_VALUE
+                ? chosenMs + 1
+                : chosenMs;
+    }
+
     /** A member with the default timeout did not choose its own, so the group's setting applies. */
     int sessionMs(Step step, GroupMember member) {
         int own = member.self().sessionTimeoutMs();

@@ -8,6 +8,7 @@ import io.jofka.node.group.GroupRequest.ConsumerHeartbeat;
 import io.jofka.node.shard.ClockReading;
 import io.jofka.node.shard.Outcome;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
@@ -73,6 +74,30 @@ final class GroupTimesTest {
         assertThat(toldMs(new Times(0, 0)), is(SETTINGS.quietHeartbeatMs()));
         assertThat(toldMs(new Times(0, 3_000)), is(3_000));
         assertThat("a member must not miss its session", toldMs(new Times(6_000, 3_000)), is(2_000));
+    }
+
+    @Test
+    void aMemberThatAsksForTheDefaultTimeoutGetsItWhateverItsGroupSets() {
+        int defaultMs = SETTINGS.consumerSessionTimeoutMs();
+        Times shorter = new Times(defaultMs / 2, 0);
+        machine.start(new ClockReading(nowMs, nowMs), shorter);
+        ConsumerHeartbeat join = new ConsumerHeartbeat(
+                "g",
+                "a",
+                ConsumerHeartbeat.JOIN,
+                Optional.empty(),
+                Optional.empty(),
+                OptionalInt.empty(),
+                OptionalInt.of(defaultMs),
+                Optional.of(List.of("orders")),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                0,
+                new GroupRequest.Client("rest", "/127.0.0.1"));
+        machine.decide(1, join, new ClockReading(nowMs, nowMs), shorter);
+        nowMs += defaultMs - 1;
+        assertThat(toldMs(shorter), is(SETTINGS.quietHeartbeatMs()));
     }
 
     @Test
