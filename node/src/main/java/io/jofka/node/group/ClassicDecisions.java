@@ -122,7 +122,9 @@ final class ClassicDecisions {
             return;
         }
         if (head.state() == GroupState.STABLE) {
-            if (head.leader().equals(member.id()) && hasOtherPartitions(group, step.topics)) {
+            boolean staticLeader = head.leader().equals(member.id())
+                    && member.self().instance().isPresent();
+            if (staticLeader && hasOtherPartitions(group, step.topics)) {
                 step.refuse(ticket, Fault.REBALANCE_IN_PROGRESS, "There are new partitions to assign: rejoin");
             } else {
                 ClassicRebalance.synced(step, ticket, group, member);
@@ -142,7 +144,6 @@ final class ClassicDecisions {
      * assignor has left partitions out on purpose.
      */
     private static boolean hasOtherPartitions(Group group, GroupTopics topics) {
-
         Set<TopicPartition> assigned = new HashSet<>();
         for (GroupMember member : group.members()) {
             Optional<Assignment> assignment =

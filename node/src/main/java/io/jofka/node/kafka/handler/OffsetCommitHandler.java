@@ -11,7 +11,9 @@ import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.TopicImage;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -69,6 +71,12 @@ final class OffsetCommitHandler {
                 }
             }
         }
+        if (asked.size()
+                < request.topics().stream()
+                        .mapToInt(topic -> topic.partitions().size())
+                        .sum()) {
+            mergeRepeatedTopics(response);
+        }
         CommitOffsets commit = new CommitOffsets(
                 request.groupId(),
                 request.memberId(),
@@ -87,6 +95,18 @@ final class OffsetCommitHandler {
                         error == Errors.GROUP_ID_NOT_FOUND && call.version() < FIRST_VERSION_WITH_NOT_FOUND
                                 ? Errors.ILLEGAL_GENERATION
                                 : error));
+    }
+
+    /** Kafka lists each topic once in an answer that has rejected partitions. */
+    private static void mergeRepeatedTopics(OffsetCommitResponseData response) {
+        Map<List<Object>, OffsetCommitResponseTopic> merged = new LinkedHashMap<>();
+        for (OffsetCommitResponseTopic topic : response.topics()) {
+            merged.merge(List.of(topic.name(), topic.topicId()), topic, (first, repeated) -> {
+                first.partitions().addAll(repeated.partitions());
+                return first;
+            });
+        }
+        response.setTopics(List.copyOf(merged.values()));
     }
 
     /** Versions 2 to 4 can specify a retention time. */
