@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
+import io.jofka.tests.harness.SharedSetup;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,16 +22,19 @@ public final class NodeModules {
                 Commands.find("node").isPresent() && Commands.find("npm").isPresent(),
                 "Node.js or npm is not installed: the test with " + module + " is skipped");
         Path found = home.resolve("node_modules").resolve(module);
-        if (!Files.exists(found)) {
-            Commands.Result installed = Commands.run(
-                    Duration.ofMinutes(3),
-                    List.of("npm", "ci", "--no-audit", "--no-fund"),
-                    new byte[0],
-                    Map.of(),
-                    home);
-            assumeTrue(
-                    installed.exit() == 0, "npm cannot fetch " + module + ", its test is skipped: " + installed.err());
-        }
+        SharedSetup.exclusively(module, () -> {
+            if (!Files.exists(found)) {
+                Commands.Result installed = Commands.run(
+                        Duration.ofMinutes(3),
+                        List.of("npm", "ci", "--no-audit", "--no-fund"),
+                        new byte[0],
+                        Map.of(),
+                        home);
+                assumeTrue(
+                        installed.exit() == 0,
+                        "npm cannot fetch " + module + ", its test is skipped: " + installed.err());
+            }
+        });
         return found;
     }
 }

@@ -2,14 +2,11 @@ package io.jofka.tests.harness;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,18 +42,13 @@ final class StartCache {
 
     private static List<String> prepared(Path jar) {
         try {
-            Files.createDirectories(Folders.target());
             Path cache = Folders.target().resolve("node-" + version(jar) + ".aot");
-            try (FileChannel lock = FileChannel.open(
-                            Folders.target().resolve("node.aot.lock"),
-                            StandardOpenOption.CREATE,
-                            StandardOpenOption.WRITE);
-                    FileLock held = lock.lock()) {
-                if (held.isValid() && !Files.exists(cache)) {
+            SharedSetup.exclusively("node.aot", () -> {
+                if (!Files.exists(cache)) {
                     removeOlder();
                     train(jar, cache);
                 }
-            }
+            });
             List<String> options = new ArrayList<>(JVM);
             if (!Files.exists(cache)) {
                 return List.copyOf(options);

@@ -2,8 +2,7 @@ package io.jofka.tests.powerloss;
 
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.jofka.tests.harness.SharedSetup;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,14 +14,14 @@ public final class NativeLibrary {
     private NativeLibrary() {}
 
     /** Compiles {@code name.c} unless that has been done. Returns empty if there is no C compiler. */
-    public static synchronized Optional<Path> build(String name) {
+    public static Optional<Path> build(String name) {
         Path source = Folders.root().resolve("tests/native").resolve(name + ".c");
         Path library = Folders.target().resolve("native").resolve(name + ".so");
         Optional<Path> compiler = Commands.find("gcc").or(() -> Commands.find("cc"));
         if (compiler.isEmpty()) {
             return Optional.empty();
         }
-        try {
+        SharedSetup.exclusively(name, () -> {
             Files.createDirectories(Folders.target().resolve("native"));
             if (!Files.exists(library)
                     || Files.getLastModifiedTime(library).compareTo(Files.getLastModifiedTime(source)) < 0) {
@@ -40,9 +39,7 @@ public final class NativeLibrary {
                                         "-lpthread"))
                         .orFail();
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        });
         return Optional.of(library);
     }
 }
