@@ -51,7 +51,8 @@ started_at() { ps -o lstart= -p "$1" 2>/dev/null | tr -s ' ' '_'; }
 find_process() {
   pid='' process=''
   [ -r "$cluster/node-$1/pid" ] || return 0
-  read -r noted began <"$cluster/node-$1/pid"
+  # the file is empty if the launcher was killed or the disk was full
+  read -r noted began <"$cluster/node-$1/pid" || return 0
   set -f
   # shellcheck disable=SC2046
   set -- $(ps -o stat= -o lstart= -p "$noted" 2>/dev/null || true)
@@ -107,7 +108,9 @@ start_node() {
   # redirects the whole subshell: a node that kept the launcher's output open would keep the end of a pipeline waiting
   (cd "$folder" && exec_node 'setsid nohup' "$folder/settings") >>"$folder/node.log" 2>&1 </dev/null &
   pid=$!
-  printf '%s %s\n' "$pid" "$(started_at "$pid")" >"$folder/pid"
+  printf '%s %s\n' "$pid" "$(started_at "$pid")" >"$folder/pid.new"
+  # other launchers read it without the lock
+  mv "$folder/pid.new" "$folder/pid"
 }
 
 # Whether a process listens on a port of this machine (7: the connection was refused).

@@ -134,6 +134,9 @@ class LauncherIT {
             assertThat(state(id), is("down"));
         }
 
+        Files.writeString(folder.resolve("node-1/pid"), "");
+        assertThat("a launcher was killed while it noted the process", state(1), is("down"));
+
         // the first of them waits for a majority, and keeps nobody from starting it
         CompletableFuture<Commands.Result> first = CompletableFuture.supplyAsync(() -> jofka("start", "1"));
         Await.until(DEADLINE, "node 1 starts", () -> state(1).equals("starting"));
