@@ -10,7 +10,9 @@ import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.metadata.TopicImage;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
@@ -45,11 +47,11 @@ final class DeleteRecordsHandler {
                                         .stream()))
                 .toList());
         List<Slot> slots = new ArrayList<>();
-        for (var topic : request.topics()) {
-            Optional<TopicImage> known = images.current().topic(topic.name());
-            boolean permitted = call.permits(ResourceType.TOPIC, topic.name());
-            DeleteRecordsTopicResult answers = new DeleteRecordsTopicResult().setName(topic.name());
-            for (DeleteRecordsPartition partition : topic.partitions()) {
+        for (var topic : byTopic(request).entrySet()) {
+            Optional<TopicImage> known = images.current().topic(topic.getKey());
+            boolean permitted = call.permits(ResourceType.TOPIC, topic.getKey());
+            DeleteRecordsTopicResult answers = new DeleteRecordsTopicResult().setName(topic.getKey());
+            for (DeleteRecordsPartition partition : topic.getValue().values()) {
                 DeleteRecordsPartitionResult answer =
                         new DeleteRecordsPartitionResult().setPartitionIndex(partition.partitionIndex());
                 answers.partitions().add(answer);
@@ -66,6 +68,18 @@ final class DeleteRecordsHandler {
             slots.forEach(DeleteRecordsHandler::fill);
             return new HandlerReply.Now(response);
         }));
+    }
+
+    /** As in Kafka, only the last entry of a partition counts. */
+    private static Map<String, Map<Integer, DeleteRecordsPartition>> byTopic(DeleteRecordsRequestData request) {
+        Map<String, Map<Integer, DeleteRecordsPartition>> topics = new LinkedHashMap<>();
+        for (var topic : request.topics()) {
+            for (DeleteRecordsPartition partition : topic.partitions()) {
+                topics.computeIfAbsent(topic.name(), _ -> new LinkedHashMap<>())
+                        .put(partition.partitionIndex(), partition);
+            }
+        }
+        return topics;
     }
 
     private CompletableFuture<Result<Long>> delete(Optional<TopicImage> topic, DeleteRecordsPartition partition) {

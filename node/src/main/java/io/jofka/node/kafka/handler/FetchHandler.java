@@ -93,7 +93,7 @@ final class FetchHandler {
                 }
             }
         }
-        Isolation isolation = request.isolationLevel() == 1 ? Isolation.READ_COMMITTED : Isolation.READ_UNCOMMITTED;
+        Isolation isolation = IsolationLevels.of(request.isolationLevel()).orElse(Isolation.READ_COMMITTED);
         int waitMs = Math.clamp(request.maxWaitMs(), 0, limits.maxFetchWaitMs());
         int maxBytes =
                 Math.clamp(request.maxBytes(), 0, call.client().throttle().maxFetchBytes(limits.maxFetchBytes()));
@@ -132,6 +132,9 @@ final class FetchHandler {
 
     private static @Nullable Fault check(
             Optional<TopicImage> topic, FetchPartition partition, FetchRequestData request, RequestContext call) {
+        if (IsolationLevels.of(request.isolationLevel()).isEmpty()) {
+            return Fault.INVALID_PARAMETER;
+        }
         if (topic.isEmpty()) {
             return call.version() >= FIRST_VERSION_WITH_IDS ? Fault.UNKNOWN_TOPIC_ID : Fault.UNKNOWN_TOPIC_OR_PARTITION;
         }

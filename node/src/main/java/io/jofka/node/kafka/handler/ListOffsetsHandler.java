@@ -45,7 +45,7 @@ final class ListOffsetsHandler {
 
     HandlerReply handle(ListOffsetsRequestData request, RequestContext call) {
         ClusterImage image = images.current();
-        Isolation isolation = request.isolationLevel() == 1 ? Isolation.READ_COMMITTED : Isolation.READ_UNCOMMITTED;
+        Optional<Isolation> isolation = IsolationLevels.of(request.isolationLevel());
         ListOffsetsResponseData response = new ListOffsetsResponseData();
         service.awaitAcknowledged(request.topics().stream()
                 .flatMap(topic -> topic.partitions().stream()
@@ -83,9 +83,12 @@ final class ListOffsetsHandler {
     }
 
     private ListOffsetsPartitionResponse answer(
-            Optional<TopicImage> topic, ListOffsetsPartition partition, Isolation isolation, short version) {
+            Optional<TopicImage> topic, ListOffsetsPartition partition, Optional<Isolation> isolation, short version) {
         ListOffsetsPartitionResponse answer =
                 new ListOffsetsPartitionResponse().setPartitionIndex(partition.partitionIndex());
+        if (isolation.isEmpty()) {
+            return answer.setErrorCode(Errors.INVALID_REQUEST.code());
+        }
         if (unsupported(partition.timestamp(), version)) {
             return answer.setErrorCode(Errors.UNSUPPORTED_VERSION.code());
         }
@@ -96,7 +99,7 @@ final class ListOffsetsHandler {
         }
         Optional<Query> query = query(partition.timestamp());
         int epoch = Math.max(-1, partition.currentLeaderEpoch());
-        switch (service.find(where.get(), query.orElseGet(Query.Earliest::new), isolation, epoch)) {
+        switch (service.find(where.get(), query.orElseGet(Query.Earliest::new), isolation.get(), epoch)) {
             case OffsetService.Result.Ok<TimestampedOffset> _ when query.isEmpty() -> {}
             case OffsetService.Result.Ok<TimestampedOffset>(TimestampedOffset found) -> {
                 answer.setOffset(found.offset()).setTimestamp(shownTime(query.get(), found));

@@ -15,6 +15,7 @@ import io.jofka.node.metadata.MetadataCommand.QuotaChange;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -197,6 +198,7 @@ final class QuotaHandlers {
             AlterClientQuotasResponseData.EntryData result = new AlterClientQuotasResponseData.EntryData()
                     .setErrorMessage(null)
                     .setEntity(entry.entity().stream()
+                            .distinct()
                             .map(part -> new AlterClientQuotasResponseData.EntityData()
                                     .setEntityType(part.entityType())
                                     .setEntityName(part.entityName()))
@@ -228,7 +230,7 @@ final class QuotaHandlers {
 
     private static QuotaChange change(AlterClientQuotasRequestData.EntryData entry) throws InvalidQuota {
         Map<Type, Match> matches = new EnumMap<>(Type.class);
-        for (AlterClientQuotasRequestData.EntityData part : entry.entity()) {
+        for (AlterClientQuotasRequestData.EntityData part : new LinkedHashSet<>(entry.entity())) {
             if (matches.put(Type.of(part.entityType(), Errors.INVALID_REQUEST), match(part.entityName())) != null) {
                 throw new InvalidQuota("the entity has the type " + part.entityType() + " twice");
             }

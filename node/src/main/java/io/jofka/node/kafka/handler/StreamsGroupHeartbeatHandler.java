@@ -103,7 +103,9 @@ final class StreamsGroupHeartbeatHandler {
                 request.memberEpoch(),
                 GroupService.text(request.instanceId()),
                 GroupService.text(request.rackId()),
-                request.rebalanceTimeoutMs() < 0 ? OptionalInt.empty() : OptionalInt.of(request.rebalanceTimeoutMs()),
+                request.rebalanceTimeoutMs() == -1
+                        ? OptionalInt.empty()
+                        : OptionalInt.of(Math.max(request.rebalanceTimeoutMs(), 0)),
                 Optional.ofNullable(request.topology()).map(StreamsTopologyReader::read),
                 client(request),
                 owned(request),
