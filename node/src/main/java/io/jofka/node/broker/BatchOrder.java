@@ -2,16 +2,12 @@ package io.jofka.node.broker;
 
 import io.jofka.api.batch.BadBatch;
 import io.jofka.api.batch.BatchHeader;
-import io.jofka.node.common.Clock;
 import io.jofka.node.common.TopicPartition;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.SequencedSet;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -26,8 +22,6 @@ import java.util.function.BooleanSupplier;
 public final class BatchOrder {
     /** Of each kind; an entry takes about 120 bytes. */
     private static final int MAX_ENTRIES = 10_000;
-    /** By then, the batches that a producer sent before it learned of the failure have arrived. */
-    private static final long KEEP_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** In the place of a topic id: the next batch may find another topic of the same name, or the first one. */
     private static final UUID ANY_TOPIC = new UUID(0, 0);
@@ -43,15 +37,15 @@ public final class BatchOrder {
         }
     }
 
-    private final Clock clock;
     private final BooleanSupplier severalBrokers;
     /** When each batch was last not stored, oldest first. */
     private final SequencedMap<End, Long> missing = new LinkedHashMap<>();
+    /** When the producer last got an error for each batch, oldest first. */
+    private final SequencedMap<End, Long> reported = new LinkedHashMap<>();
+    /** Counts the entries of both kinds; it is their time. */
+    private long events;
 
-    private final SequencedSet<End> reported = new LinkedHashSet<>();
-
-    public BatchOrder(Clock clock, BooleanSupplier severalBrokers) {
-        this.clock = clock;
+    public BatchOrder(BooleanSupplier severalBrokers) {
         this.severalBrokers = severalBrokers;
     }
 
@@ -72,38 +66,38 @@ public final class BatchOrder {
 
     private void note(UUID topic, int partition, BatchHeader batch) {
         if (batch.hasProducerId()) {
-            synchronized (this) {
-                missing.putLast(new End(topic, partition, batch), clock.nanos());
-                if (missing.size() > MAX_ENTRIES) {
-                    missing.pollFirstEntry();
-                }
-            }
+            add(missing, new End(topic, partition, batch));
+        }
+    }
+
+    private synchronized void add(SequencedMap<End, Long> entries, End batch) {
+        entries.putLast(batch, ++events);
+        if (entries.size() > MAX_ENTRIES) {
+            entries.pollFirstEntry();
         }
     }
 
     /** Notes that the producer gets an error for the batch: if it arrives again, it is a retry. */
-    public synchronized void reported(TopicPartition partition, ByteBuffer batch) {
-        header(batch).filter(BatchHeader::hasProducerId).ifPresent(header -> {
-            reported.addLast(new End(partition.topicId(), partition.partition(), header));
-            if (reported.size() > MAX_ENTRIES) {
-                reported.removeFirst();
-            }
-        });
+    public void reported(TopicPartition partition, ByteBuffer batch) {
+        header(batch)
+                .filter(BatchHeader::hasProducerId)
+                .ifPresent(header -> add(reported, new End(partition.topicId(), partition.partition(), header)));
     }
 
     /**
      * Whether the producer has no earlier batch that still needs to be stored. A retry follows that of the earlier batch,
-     * so only a failure in the same topic holds it up.
+     * so it is held up only if that has failed again, in the same topic. Otherwise the producer has given it up.
      */
     synchronized boolean isOldest(TopicPartition partition, BatchHeader batch) {
-        return reported.contains(new End(partition.topicId(), partition.partition(), batch))
-                ? !followsFailure(partition.topicId(), partition.partition(), batch)
-                : !severalBrokers.getAsBoolean() && !followsFailure(ANY_TOPIC, partition.partition(), batch);
+        Long lastError = reported.get(new End(partition.topicId(), partition.partition(), batch));
+        return lastError == null
+                ? !severalBrokers.getAsBoolean() && previousFailure(ANY_TOPIC, partition, batch) == 0
+                : previousFailure(partition.topicId(), partition, batch) < lastError;
     }
 
-    private boolean followsFailure(UUID topic, int partition, BatchHeader batch) {
-        Long failedNanos = missing.get(new End(topic, partition, batch, batch.baseSequence() - 1));
-        return failedNanos != null && clock.nanos() - failedNanos < KEEP_NANOS;
+    /** When the batch before this one was last not stored, or 0. */
+    private long previousFailure(UUID topic, TopicPartition partition, BatchHeader batch) {
+        return missing.getOrDefault(new End(topic, partition.partition(), batch, batch.baseSequence() - 1), 0L);
     }
 
     private static Optional<BatchHeader> header(ByteBuffer batch) {

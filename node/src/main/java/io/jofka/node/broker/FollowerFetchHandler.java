@@ -132,9 +132,19 @@ final class FollowerFetchHandler {
             // a throttled replica must not count as in sync: acknowledgements would wait for it
             if (!isLimited(from, leader.partition()) || throttle.available(clock.nanos()) > 0) {
                 leader.step(new LeaderEvent.FollowerFetched<>(
-                        from, incarnation, position.getLeaderEpoch(), position.getOffset(), clock.nanos(), mayJoin));
+                        from,
+                        incarnation,
+                        position.getLeaderEpoch(),
+                        position.getOffset(),
+                        clock.nanos(),
+                        mayJoin,
+                        logStart(position)));
             }
         }
+    }
+
+    private static long logStart(ReplicaPosition position) {
+        return position.hasLogStart() ? position.getLogStart() : Long.MAX_VALUE;
     }
 
     /** Returns the response as soon as it has something to say, or when the request's wait is over. */
@@ -257,6 +267,8 @@ final class FollowerFetchHandler {
             left = Math.max(0, left - size);
             boolean refused = part.getOutcomeCase() == ReplicaFetchResult.OutcomeCase.REFUSED;
             something |= size > 0 || (part.getOutcomeCase() != ReplicaFetchResult.OutcomeCase.BATCHES && !refused);
+            // a deletion of records waits for the follower
+            something |= !refused && logStart(position) < part.getLogStart();
             answer.addParts(part);
         }
         // a response of rejections only is sent immediately, so that the follower checks its image

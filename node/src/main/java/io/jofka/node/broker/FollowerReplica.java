@@ -211,6 +211,12 @@ final class FollowerReplica {
                 : Optional.of(new Position(image.leaderEpoch(), now.logEndOffset(), now.latestEpoch()));
     }
 
+    /** 0 while the log is not open. */
+    synchronized long logStart() {
+        Log now = stored.writable();
+        return now == null ? 0 : now.logStartOffset();
+    }
+
     /** The log, or null if a response to this position is stale. */
     private @Nullable Log current(Position asked) {
         Optional<Position> here = position();

@@ -4,8 +4,10 @@ import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.batch.ControlRecord;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.OffsetService.Result;
+import io.jofka.node.broker.ProduceService.ProduceOptions;
 import io.jofka.node.broker.ProduceService.Transaction;
 import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.partition.FirstSequence;
 import io.jofka.node.partition.LeaderEvent;
 import io.jofka.node.partition.LeaderMachine;
 import java.nio.ByteBuffer;
@@ -38,6 +40,7 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
         final @Nullable Marker marker;
         final @Nullable Transaction transaction;
         final @Nullable BatchOrder order;
+        final FirstSequence firstSequence;
         final CompletableFuture<ProduceOutcome> future = new CompletableFuture<>();
 
         Append(
@@ -46,15 +49,17 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
                 LeaderEvent.Ack ack,
                 long deadlineNanos,
                 @Nullable Marker marker,
-                @Nullable Transaction transaction,
-                @Nullable BatchOrder order) {
+                @Nullable ProduceOptions options) {
             this.batches = batches;
             this.headers = headers;
             this.ack = ack;
             this.deadlineNanos = deadlineNanos;
             this.marker = marker;
-            this.transaction = transaction;
-            this.order = order;
+            this.transaction = options == null ? null : options.transaction().orElse(null);
+            this.order = options == null ? null : options.order().orElse(null);
+            this.firstSequence = options == null
+                    ? FirstSequence.ANY_IF_FORGOTTEN
+                    : order == null ? options.first() : FirstSequence.ANY;
         }
 
         /** Whether this would be the first batch of its producer here, although an earlier one may still come. */
@@ -63,13 +68,13 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
             return order != null
                     && first.hasProducerId()
                     && first.baseSequence() > 0
-                    && !machine.hasProducerOf(first)
+                    && !machine.checksSequenceOf(first)
                     && !order.isOldest(leader.partition(), first);
         }
 
         LeaderEvent<LeaderCommand> proposal(long nowMs) {
             return marker == null
-                    ? new LeaderEvent.Proposed<>(this, headers, ack, deadlineNanos, nowMs, order != null)
+                    ? new LeaderEvent.Proposed<>(this, headers, ack, deadlineNanos, nowMs, firstSequence)
                     : new LeaderEvent.MarkerProposed<>(
                             this,
                             headers.getFirst(),
@@ -88,10 +93,12 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
 
     static final class DeleteRecords extends LeaderCommand {
         final long beforeOffset;
+        final long deadlineNanos;
         final CompletableFuture<Result<Long>> future = new CompletableFuture<>();
 
-        DeleteRecords(long beforeOffset) {
+        DeleteRecords(long beforeOffset, long deadlineNanos) {
             this.beforeOffset = beforeOffset;
+            this.deadlineNanos = deadlineNanos;
         }
     }
 

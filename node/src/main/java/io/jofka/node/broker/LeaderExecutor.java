@@ -109,7 +109,7 @@ final class LeaderExecutor {
             case DeleteRecords d -> {
                 flush();
                 if (refusing() == null) {
-                    step(new LeaderEvent.StartAsked<>(d, d.beforeOffset));
+                    step(new LeaderEvent.StartAsked<>(d, d.beforeOffset, d.deadlineNanos));
                 } else {
                     refuse(d);
                 }
@@ -262,7 +262,7 @@ final class LeaderExecutor {
             }
             case LeaderEffect.ProposeIsr<LeaderCommand> e -> remote.propose(e);
             case LeaderEffect.MoveStart<LeaderCommand> e -> moveStart((DeleteRecords) e.ticket(), e.offset());
-            case LeaderEffect.StartUnmoved<LeaderCommand> e ->
+            case LeaderEffect.StartConfirmed<LeaderCommand> e ->
                 ((DeleteRecords) e.ticket()).future.complete(new Result.Ok<>(e.offset()));
             case LeaderEffect.StartRefused<LeaderCommand> e ->
                 ((DeleteRecords) e.ticket()).future.complete(new Result.Refused<>(e.fault(), e.detail()));
@@ -280,7 +280,7 @@ final class LeaderExecutor {
             return;
         }
         step(new LeaderEvent.StartMoved<>(offset));
-        command.future.complete(new Result.Ok<>(offset));
+        step(new LeaderEvent.StartAsked<>(command, offset, command.deadlineNanos));
     }
 
     /**
@@ -484,6 +484,9 @@ final class LeaderExecutor {
                 answer(
                         (Append) a.ticket(),
                         a.answer() instanceof AppendAnswer.Done ? new AppendAnswer.Unknown(fault, detail) : a.answer());
+            } else if (effect instanceof LeaderEffect.StartRefused<?>
+                    || effect instanceof LeaderEffect.StartConfirmed<?>) {
+                carryOut(effect);
             }
         }
         effects.clear();

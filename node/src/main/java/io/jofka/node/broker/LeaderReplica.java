@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * next flush covers them together. Futures complete on the owner's thread, in log order.
  */
 public final class LeaderReplica {
+    /** Less than the time that REST and other nodes wait for the answer. */
+    private static final long DELETION_NANOS = 8_000_000_000L;
+
     record Offline(Fault fault, String detail) {}
 
     /** Services that all leader replicas of a node share. Thread-safe. */
@@ -192,7 +195,7 @@ public final class LeaderReplica {
     /** Appends validated data batches; the bytes belong to this replica until the future completes. */
     CompletableFuture<ProduceOutcome> append(
             ByteBuffer batches, List<BatchHeader> headers, LeaderEvent.Ack ack, long deadlineNanos) {
-        return submit(new LeaderCommand.Append(batches, headers, ack, deadlineNanos, null, null, null));
+        return submit(new LeaderCommand.Append(batches, headers, ack, deadlineNanos, null, null));
     }
 
     CompletableFuture<ProduceOutcome> append(
@@ -203,15 +206,14 @@ public final class LeaderReplica {
                 options.acks() == Acks.ALL ? LeaderEvent.Ack.ALL : LeaderEvent.Ack.LEADER,
                 deadlineNanos,
                 null,
-                options.transaction().orElse(null),
-                options.order().orElse(null)));
+                options));
     }
 
     /** Ends a producer's transaction in this partition; for its transaction coordinator only. */
     CompletableFuture<ProduceOutcome> appendMarker(
             ByteBuffer batch, BatchHeader header, LeaderCommand.Marker marker, long deadlineNanos) {
-        return submit(new LeaderCommand.Append(
-                batch, List.of(header), LeaderEvent.Ack.ALL, deadlineNanos, marker, null, null));
+        return submit(
+                new LeaderCommand.Append(batch, List.of(header), LeaderEvent.Ack.ALL, deadlineNanos, marker, null));
     }
 
     private CompletableFuture<ProduceOutcome> submit(LeaderCommand.Append append) {
@@ -246,8 +248,10 @@ public final class LeaderReplica {
         return inheritedEnd;
     }
 
+    /** Completes when all in-sync replicas have deleted the records. */
     CompletableFuture<Result<Long>> deleteRecords(long beforeOffset) {
-        LeaderCommand.DeleteRecords command = new LeaderCommand.DeleteRecords(beforeOffset);
+        LeaderCommand.DeleteRecords command =
+                new LeaderCommand.DeleteRecords(beforeOffset, clock.nanos() + DELETION_NANOS);
         if (!commands.submit(command)) {
             return CompletableFuture.completedFuture(
                     new Result.Refused<>(Fault.OVERLOADED, "The queue of this partition is full."));

@@ -1,6 +1,7 @@
 package io.jofka.node.broker;
 
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.partition.FirstSequence;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -35,17 +36,29 @@ public interface ProduceService {
      * @param timeoutMs time to wait for the acknowledgement before the outcome is unknown, 1 to 60,000
      * @param trusted whether this node built the batches, so that CRC and records need no check
      * @param transaction required for transactional batches
-     * @param order present if a producer that the partition does not know may start with any sequence; holds only on
-     *     the node that received the batches
+     * @param first what a producer that the partition does not know may start with
+     * @param order present if such a producer may also start with any sequence once this rules out an earlier batch;
+     *     holds only on the node that received the batches
      */
     record ProduceOptions(
-            Acks acks, int timeoutMs, boolean trusted, Optional<Transaction> transaction, Optional<BatchOrder> order) {
+            Acks acks,
+            int timeoutMs,
+            boolean trusted,
+            Optional<Transaction> transaction,
+            FirstSequence first,
+            Optional<BatchOrder> order) {
         public ProduceOptions(Acks acks, int timeoutMs, boolean trusted, Optional<Transaction> transaction) {
-            this(acks, timeoutMs, trusted, transaction, Optional.empty());
+            this(acks, timeoutMs, trusted, transaction, FirstSequence.ANY_IF_FORGOTTEN, Optional.empty());
         }
 
         public ProduceOptions(Acks acks, int timeoutMs, boolean trusted) {
             this(acks, timeoutMs, trusted, Optional.empty());
+        }
+
+        /** For clients that build their batches themselves, and may have several in flight. */
+        public static ProduceOptions pipelined(
+                Acks acks, int timeoutMs, Optional<Transaction> transaction, Optional<BatchOrder> order) {
+            return new ProduceOptions(acks, timeoutMs, false, transaction, FirstSequence.ZERO, order);
         }
     }
 

@@ -143,6 +143,7 @@ final class ReplicaFetch {
                 .setLeaderEpoch(at.leaderEpoch())
                 .setOffset(at.offset())
                 .setLastEpoch(at.lastEpoch())
+                .setLogStart(one.replica().logStart())
                 .setDoubtful(one.replica().isDoubtful())
                 .build();
     }

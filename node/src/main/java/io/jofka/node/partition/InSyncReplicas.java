@@ -41,6 +41,7 @@ final class InSyncReplicas {
         @Nullable
         UUID incarnation;
 
+        long start;
         long end;
         long fetchedNanos;
         long leaderEndThen = Long.MAX_VALUE;
@@ -81,7 +82,7 @@ final class InSyncReplicas {
      * before. A restarted node may have lost records, so the progress of its earlier incarnation is forgotten
      * (KIP-903).
      */
-    void fetched(int node, UUID incarnation, long end, long leaderEnd, long nowNanos) {
+    void fetched(int node, UUID incarnation, long start, long end, long leaderEnd, long nowNanos) {
         Follower follower = follower(node, nowNanos);
         if (follower.incarnation != null && !follower.incarnation.equals(incarnation)) {
             followers.remove(node);
@@ -93,6 +94,7 @@ final class InSyncReplicas {
         } else if (end >= follower.leaderEndThen) {
             follower.caughtUpNanos = Math.max(follower.caughtUpNanos, follower.fetchedNanos);
         }
+        follower.start = Math.max(follower.start, start);
         follower.end = Math.max(follower.end, end);
         follower.leaderEndThen = leaderEnd;
         follower.fetchedNanos = nowNanos;
@@ -216,6 +218,15 @@ final class InSyncReplicas {
             return own;
         }
         return Math.min(commonEnd(own, isr()), commonEnd(own, proposed));
+    }
+
+    /** The offset below which no replica that is in sync, or proposed to be, has records. */
+    long commonStart(long own) {
+        return Stream.concat(isr().stream(), proposed.stream())
+                .filter(node -> node != self)
+                .map(followers::get)
+                .mapToLong(follower -> follower == null ? 0 : follower.start)
+                .reduce(own, Math::min);
     }
 
     private long commonEnd(long own, Set<Integer> nodes) {

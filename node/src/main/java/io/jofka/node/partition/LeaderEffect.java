@@ -41,11 +41,11 @@ public sealed interface LeaderEffect<T> {
     /** Flush the log, at least everything below the offset. */
     record Force<T>(long offset) implements LeaderEffect<T> {}
 
-    /** Move the log start, report {@code StartMoved}, then answer the ticket. */
+    /** Move the log start, report {@code StartMoved}, then report {@code StartAsked} for this offset. */
     record MoveStart<T>(T ticket, long offset) implements LeaderEffect<T> {}
 
-    /** There was nothing to delete; the log starts at the offset. */
-    record StartUnmoved<T>(T ticket, long offset) implements LeaderEffect<T> {}
+    /** All in-sync replicas have deleted the records; the log starts at the offset. */
+    record StartConfirmed<T>(T ticket, long offset) implements LeaderEffect<T> {}
 
     /**
      * Propose these in-sync replicas to the controller; report {@code IsrRefused} if it rejects them. {@code joining}

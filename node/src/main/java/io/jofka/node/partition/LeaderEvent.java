@@ -22,13 +22,12 @@ public sealed interface LeaderEvent<T> {
     /**
      * Data batches of one sender, validated by the caller; all or none are accepted. With a producer id, exactly one
      * batch.
-     *
-     * @param ordered whether the caller ensures that the batch overtakes no earlier one of a producer that is not known
      */
-    record Proposed<T>(T ticket, List<BatchHeader> batches, Ack ack, long deadlineNanos, long nowMs, boolean ordered)
+    record Proposed<T>(
+            T ticket, List<BatchHeader> batches, Ack ack, long deadlineNanos, long nowMs, FirstSequence first)
             implements LeaderEvent<T> {
         public Proposed(T ticket, List<BatchHeader> batches, Ack ack, long deadlineNanos, long nowMs) {
-            this(ticket, batches, ack, deadlineNanos, nowMs, false);
+            this(ticket, batches, ack, deadlineNanos, nowMs, FirstSequence.ANY_IF_FORGOTTEN);
         }
     }
 
@@ -77,11 +76,13 @@ public sealed interface LeaderEvent<T> {
      *
      * @param mayJoin whether the controller would add the node to the in-sync replicas: not while it is fenced
      *     (KIP-841)
+     * @param logStart of the follower; {@code Long.MAX_VALUE} for a node of an earlier version, which does not report it
      */
-    record FollowerFetched<T>(int node, UUID incarnation, int epoch, long offset, long nowNanos, boolean mayJoin)
+    record FollowerFetched<T>(
+            int node, UUID incarnation, int epoch, long offset, long nowNanos, boolean mayJoin, long logStart)
             implements LeaderEvent<T> {
         public FollowerFetched(int node, UUID incarnation, int epoch, long offset, long nowNanos) {
-            this(node, incarnation, epoch, offset, nowNanos, true);
+            this(node, incarnation, epoch, offset, nowNanos, true, Long.MAX_VALUE);
         }
     }
 
@@ -101,7 +102,7 @@ public sealed interface LeaderEvent<T> {
     record EpochRaised<T>(int epoch) implements LeaderEvent<T> {}
 
     /** Requests to delete the records below the offset; -1 means all below the high watermark. */
-    record StartAsked<T>(T ticket, long beforeOffset) implements LeaderEvent<T> {}
+    record StartAsked<T>(T ticket, long beforeOffset, long deadlineNanos) implements LeaderEvent<T> {}
 
     /** The log now starts at the offset, after {@link LeaderEffect.MoveStart} or retention. */
     record StartMoved<T>(long offset) implements LeaderEvent<T> {}

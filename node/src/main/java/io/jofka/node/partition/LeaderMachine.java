@@ -38,6 +38,7 @@ public final class LeaderMachine<T> {
     private final AppendPlan<T> plan = new AppendPlan<>();
     private final PendingAcks<T> waiting = new PendingAcks<>();
     private final Admissions<T> admissions = new Admissions<>();
+    private final Deletions<T> deletions;
     private LeaderRules rules;
 
     private long epochStart;
@@ -65,6 +66,7 @@ public final class LeaderMachine<T> {
         this.rules = rules;
         this.producers = producers;
         this.logStart = start.logStart();
+        this.deletions = new Deletions<>(logStart);
         this.end = start.end();
         this.plannedEnd = start.end();
         this.forced = start.forced();
@@ -120,8 +122,15 @@ public final class LeaderMachine<T> {
         return producers;
     }
 
-    public boolean hasProducerOf(BatchHeader batch) {
-        return plan.producer(batch.producerId(), producers) != null || admissions.has(batch);
+    /** Whether the batch is checked against a sequence, even with {@link FirstSequence#ANY}. */
+    public boolean checksSequenceOf(BatchHeader batch) {
+        ProducerEntry known = plan.producer(batch.producerId(), producers);
+        return admissions.has(batch)
+                || (known != null && (known.hasSequence() || known.epoch() != batch.producerEpoch() || isWhole()));
+    }
+
+    private boolean isWhole() {
+        return logStart == 0 && !producers.isForgetful();
     }
 
     /** Whether the high watermark waits for nothing but this node's flush. */
@@ -130,7 +139,7 @@ public final class LeaderMachine<T> {
     }
 
     public boolean isWaiting() {
-        return !waiting.isEmpty() || !admissions.isEmpty();
+        return !waiting.isEmpty() || !admissions.isEmpty() || !deletions.isEmpty();
     }
 
     /** Whether any append is planned and not yet reported as written or failed. */
@@ -172,7 +181,10 @@ public final class LeaderMachine<T> {
                     effects.add(new LeaderEffect.Moved<>());
                 }
             }
-            case LeaderEvent.StartAsked<T> e -> startAsked(e, effects);
+            case LeaderEvent.StartAsked<T> e -> {
+                deletions.asked(e, logStart, highWatermark, effects);
+                deletions.confirm(replicas, logStart, effects);
+            }
             case LeaderEvent.StartMoved<T> e -> startMoved(e.offset(), effects);
             case LeaderEvent.RulesChanged<T> e -> {
                 rules = e.rules();
@@ -182,11 +194,13 @@ public final class LeaderMachine<T> {
             case LeaderEvent.TimePassed<T> e -> {
                 waiting.expired(e.nowNanos(), effects);
                 admissions.expired(e.nowNanos(), effects);
+                deletions.expired(e.nowNanos(), effects);
             }
             case LeaderEvent.Stopped<T> e -> {
                 writeFailed(new LeaderEvent.WriteFailed<>(e.fault(), e.detail(), false), effects);
                 waiting.stopped(e.fault(), e.detail(), effects);
                 admissions.stopped(e.fault(), e.detail(), effects);
+                deletions.stopped(e.fault(), e.detail(), effects);
             }
         }
     }
@@ -206,7 +220,7 @@ public final class LeaderMachine<T> {
             return;
         }
         ProducerEntry known = plan.producer(first.producerId(), producers);
-        switch (SequenceCheck.of(known, first, logStart == 0 && !producers.isForgetful(), e.ordered())) {
+        switch (SequenceCheck.of(known, first, isWhole(), e.first())) {
             case SequenceCheck.Refused r -> refuse(e.ticket(), r.fault(), r.detail(), effects);
             case SequenceCheck.Duplicate d -> duplicate(e, d.original(), effects);
             case SequenceCheck.InSequence s -> proposeNext(e, known, admitted, effects);
@@ -437,10 +451,10 @@ public final class LeaderMachine<T> {
 
     private void fetched(LeaderEvent.FollowerFetched<T> e, List<LeaderEffect<T>> effects) {
         if (e.epoch() == epoch && e.offset() <= end && replicas.isFollower(e.node())) {
-            replicas.fetched(e.node(), e.incarnation(), e.offset(), end, e.nowNanos());
+            replicas.fetched(e.node(), e.incarnation(), e.logStart(), e.offset(), end, e.nowNanos());
             moved(effects);
             // only now, since a proposal holds back the high watermark until it is decided
-            if (e.mayJoin()) {
+            if (e.mayJoin() && e.logStart() >= deletions.requiredStart()) {
                 // a joining replica needs all acknowledged records, and everything that this leader began with
                 // (KIP-101)
                 replicas.expansion(e.node(), e.offset(), Math.max(highWatermark, epochStart), e.nowNanos())
@@ -451,20 +465,6 @@ public final class LeaderMachine<T> {
 
     private void propose(Set<Integer> isr, Map<Integer, UUID> joining, List<LeaderEffect<T>> effects) {
         effects.add(new LeaderEffect.ProposeIsr<>(epoch, replicas.partitionEpoch(), isr, joining));
-    }
-
-    private void startAsked(LeaderEvent.StartAsked<T> e, List<LeaderEffect<T>> effects) {
-        long to = e.beforeOffset() == -1 ? highWatermark : e.beforeOffset();
-        if (to < 0 || to > highWatermark) {
-            effects.add(new LeaderEffect.StartRefused<>(
-                    e.ticket(),
-                    Fault.OFFSET_OUT_OF_RANGE,
-                    "Records before " + to + " cannot be deleted: the high watermark is " + highWatermark + "."));
-        } else if (to <= logStart) {
-            effects.add(new LeaderEffect.StartUnmoved<>(e.ticket(), logStart));
-        } else {
-            effects.add(new LeaderEffect.MoveStart<>(e.ticket(), to));
-        }
     }
 
     private void startMoved(long offset, List<LeaderEffect<T>> effects) {
@@ -478,6 +478,7 @@ public final class LeaderMachine<T> {
     private void moved(List<LeaderEffect<T>> effects) {
         long before = highWatermark;
         advance();
+        deletions.confirm(replicas, logStart, effects);
         if (highWatermark > before) {
             effects.add(new LeaderEffect.Moved<>());
             waiting.passed(highWatermark, replicas.enough(rules.minInsyncReplicas()), effects);

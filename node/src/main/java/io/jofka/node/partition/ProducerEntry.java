@@ -43,6 +43,11 @@ public record ProducerEntry(
         return batches.isEmpty() ? -1 : batches.getLast().lastSequence();
     }
 
+    /** Whether the next sequence is known: not if only a marker of the producer is left. */
+    boolean hasSequence() {
+        return !batches.isEmpty() || restarts;
+    }
+
     /** Offset of the newest remembered record, or -1. */
     public long lastOffset() {
         return batches.isEmpty() ? -1 : batches.getLast().lastOffset();

@@ -27,14 +27,12 @@ sealed interface SequenceCheck {
      * answer is {@code SEQUENCE_GAP}. And a producer counts as unknown if only a marker of it is left in the log (its
      * records were deleted).
      *
-     * @param whole whether every producer that ever wrote to the partition is known: an unknown one then has no records
-     *     and must start with 0. While a leader is opened or changes, a later batch may overtake the first; if accepted
-     *     first, it would stay before it.
-     * @param ordered whether the caller has ruled that out
+     * @param whole whether every producer that ever wrote to the partition is known
      */
-    static SequenceCheck of(@Nullable ProducerEntry known, BatchHeader header, boolean whole, boolean ordered) {
+    static SequenceCheck of(@Nullable ProducerEntry known, BatchHeader header, boolean whole, FirstSequence start) {
+        boolean forgotten = !whole && start != FirstSequence.ZERO;
         if (known == null) {
-            return !whole || ordered || header.baseSequence() == 0
+            return forgotten || start == FirstSequence.ANY || header.baseSequence() == 0
                     ? IN_SEQUENCE
                     : new Refused(
                             Fault.SEQUENCE_GAP,
@@ -60,7 +58,7 @@ sealed interface SequenceCheck {
                             "Producer " + header.producerId() + " started epoch " + header.producerEpoch()
                                     + " with sequence " + first + "; expected 0.");
         }
-        if (known.batches().isEmpty() && !known.restarts() && !whole) {
+        if (forgotten && !known.hasSequence()) {
             return IN_SEQUENCE;
         }
         int expected = after(known.lastSequence());

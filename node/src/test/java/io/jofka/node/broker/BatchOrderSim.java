@@ -7,7 +7,6 @@ import static org.hamcrest.Matchers.lessThan;
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.sim.Seeds;
-import io.jofka.node.sim.SimulatedClock;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -18,8 +17,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * A producer with up to five batches in flight meets a partition that does not know it. Batches are rejected at random, and
- * some are still on their way to another broker. The first batch that is stored must be the producer's oldest. {@code
- * -Dseed=} runs one seed, {@code -Dseeds=} sets their number.
+ * some are still on their way to another broker. The first batch that is stored must be the oldest that the producer has not
+ * given up. {@code -Dseed=} runs one seed, {@code -Dseeds=} sets their number.
  */
 final class BatchOrderSim {
     private static final int IN_FLIGHT = 5;
@@ -27,12 +26,11 @@ final class BatchOrderSim {
 
     private static final class Run {
         private final Random random;
-        private final SimulatedClock clock = new SimulatedClock();
         private final BatchOrder order;
         /** Whether the producer sends one retry at a time, or all of them once nothing is in flight. */
         private final boolean retriesSingly;
 
-        private final int oldest;
+        private int oldest;
         private final Deque<Integer> toOtherBroker = new ArrayDeque<>();
         private final Deque<Integer> requests = new ArrayDeque<>();
         private final Deque<Integer> errors = new ArrayDeque<>();
@@ -44,7 +42,7 @@ final class BatchOrderSim {
             oldest = random.nextInt(3);
             next = oldest;
             boolean severalBrokers = random.nextInt(3) > 0;
-            order = new BatchOrder(clock, () -> severalBrokers);
+            order = new BatchOrder(() -> severalBrokers);
             retriesSingly = random.nextBoolean();
             for (int i = severalBrokers ? random.nextInt(IN_FLIGHT) : 0; i > 0; i--) {
                 toOtherBroker.add(next++);
@@ -58,7 +56,12 @@ final class BatchOrderSim {
                 }
             } else if (retriesSingly) {
                 if (failed.remove(oldest)) {
-                    requests.add(oldest);
+                    if (random.nextInt(4) == 0) {
+                        // its retries are used up
+                        oldest++;
+                    } else {
+                        requests.add(oldest);
+                    }
                 }
             } else if (failed.size() == next - oldest) {
                 requests.addAll(failed);
@@ -81,8 +84,7 @@ final class BatchOrderSim {
         /** Returns the sequence of the first batch that is stored. */
         int firstStored() {
             for (int step = 0; ; step++) {
-                assertThat("the producer makes progress", step, lessThan(100_000));
-                clock.advanceMs(random.nextInt(20));
+                assertThat("the producer makes progress", step, lessThan(5_000));
                 int event = random.nextInt(10);
                 if (event < 3) {
                     send();

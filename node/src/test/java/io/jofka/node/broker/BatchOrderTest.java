@@ -9,7 +9,6 @@ import io.jofka.node.broker.ProduceService.Acks;
 import io.jofka.node.broker.ProduceService.ProduceOptions;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
-import io.jofka.node.sim.SimulatedClock;
 import io.jofka.node.sim.SimulatedDisk;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -28,9 +27,8 @@ final class BatchOrderTest {
     private final TestImages images = new TestImages();
     private final TopicPartition created = topic("created");
     private final TopicPartition other = topic("other");
-    private final SimulatedClock clock = new SimulatedClock();
     private final BrokerKit kit = new BrokerKit(new SimulatedDisk(), images);
-    private BatchOrder order = new BatchOrder(clock, () -> false);
+    private BatchOrder order = new BatchOrder(() -> false);
 
     private TopicPartition topic(String name) {
         List<Integer> replicas = List.of(BrokerKit.NODE);
@@ -49,7 +47,11 @@ final class BatchOrderTest {
     }
 
     private String send(TopicPartition partition, ByteBuffer batch) {
-        ProduceOptions options = new ProduceOptions(Acks.ALL, 10_000, false, Optional.empty(), Optional.of(order));
+        return send(partition, batch, Optional.of(order));
+    }
+
+    private String send(TopicPartition partition, ByteBuffer batch, Optional<BatchOrder> checked) {
+        ProduceOptions options = ProduceOptions.pipelined(Acks.ALL, 10_000, Optional.empty(), checked);
         return name(kit.broker
                 .produce()
                 .produce(partition, batch, options)
@@ -97,11 +99,27 @@ final class BatchOrderTest {
     }
 
     @Test
-    void batchThatTheProducerGaveUpHoldsUpOthersOnlyForAWhile() {
-        order.notStored(0, batch(5));
+    void batchThatTheProducerGaveUpCostsTheNextOneARetry() {
+        order.notStored(created, batch(5));
         assertThat(send(created, batch(6)), is(HELD_BACK));
-        clock.advanceMs(10_000);
+        order.reported(created, batch(6));
         assertThat(send(created, batch(6)), is(STORED));
+    }
+
+    @Test
+    void aRetryWaitsForAnEarlierBatchThatFailedAgain() {
+        order.reported(created, batch(6));
+        order.notStored(created, batch(5));
+        assertThat(send(created, batch(6)), is(HELD_BACK));
+    }
+
+    @Test
+    void aBatchWhoseOrderNobodyChecksStartsAtZeroEvenIfProducersMayBeForgotten() {
+        kit.produce(created, Batches.of(kit.now(), "old"));
+        kit.broker.offsets().deleteRecords(created, 1).join();
+        assertThat(send(created, batch(1), Optional.empty()), is(Fault.SEQUENCE_GAP.name()));
+        assertThat(send(created, batch(0), Optional.empty()), is(STORED));
+        assertThat(send(created, batch(1), Optional.empty()), is(STORED));
     }
 
     @Test
@@ -121,13 +139,12 @@ final class BatchOrderTest {
 
     @Test
     void onlyARetryIsStoredWhereAnotherBrokerMayHaveAnEarlierBatch() {
-        order = new BatchOrder(clock, () -> true);
+        order = new BatchOrder(() -> true);
         assertThat(send(created, batch(6)), is(HELD_BACK));
         assertThat("an attempt of the node itself proves nothing", send(created, batch(6)), is(HELD_BACK));
         order.reported(other, batch(6));
         assertThat("nor does an error for another topic", send(created, batch(6)), is(HELD_BACK));
         order.reported(created, batch(6));
-        clock.advanceMs(60_000);
         assertThat(send(created, batch(6)), is(STORED));
     }
 }

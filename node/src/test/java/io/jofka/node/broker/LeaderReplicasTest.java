@@ -63,8 +63,7 @@ final class LeaderReplicasTest {
     }
 
     private void fetch(int follower, long offset) {
-        leader().step(new LeaderEvent.FollowerFetched<>(
-                follower, new UUID(5, follower), 1, offset, clock.nanos(), true));
+        leader().step(new LeaderEvent.FollowerFetched<>(follower, new UUID(5, follower), 1, offset, clock.nanos()));
     }
 
     /** The controller may commit the proposal later, and elect the replica that it names. */

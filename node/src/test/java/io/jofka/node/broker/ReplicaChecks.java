@@ -41,6 +41,8 @@ final class ReplicaChecks {
         long stable;
         /** Records below may be deleted. */
         long start;
+        /** No later leader may have records below. */
+        long deleted;
         /** Latest offsets of leaders, and log end offsets of all replicas, by node. */
         final Map<Integer, PartitionOffsets> served = new HashMap<>();
 
@@ -69,6 +71,13 @@ final class ReplicaChecks {
 
     long start(int partition) {
         return partitions[partition].start;
+    }
+
+    /** Called when a leader confirms a deletion. Replicas that may lead without being in sync have not taken part. */
+    void deleted(int partition, long before) {
+        if (world.controller.partition(partition).eligible().isEmpty()) {
+            partitions[partition].deleted = Math.max(partitions[partition].deleted, before);
+        }
     }
 
     private static AssertionError violation(String message) {
@@ -117,6 +126,11 @@ final class ReplicaChecks {
             if (epoch == world.controller.partition(p).leaderEpoch()) {
                 // a node that learns too late that it was the leader acknowledges nothing
                 checkValues(p, history, node);
+                if (current.logStartOffset() < history.deleted) {
+                    throw violation("node " + node.id + " leads partition " + p
+                            + " with records that were deleted: it starts at " + current.logStartOffset() + ", not "
+                            + history.deleted);
+                }
             }
         }
         if (before != null && (current.highWatermark() < before.highWatermark() || epoch < before.leaderEpoch())) {

@@ -116,6 +116,7 @@ final class ReplicaClients {
                 if (replica != null) {
                     var _ = replica.deleteRecords(before).thenAccept(result -> {
                         if (result instanceof OffsetService.Result.Ok<Long>) {
+                            world.checks.deleted(partition, before);
                             world.mark(Mark.LOG_START_ADVANCED);
                         }
                     });

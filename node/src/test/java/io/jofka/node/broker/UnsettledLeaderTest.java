@@ -178,7 +178,9 @@ final class UnsettledLeaderTest {
         OffsetService offsets = kit.broker.offsets();
         assertThat(fault(offsets.deleteRecords(P, -1).join()), is(Fault.LEADER_NOT_AVAILABLE));
         assertThat(fault(offsets.deleteRecords(P, 6).join()), is(Fault.LEADER_NOT_AVAILABLE));
-        assertThat(offsets.deleteRecords(P, 5).join(), is(new Result.Ok<>(5L)));
+        var deleted = offsets.deleteRecords(P, 5);
+        removeFollower();
+        assertThat(deleted.join(), is(new Result.Ok<>(5L)));
     }
 
     @Test

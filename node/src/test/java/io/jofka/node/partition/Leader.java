@@ -75,7 +75,7 @@ final class Leader {
                 case LeaderEffect.Moved<String> m -> {}
                 case LeaderEffect.ProposeIsr<String> p -> proposed.add(p.isr());
                 case LeaderEffect.MoveStart<String> m -> {}
-                case LeaderEffect.StartUnmoved<String> m -> {}
+                case LeaderEffect.StartConfirmed<String> m -> {}
                 case LeaderEffect.StartRefused<String> m -> {}
             }
         }

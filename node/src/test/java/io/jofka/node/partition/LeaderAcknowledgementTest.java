@@ -217,15 +217,15 @@ class LeaderAcknowledgementTest {
     void deleteRecordsIsHeldWithinLogStartAndHighWatermark() {
         Leader leader = new Leader(Leader.forced());
         leader.append("a", Headers.plain(5), Ack.ALL);
-        leader.step(new LeaderEvent.StartAsked<>("d1", 1));
+        leader.step(new LeaderEvent.StartAsked<>("d1", 1, Leader.DEADLINE));
         assertThat(leader.last.getFirst() instanceof LeaderEffect.StartRefused<String>, is(true));
         leader.forcedTo(5);
-        leader.step(new LeaderEvent.StartAsked<>("d2", 3));
+        leader.step(new LeaderEvent.StartAsked<>("d2", 3, Leader.DEADLINE));
         assertThat(leader.last, contains(equalTo(new LeaderEffect.MoveStart<>("d2", 3))));
         leader.step(new LeaderEvent.StartMoved<>(3));
-        leader.step(new LeaderEvent.StartAsked<>("d3", 2));
-        assertThat(leader.last, contains(equalTo(new LeaderEffect.StartUnmoved<>("d3", 3))));
-        leader.step(new LeaderEvent.StartAsked<>("d4", -1));
+        leader.step(new LeaderEvent.StartAsked<>("d3", 2, Leader.DEADLINE));
+        assertThat(leader.last, contains(equalTo(new LeaderEffect.StartConfirmed<>("d3", 3))));
+        leader.step(new LeaderEvent.StartAsked<>("d4", -1, Leader.DEADLINE));
         assertThat(leader.last, contains(equalTo(new LeaderEffect.MoveStart<>("d4", 5))));
     }
 

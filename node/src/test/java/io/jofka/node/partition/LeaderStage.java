@@ -158,7 +158,7 @@ final class LeaderStage implements Scenarios.Stage {
             case LeaderEffect.Aborted<String>(var transaction) ->
                 "index as aborted: " + range(transaction.firstOffset(), transaction.lastOffset());
             case LeaderEffect.MoveStart<String> _,
-                    LeaderEffect.StartUnmoved<String> _,
+                    LeaderEffect.StartConfirmed<String> _,
                     LeaderEffect.StartRefused<String> _ -> effect.toString();
         };
     }

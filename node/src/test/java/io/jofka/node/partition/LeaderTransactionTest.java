@@ -231,10 +231,10 @@ class LeaderTransactionTest {
     @Test
     void producerIsKnownWhileItsFirstBatchWaitsForTheCoordinator() {
         var first = Headers.transactional(1, 0, 0, 1);
-        assertThat(leader.machine.hasProducerOf(first), is(false));
+        assertThat(leader.machine.checksSequenceOf(first), is(false));
         leader.append("first", first, Ack.ALL);
         assertThat(leader.machine.logEndOffset(), is(0L));
-        assertThat(leader.machine.hasProducerOf(first), is(true));
+        assertThat(leader.machine.checksSequenceOf(first), is(true));
     }
 
     /** A later batch can overtake the first; accepted first, it would turn the first into a gap. */

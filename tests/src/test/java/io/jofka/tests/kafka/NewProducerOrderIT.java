@@ -18,15 +18,15 @@ class NewProducerOrderIT {
     @RegisterExtension
     static final SharedCluster SHARED = SharedCluster.common();
 
-    private static final String TOPIC = "created-again";
-
     private final TestCluster cluster = SHARED.get();
+
+    private String topic = "created-again";
 
     @Test
     void aBatchDoesNotOvertakeOneThatWasSentToTheFormerLeader() {
-        cluster.createTopic(TOPIC, 1, 3, Map.of());
-        cluster.awaitInSync(TOPIC, 3);
-        int leader = cluster.leader(1, TOPIC, 0);
+        cluster.createTopic(topic, 1, 3, Map.of());
+        cluster.awaitInSync(topic, 3);
+        int leader = cluster.leader(1, topic, 0);
         try (RawConnection former =
                         new RawConnection(cluster.node(leader % 3 + 1).kafka());
                 RawConnection current = new RawConnection(cluster.node(leader).kafka())) {
@@ -42,11 +42,35 @@ class NewProducerOrderIT {
         }
     }
 
-    private static RawConnection.Sent send(RawConnection connection, int sequence) {
+    /** After a deletion, the partition cannot tell a new producer from one that it has forgotten. */
+    @Test
+    void aForwardedBatchDoesNotOvertakeTheFirstOneAfterRecordsWereDeleted() {
+        topic = "trimmed";
+        cluster.createTopic(topic, 1, 3, Map.of());
+        cluster.awaitInSync(topic, 3);
+        int leader = cluster.leader(1, topic, 0);
+        try (RawConnection former =
+                new RawConnection(cluster.node(leader % 3 + 1).kafka())) {
+            assertThat(error(send(former, -1, -1)), is(Errors.NONE));
+            var deleted = former.call(ApiKeys.DELETE_RECORDS, """
+                {timeoutMs: 30000, topics: [{name: "%s", partitions: [{partitionIndex: 0, offset: 1}]}]}
+                """.formatted(topic));
+            assertThat(deleted.requiredAt("/topics/0/partitions/0/lowWatermark").asLong(), is(1L));
+            assertThat(error(send(former, 1)), is(Errors.NOT_LEADER_OR_FOLLOWER));
+            assertThat(error(send(former, 0)), is(Errors.NONE));
+            assertThat(error(send(former, 1)), is(Errors.NONE));
+        }
+    }
+
+    private RawConnection.Sent send(RawConnection connection, int sequence) {
+        return send(connection, 4_000_000, sequence);
+    }
+
+    private RawConnection.Sent send(RawConnection connection, long producerId, int sequence) {
         return connection.send(ApiKeys.PRODUCE, 9, Json.read("""
             {acks: -1, timeoutMs: 30000, topicData: [{name: "%s", partitionData: [{index: 0,
-                records: [{values: ["v"], producerId: 4000000, baseSequence: %d}]}]}]}
-            """.formatted(TOPIC, sequence)));
+                records: [{values: ["v"], producerId: %d, baseSequence: %d}]}]}]}
+            """.formatted(topic, producerId, sequence)));
     }
 
     private static Errors error(RawConnection.Sent request) {

@@ -34,6 +34,7 @@ import io.jofka.node.common.Network;
 import io.jofka.node.common.ProtoIds;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.common.proto.PartitionId;
+import io.jofka.node.partition.FirstSequence;
 import io.jofka.node.shard.BytesIn;
 import io.jofka.node.shard.UnreadableData;
 import java.nio.ByteBuffer;
@@ -87,7 +88,9 @@ final class ForwardedCallHandler {
                     acks(request.getAcks()),
                     Math.clamp(request.getTimeoutMs(), 1, MAX_WAIT_MS),
                     request.getTrusted(),
-                    transaction);
+                    transaction,
+                    request.getStartsAtZero() ? FirstSequence.ZERO : FirstSequence.ANY_IF_FORGOTTEN,
+                    Optional.empty());
             return produce.produce(
                             partition(request.getPartition()),
                             ByteBuffer.wrap(request.getBatches().toByteArray()),

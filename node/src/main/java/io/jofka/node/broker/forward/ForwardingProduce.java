@@ -15,6 +15,7 @@ import io.jofka.node.common.ProtoIds;
 import io.jofka.node.common.SafeRetries;
 import io.jofka.node.common.SafeRetries.Proof;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.partition.FirstSequence;
 import io.jofka.node.shard.BytesOut;
 import io.jofka.node.shard.ImmutableBytes;
 import java.nio.ByteBuffer;
@@ -60,6 +61,8 @@ final class ForwardingProduce implements ProduceService {
     public CompletableFuture<ProduceOutcome> produce(
             TopicPartition partition, ByteBuffer batches, ProduceOptions options) {
         if (!leaders.isSelf(leaders.of(partition))) {
+            // this node may be the leader by the time that the producer's next batch arrives
+            options.order().ifPresent(order -> order.notStored(partition, batches));
             if (isForLeaderOnly(options)) {
                 return CompletableFuture.completedFuture(FOR_LEADER_ONLY);
             }
@@ -236,8 +239,8 @@ final class ForwardingProduce implements ProduceService {
 
     private ProduceOutcome attempt(
             int leader, TopicPartition partition, ByteBuffer batches, ProduceOptions options, int leftMs) {
-        ProduceOptions left =
-                new ProduceOptions(options.acks(), leftMs, options.trusted(), options.transaction(), options.order());
+        ProduceOptions left = new ProduceOptions(
+                options.acks(), leftMs, options.trusted(), options.transaction(), options.first(), options.order());
         int afterwardsMs = isRepeatable(batches) ? LeaderCall.REPLACED_MS : REPLACED_UNREPEATABLE_MS;
         try {
             if (leaders.isSelf(leader)) {
@@ -298,6 +301,7 @@ final class ForwardingProduce implements ProduceService {
                         })
                 .setTimeoutMs(options.timeoutMs())
                 .setTrusted(options.trusted())
+                .setStartsAtZero(options.first() == FirstSequence.ZERO)
                 .setBatches(ByteString.copyFrom(batches))
                 .build()
                 .toByteArray();

@@ -50,12 +50,8 @@ final class ProduceHandler {
 
     ProduceHandler(ProduceService service, MetadataImages images, Clock clock, int nodeId) {
         this.nodeId = nodeId;
-        this.order = new BatchOrder(
-                clock,
-                () -> images.current().nodes().stream()
-                                .filter(NodeImage::broker)
-                                .count()
-                        > 1);
+        this.order = new BatchOrder(() ->
+                images.current().nodes().stream().filter(NodeImage::broker).count() > 1);
         this.service = service;
         this.images = images;
         this.clock = clock;
@@ -230,11 +226,10 @@ final class ProduceHandler {
         return service.produce(
                 new TopicPartition(topic.id(), partition.index()),
                 batches,
-                new ProduceOptions(
+                ProduceOptions.pipelined(
                         // otherwise a transaction could be committed and still lose records
                         isTransactional(batches) ? Acks.ALL : acks(request.acks()),
                         timeoutMs,
-                        false,
                         Optional.ofNullable(transactionalId).map(id -> new Transaction(id, adds)),
                         // such a producer starts each transaction with sequence 0
                         adds && isTransactional(batches) ? Optional.empty() : Optional.of(order)));

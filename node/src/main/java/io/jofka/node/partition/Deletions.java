@@ -1,0 +1,77 @@
+package io.jofka.node.partition;
+
+import io.jofka.api.fault.Fault;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Requests to delete records. They are answered when all in-sync replicas have moved their log start, so that the records
+ * do not return with the next leader (KIP-107). Owned by the leader machine.
+ *
+ * @param <T> the caller's ticket
+ */
+final class Deletions<T> {
+    private record Waiting<T>(T ticket, long offset, long deadlineNanos) {}
+
+    private final List<Waiting<T>> waiting = new ArrayList<>(0);
+    private long requiredStart;
+
+    Deletions(long logStart) {
+        requiredStart = logStart;
+    }
+
+    /** The log start that a replica needs to join the in-sync replicas. Retention does not raise it. */
+    long requiredStart() {
+        return requiredStart;
+    }
+
+    boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
+    void asked(LeaderEvent.StartAsked<T> e, long logStart, long highWatermark, List<LeaderEffect<T>> effects) {
+        long to = e.beforeOffset() == -1 ? highWatermark : e.beforeOffset();
+        if (to < 0 || to > highWatermark) {
+            effects.add(new LeaderEffect.StartRefused<>(
+                    e.ticket(),
+                    Fault.OFFSET_OUT_OF_RANGE,
+                    "Records before " + to + " cannot be deleted: the high watermark is " + highWatermark + "."));
+        } else if (to <= logStart) {
+            requiredStart = Math.max(requiredStart, to);
+            waiting.add(new Waiting<>(e.ticket(), to, e.deadlineNanos()));
+        } else {
+            effects.add(new LeaderEffect.MoveStart<>(e.ticket(), to));
+        }
+    }
+
+    void confirm(InSyncReplicas replicas, long logStart, List<LeaderEffect<T>> effects) {
+        if (!waiting.isEmpty()) {
+            long common = replicas.commonStart(logStart);
+            answer(
+                    one -> one.offset() <= common,
+                    ticket -> new LeaderEffect.StartConfirmed<>(ticket, logStart),
+                    effects);
+        }
+    }
+
+    void expired(long nowNanos, List<LeaderEffect<T>> effects) {
+        answer(
+                one -> nowNanos - one.deadlineNanos() >= 0,
+                ticket -> new LeaderEffect.StartRefused<>(
+                        ticket,
+                        Fault.OUTCOME_UNKNOWN,
+                        "The leader has deleted the records, but not all in-sync replicas have confirmed it in time."),
+                effects);
+    }
+
+    void stopped(Fault fault, String detail, List<LeaderEffect<T>> effects) {
+        answer(_ -> true, ticket -> new LeaderEffect.StartRefused<>(ticket, fault, detail), effects);
+    }
+
+    private void answer(Predicate<Waiting<T>> due, Function<T, LeaderEffect<T>> answer, List<LeaderEffect<T>> effects) {
+        waiting.stream().filter(due).forEach(one -> effects.add(answer.apply(one.ticket())));
+        waiting.removeIf(due);
+    }
+}

@@ -1,0 +1,89 @@
+package io.jofka.node.partition;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.is;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.partition.LeaderEvent.Ack;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Node 1 leads and has deleted three of five records. Node 2 is in sync, node 3 is not. */
+final class DeletionsTest {
+    private static final long DEADLINE = 1_000;
+
+    private final Leader leader = new Leader(Leader.replicated(), Set.of(1, 2), 3, 0);
+
+    @BeforeEach
+    void delete() {
+        leader.append("a", Headers.plain(5), Ack.ALL);
+        fetch(2, 0);
+        leader.step(new LeaderEvent.StartMoved<>(3));
+        leader.step(new LeaderEvent.StartAsked<>("d", 3, DEADLINE));
+    }
+
+    private void fetch(int node, long logStart) {
+        leader.step(new LeaderEvent.FollowerFetched<>(node, Leader.LIFE, 7, 5, 0, true, logStart));
+    }
+
+    private List<String> answers() {
+        return leader.last.stream()
+                .<String>mapMulti((effect, answers) -> {
+                    if (effect instanceof LeaderEffect.StartConfirmed<String> confirmed) {
+                        answers.accept("starts at " + confirmed.offset());
+                    } else if (effect instanceof LeaderEffect.StartRefused<String> refused) {
+                        answers.accept(refused.fault().name());
+                    }
+                })
+                .toList();
+    }
+
+    @Test
+    void theAnswerWaitsForTheInSyncFollower() {
+        assertThat(answers(), is(empty()));
+        fetch(2, 2);
+        assertThat(answers(), is(empty()));
+        fetch(2, 3);
+        assertThat(answers(), contains("starts at 3"));
+        assertThat(leader.machine.isWaiting(), is(false));
+    }
+
+    @Test
+    void aFollowerOfAnEarlierVersionIsNotWaitedFor() {
+        fetch(2, Long.MAX_VALUE);
+        assertThat(answers(), contains("starts at 3"));
+    }
+
+    @Test
+    void aFollowerThatLeavesIsNotWaitedFor() {
+        leader.step(new LeaderEvent.IsrCommitted<>(new CommittedReplicas(1, Set.of(1), Set.of(1, 2, 3))));
+        assertThat(answers(), contains("starts at 3"));
+    }
+
+    @Test
+    void aReplicaJoinsOnlyWithoutTheDeletedRecords() {
+        fetch(3, 0);
+        assertThat(leader.proposed, is(empty()));
+        fetch(3, 3);
+        assertThat(leader.proposed, contains(Set.of(1, 2, 3)));
+    }
+
+    @Test
+    void theOutcomeIsUnknownAtTheDeadline() {
+        assertThat(leader.machine.isWaiting(), is(true));
+        leader.step(new LeaderEvent.TimePassed<>(DEADLINE - 1));
+        assertThat(answers(), is(empty()));
+        leader.step(new LeaderEvent.TimePassed<>(DEADLINE));
+        assertThat(answers(), contains("OUTCOME_UNKNOWN"));
+    }
+
+    @Test
+    void theCallerIsSentToTheNextLeader() {
+        leader.step(new LeaderEvent.Stopped<>(Fault.NOT_LEADER, "moved"));
+        assertThat(answers(), contains("NOT_LEADER"));
+    }
+}
