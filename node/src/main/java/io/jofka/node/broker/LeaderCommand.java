@@ -12,6 +12,7 @@ import io.jofka.node.partition.LeaderEvent;
 import io.jofka.node.partition.LeaderMachine;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
         final @Nullable Marker marker;
         final @Nullable Transaction transaction;
         final @Nullable BatchOrder order;
-        final FirstSequence firstSequence;
+        private final FirstSequence firstSequence;
         final CompletableFuture<ProduceOutcome> future = new CompletableFuture<>();
 
         Append(
@@ -57,24 +58,24 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
             this.marker = marker;
             this.transaction = options == null ? null : options.transaction().orElse(null);
             this.order = options == null ? null : options.order().orElse(null);
-            this.firstSequence = options == null
-                    ? FirstSequence.ANY_IF_FORGOTTEN
-                    : order == null ? options.first() : FirstSequence.ANY;
+            this.firstSequence = options == null ? FirstSequence.ANY_IF_FORGOTTEN : options.first();
         }
 
-        /** Whether this would be the first batch of its producer here, although an earlier one may still come. */
-        boolean mayOvertake(LeaderReplica leader, LeaderMachine<?> machine) {
+        /** Empty if this would be the first batch of its producer here, although an earlier one may still come. */
+        Optional<FirstSequence> firstSequence(LeaderReplica leader, LeaderMachine<?> machine) {
             BatchHeader first = headers.getFirst();
-            return order != null
-                    && first.hasProducerId()
-                    && first.baseSequence() > 0
-                    && !machine.checksSequenceOf(first)
-                    && !order.isOldest(leader.partition(), first);
+            if (order == null
+                    || !first.hasProducerId()
+                    || first.baseSequence() <= 0
+                    || machine.checksSequenceOf(first)) {
+                return Optional.of(firstSequence);
+            }
+            return order.isOldest(leader.partition(), first) ? Optional.of(FirstSequence.ANY) : Optional.empty();
         }
 
-        LeaderEvent<LeaderCommand> proposal(long nowMs) {
+        LeaderEvent<LeaderCommand> proposal(long nowMs, FirstSequence first) {
             return marker == null
-                    ? new LeaderEvent.Proposed<>(this, headers, ack, deadlineNanos, nowMs, firstSequence)
+                    ? new LeaderEvent.Proposed<>(this, headers, ack, deadlineNanos, nowMs, first)
                     : new LeaderEvent.MarkerProposed<>(
                             this,
                             headers.getFirst(),

@@ -209,12 +209,13 @@ final class LeaderExecutor {
                 && gatheredBytes + append.sizeBytes() > context.config().drainBytes()) {
             flush();
         }
-        if (append.mayOvertake(leader, machine)) {
+        var first = append.firstSequence(leader, machine);
+        if (first.isEmpty()) {
             append.future.complete(new ProduceOutcome.Refused(
                     Fault.UNKNOWN_PRODUCER_ID, "An earlier batch of the producer may be missing; retry in order."));
             return;
         }
-        step(append.proposal(context.clock().wallMs()));
+        step(append.proposal(context.clock().wallMs(), first.get()));
     }
 
     /** Writes the gathered batches with one append. */

@@ -15,14 +15,16 @@ import java.util.function.Predicate;
 final class Deletions<T> {
     private record Waiting<T>(T ticket, long offset, long deadlineNanos) {}
 
+    private final InSyncReplicas replicas;
     private final List<Waiting<T>> waiting = new ArrayList<>(0);
     private long requiredStart;
 
-    Deletions(long logStart) {
+    Deletions(InSyncReplicas replicas, long logStart) {
+        this.replicas = replicas;
         requiredStart = logStart;
     }
 
-    /** The log start that a replica needs to join the in-sync replicas. Retention does not raise it. */
+    /** The log start that a replica needs to be in sync. Retention does not raise it. */
     long requiredStart() {
         return requiredStart;
     }
@@ -41,12 +43,13 @@ final class Deletions<T> {
         } else if (to <= logStart) {
             requiredStart = Math.max(requiredStart, to);
             waiting.add(new Waiting<>(e.ticket(), to, e.deadlineNanos()));
+            confirm(logStart, effects);
         } else {
             effects.add(new LeaderEffect.MoveStart<>(e.ticket(), to));
         }
     }
 
-    void confirm(InSyncReplicas replicas, long logStart, List<LeaderEffect<T>> effects) {
+    void confirm(long logStart, List<LeaderEffect<T>> effects) {
         if (!waiting.isEmpty()) {
             long common = replicas.commonStart(logStart);
             answer(

@@ -122,7 +122,7 @@ final class InSyncReplicas {
      * is unknown, a set is proposed in any case: its decision brings or reveals a newer partition epoch and so resolves
      * the uncertainty. Otherwise the high watermark could wait for a dead follower.
      */
-    Optional<Set<Integer>> shrinking(long leaderEnd, long nowNanos, long lagNanos) {
+    Optional<Set<Integer>> shrinking(long requiredStart, long leaderEnd, long nowNanos, long lagNanos) {
         if ((isr().size() == 1 && !uncertain) || !mayPropose(nowNanos)) {
             return Optional.empty();
         }
@@ -132,7 +132,8 @@ final class InSyncReplicas {
                 smaller.add(node);
             } else {
                 Follower follower = follower(node, nowNanos);
-                if (follower.end == leaderEnd || nowNanos - follower.caughtUpNanos <= lagNanos) {
+                boolean complete = follower.end == leaderEnd && follower.start >= requiredStart;
+                if (complete || nowNanos - follower.caughtUpNanos <= lagNanos) {
                     smaller.add(node);
                 }
             }

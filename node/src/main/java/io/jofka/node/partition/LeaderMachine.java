@@ -66,7 +66,7 @@ public final class LeaderMachine<T> {
         this.rules = rules;
         this.producers = producers;
         this.logStart = start.logStart();
-        this.deletions = new Deletions<>(logStart);
+        this.deletions = new Deletions<>(this.replicas, logStart);
         this.end = start.end();
         this.plannedEnd = start.end();
         this.forced = start.forced();
@@ -122,7 +122,7 @@ public final class LeaderMachine<T> {
         return producers;
     }
 
-    /** Whether the batch is checked against a sequence, even with {@link FirstSequence#ANY}. */
+    /** Whether the partition knows the producer's next sequence, or will once its waiting batches are stored. */
     public boolean checksSequenceOf(BatchHeader batch) {
         ProducerEntry known = plan.producer(batch.producerId(), producers);
         return admissions.has(batch)
@@ -167,7 +167,8 @@ public final class LeaderMachine<T> {
                 }
             }
             case LeaderEvent.IsrReviewed<T> e ->
-                replicas.shrinking(end, e.nowNanos(), e.lagNanos()).ifPresent(isr -> propose(isr, Map.of(), effects));
+                replicas.shrinking(deletions.requiredStart(), end, e.nowNanos(), e.lagNanos())
+                        .ifPresent(isr -> propose(isr, Map.of(), effects));
             case LeaderEvent.IsrRefused<T> e -> {
                 replicas.refused(e.partitionEpoch(), e.certain(), e.nowNanos());
                 moved(effects);
@@ -181,10 +182,7 @@ public final class LeaderMachine<T> {
                     effects.add(new LeaderEffect.Moved<>());
                 }
             }
-            case LeaderEvent.StartAsked<T> e -> {
-                deletions.asked(e, logStart, highWatermark, effects);
-                deletions.confirm(replicas, logStart, effects);
-            }
+            case LeaderEvent.StartAsked<T> e -> deletions.asked(e, logStart, highWatermark, effects);
             case LeaderEvent.StartMoved<T> e -> startMoved(e.offset(), effects);
             case LeaderEvent.RulesChanged<T> e -> {
                 rules = e.rules();
@@ -478,7 +476,7 @@ public final class LeaderMachine<T> {
     private void moved(List<LeaderEffect<T>> effects) {
         long before = highWatermark;
         advance();
-        deletions.confirm(replicas, logStart, effects);
+        deletions.confirm(logStart, effects);
         if (highWatermark > before) {
             effects.add(new LeaderEffect.Moved<>());
             waiting.passed(highWatermark, replicas.enough(rules.minInsyncReplicas()), effects);

@@ -3,10 +3,12 @@ package io.jofka.node.broker;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.oneOf;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceService.Acks;
 import io.jofka.node.broker.ProduceService.ProduceOptions;
+import io.jofka.node.broker.ProduceService.Transaction;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.sim.SimulatedDisk;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -120,6 +123,30 @@ final class BatchOrderTest {
         assertThat(send(created, batch(1), Optional.empty()), is(Fault.SEQUENCE_GAP.name()));
         assertThat(send(created, batch(0), Optional.empty()), is(STORED));
         assertThat(send(created, batch(1), Optional.empty()), is(STORED));
+    }
+
+    @Test
+    void batchDoesNotOvertakeOneThatTimedOutWhileBothWaitedForTheCoordinator() {
+        CompletableFuture<TransactionAdmission.Answer> admission = new CompletableFuture<>();
+        kit.broker.admitting((_, _) -> admission);
+        CompletableFuture<ProduceOutcome> first = sendInTransaction(0, 300);
+        CompletableFuture<ProduceOutcome> second = sendInTransaction(1, 20_000);
+        assertThat(name(first.join()), is(Fault.COORDINATOR_NOT_AVAILABLE.name()));
+        admission.complete(new TransactionAdmission.Answer.Admitted(1));
+        // held back if it arrived after the timeout
+        assertThat(name(second.join()), oneOf(Fault.SEQUENCE_GAP.name(), HELD_BACK));
+        assertThat(name(sendInTransaction(0, 20_000).join()), is(STORED));
+        assertThat(name(sendInTransaction(1, 20_000).join()), is(STORED));
+    }
+
+    private CompletableFuture<ProduceOutcome> sendInTransaction(int sequence, int timeoutMs) {
+        return kit.broker
+                .produce()
+                .produce(
+                        created,
+                        Batches.transactional(7, (short) 0, sequence, kit.now(), List.of("v")),
+                        ProduceOptions.pipelined(
+                                Acks.ALL, timeoutMs, Optional.of(new Transaction("t", false)), Optional.of(order)));
     }
 
     @Test

@@ -25,7 +25,6 @@ import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.ElectLeadersResponseData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData;
-import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterEach;
@@ -133,24 +132,6 @@ final class ClusterHandlersTest {
         assertThat(moving.replicas(), contains(2, 1));
         assertThat(moving.addingReplicas(), contains(2));
         assertThat(moving.removingReplicas(), contains(1));
-    }
-
-    /** Only the leader lets a producer continue on a topic that was created again. */
-    @Test
-    void producerWhoseForwardedBatchIsOutOfSequenceIsSentToTheLeader() throws IOException {
-        node.cluster.replace("t", new PartitionImage(1, List.of(2), List.of(2), List.of(), 2, 0, 0));
-        node.log.gap = true;
-        assertThat(produceError(0), is(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER));
-        assertThat(produceError(1), is(Errors.NOT_LEADER_OR_FOLLOWER));
-    }
-
-    private Errors produceError(int partition) throws IOException {
-        var request = PlainData.produce(node.cluster, "t", partition, -1, PlainData.records("x"));
-        var topic = wire.call(ProduceResponseData.class, ApiKeys.PRODUCE, 9, request)
-                .responses()
-                .iterator()
-                .next();
-        return Errors.forCode(topic.partitionResponses().getFirst().errorCode());
     }
 
     private DescribeQuorumResponseData quorum(String topic, int version) throws IOException {

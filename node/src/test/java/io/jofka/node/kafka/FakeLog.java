@@ -46,9 +46,6 @@ final class FakeLog implements ProduceService, FetchService, OffsetService, Auto
     /** While set, the leader does not know where its partitions end. */
     volatile boolean unsettled;
 
-    /** While set, batches are out of sequence. */
-    volatile boolean gap;
-
     /** While set, fetches throw. */
     volatile boolean broken;
 
@@ -86,9 +83,6 @@ final class FakeLog implements ProduceService, FetchService, OffsetService, Auto
         if (batches.remaining() < 61) {
             return CompletableFuture.completedFuture(
                     new ProduceOutcome.Refused(Fault.CORRUPT_BATCH, "shorter than a batch header"));
-        }
-        if (gap) {
-            return CompletableFuture.completedFuture(new ProduceOutcome.Refused(Fault.SEQUENCE_GAP, "gap"));
         }
         if (!room.isDone()) {
             return CompletableFuture.completedFuture(new ProduceOutcome.Refused(Fault.OVERLOADED, "full"));

@@ -65,6 +65,14 @@ final class DeletionsTest {
     }
 
     @Test
+    void aSilentFollowerLeavesAlthoughNothingIsWritten() {
+        leader.step(new LeaderEvent.IsrReviewed<>(100, 100));
+        assertThat(leader.proposed, is(empty()));
+        leader.step(new LeaderEvent.IsrReviewed<>(101, 100));
+        assertThat(leader.proposed, contains(Set.of(1)));
+    }
+
+    @Test
     void aReplicaJoinsOnlyWithoutTheDeletedRecords() {
         fetch(3, 0);
         assertThat(leader.proposed, is(empty()));

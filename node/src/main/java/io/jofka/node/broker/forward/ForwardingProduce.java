@@ -44,6 +44,10 @@ final class ForwardingProduce implements ProduceService {
     private static final ProduceOutcome FOR_LEADER_ONLY = new ProduceOutcome.Refused(
             Fault.NOT_LEADER, "Batches of this transaction must be sent to the leader of the partition.");
 
+    /** Forwarded batches may overtake each other, so their gap proves nothing. Kafka clients retry at the leader. */
+    private static final ProduceOutcome UNORDERED = new ProduceOutcome.Refused(
+            Fault.UNKNOWN_PRODUCER_ID, "The batch must be sent to the leader of the partition.");
+
     private final ProduceService local;
     private final LeaderLookup leaders;
     private final Network net;
@@ -246,10 +250,12 @@ final class ForwardingProduce implements ProduceService {
             if (leaders.isSelf(leader)) {
                 return leaders.await(local.produce(partition, batches, left), partition, leader, afterwardsMs);
             }
-            return isForLeaderOnly(options)
-                    ? FOR_LEADER_ONLY
-                    : answer(leaders.await(
-                            send(leader, encode(partition, batches, left), left), partition, leader, afterwardsMs));
+            if (isForLeaderOnly(options)) {
+                return FOR_LEADER_ONLY;
+            }
+            ProduceOutcome outcome = answer(leaders.await(
+                    send(leader, encode(partition, batches, left), left), partition, leader, afterwardsMs));
+            return isGap(outcome) && options.first() == FirstSequence.ZERO ? UNORDERED : outcome;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new ProduceOutcome.Unknown(Fault.OUTCOME_UNKNOWN, "The request was interrupted.");

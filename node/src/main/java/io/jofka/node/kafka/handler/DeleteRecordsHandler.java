@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
 import org.apache.kafka.common.message.DeleteRecordsResponseData;
@@ -26,6 +27,8 @@ import org.apache.kafka.common.protocol.Errors;
 final class DeleteRecordsHandler {
     private static final long HIGH_WATERMARK = -1;
     private static final long UNKNOWN = -1;
+    /** Kafka answers a request without a timeout, too, unless it must wait for followers. */
+    private static final int MIN_TIMEOUT_MS = 1_000;
 
     private final OffsetService service;
     private final MetadataImages images;
@@ -58,7 +61,7 @@ final class DeleteRecordsHandler {
                 slots.add(new Slot(
                         answer,
                         permitted
-                                ? delete(known, partition)
+                                ? delete(known, partition, Math.max(request.timeoutMs(), MIN_TIMEOUT_MS))
                                 : refused(Fault.FORBIDDEN, "the client may not delete records of the topic")));
             }
             response.topics().add(answers);
@@ -82,7 +85,8 @@ final class DeleteRecordsHandler {
         return topics;
     }
 
-    private CompletableFuture<Result<Long>> delete(Optional<TopicImage> topic, DeleteRecordsPartition partition) {
+    private CompletableFuture<Result<Long>> delete(
+            Optional<TopicImage> topic, DeleteRecordsPartition partition, int timeoutMs) {
         if (topic.filter(TopicImage::internal).isPresent()) {
             return refused(Fault.INVALID_TOPIC, "records of internal topics cannot be deleted");
         }
@@ -93,7 +97,12 @@ final class DeleteRecordsHandler {
         if (partition.offset() < HIGH_WATERMARK) {
             return refused(Fault.OFFSET_OUT_OF_RANGE, "offset is negative");
         }
-        return service.deleteRecords(where.get(), partition.offset());
+        return service.deleteRecords(where.get(), partition.offset())
+                .copy()
+                .completeOnTimeout(
+                        new Result.Refused<>(Fault.OUTCOME_UNKNOWN, "the deletion was not confirmed in time"),
+                        timeoutMs,
+                        TimeUnit.MILLISECONDS);
     }
 
     private static CompletableFuture<Result<Long>> refused(Fault fault, String detail) {

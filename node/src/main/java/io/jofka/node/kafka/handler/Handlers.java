@@ -88,8 +88,7 @@ public final class Handlers {
         ProduceHandler produce = new ProduceHandler(
                 services.partitions().produce(),
                 services.images(),
-                services.node().clock(),
-                services.node().nodeId());
+                services.node().clock());
         FetchSessions sessions = new FetchSessions(
                 FetchSessions.room(Runtime.getRuntime().maxMemory()),
                 services.node().clock(),

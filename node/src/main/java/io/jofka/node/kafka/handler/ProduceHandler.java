@@ -45,11 +45,9 @@ final class ProduceHandler {
     private final ProduceService service;
     private final MetadataImages images;
     private final Clock clock;
-    private final int nodeId;
     private final BatchOrder order;
 
-    ProduceHandler(ProduceService service, MetadataImages images, Clock clock, int nodeId) {
-        this.nodeId = nodeId;
+    ProduceHandler(ProduceService service, MetadataImages images, Clock clock) {
         this.order = new BatchOrder(() ->
                 images.current().nodes().stream().filter(NodeImage::broker).count() > 1);
         this.service = service;
@@ -275,16 +273,6 @@ final class ProduceHandler {
                         () -> order.notStored(slot.partition(), slot.batches()));
     }
 
-    /** Only the leader can tell whether a producer may start with a sequence above 0: see {@link BatchOrder}. */
-    private boolean isGapAtAnotherNode(Slot slot) {
-        return slot.outcome().resultNow() instanceof ProduceOutcome.Refused refused
-                && refused.fault() == Fault.SEQUENCE_GAP
-                && slot.known()
-                        .flatMap(topic -> topic.partition(slot.partition()))
-                        .filter(partition -> partition.leader() != nodeId)
-                        .isPresent();
-    }
-
     private HandlerReply answer(ProduceRequestData request, RequestContext call, List<Slot> slots) {
         ProduceResponseBuilder answer = new ProduceResponseBuilder(
                 call.version(), request, call.client().listener());
@@ -293,11 +281,7 @@ final class ProduceHandler {
                 notStored(slot);
                 slot.target().ifPresent(target -> order.reported(target, slot.batches()));
             }
-            answer.add(
-                    isGapAtAnotherNode(slot)
-                            ? slot.with(refused(Fault.NOT_LEADER, "send the batch to the leader"))
-                            : slot,
-                    images);
+            answer.add(slot, images);
         }
         if (request.acks() != 0) {
             return new HandlerReply.Now(answer.response());

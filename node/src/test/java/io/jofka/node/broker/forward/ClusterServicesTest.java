@@ -165,6 +165,21 @@ final class ClusterServicesTest {
                 .join();
     }
 
+    /** A gap would be fatal for the client, and only the leader lets it continue on a topic that was created again. */
+    @Test
+    void aPipelinedBatchThatMeetsAGapAtTheNextLeaderIsLeftToItsClient() {
+        images.leaders(1);
+        images.whenWaitedFor(() -> images.leaders(2));
+        here.outcomes.addAll(List.of(NOT_LEADER, NOT_LEADER));
+        there.outcomes.add(new ProduceOutcome.Refused(Fault.SEQUENCE_GAP, "expected 0"));
+        ProduceOptions options = ProduceOptions.pipelined(Acks.ALL, 5_000, Optional.empty(), Optional.empty());
+        assertThat(
+                fault(node.produce()
+                        .produce(LedByTwo.partition(0), batch(4711), options)
+                        .join()),
+                is(Fault.UNKNOWN_PRODUCER_ID));
+    }
+
     @Test
     void whatIsLedHereStaysHere() {
         images.leaders(1);
