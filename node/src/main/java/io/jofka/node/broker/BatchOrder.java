@@ -13,15 +13,15 @@ import java.util.function.BooleanSupplier;
 /**
  * Decides whether a producer that a partition does not know may start with a sequence above 0, as it does after its topic
  * was deleted and created again (KIP-360). The risk is that the batch overtakes an earlier one, which could then never be
- * stored. A single broker sees every batch, and remembers those that it did not store. With several brokers, an earlier
- * batch may be on its way to any of them, so only a retry is stored.
+ * stored. So the first attempt is stored only by a single broker that has answered all earlier requests of the connection,
+ * and has not rejected the previous batch. Otherwise it is held up, and the producer's retry is stored.
  *
  * <p>Only for producers that send their batches in order and retry the oldest one first, as Kafka clients do.
  * Thread-safe.
  */
 public final class BatchOrder {
     /** Of each kind; an entry takes about 120 bytes. */
-    private static final int MAX_ENTRIES = 10_000;
+    private static final int MAX_ENTRIES = 50_000;
 
     /** In the place of a topic id: the next batch may find another topic of the same name, or the first one. */
     private static final UUID ANY_TOPIC = new UUID(0, 0);
@@ -37,11 +37,24 @@ public final class BatchOrder {
         }
     }
 
+    /** How a batch reaches the leader's queue. */
+    public enum Arrival {
+        /** Directly, and all earlier requests of its connection are answered. */
+        ALONE,
+        /** Directly, behind requests of its connection that are not answered yet. */
+        PIPELINED,
+        /** After a wait or as a retry of the node, and so in any order. */
+        DELAYED
+    }
+
+    /** The check of one attempt to store a batch. */
+    public record Check(BatchOrder order, Arrival arrival) {}
+
     private final BooleanSupplier severalBrokers;
     /** When each batch was last not stored, oldest first. */
     private final SequencedMap<End, Long> missing = new LinkedHashMap<>();
-    /** When the producer last got an error for each batch, oldest first. */
-    private final SequencedMap<End, Long> reported = new LinkedHashMap<>();
+    /** When each batch that arrived directly was last held up, oldest first. */
+    private final SequencedMap<End, Long> held = new LinkedHashMap<>();
     /** Counts the entries of both kinds; it is their time. */
     private long events;
 
@@ -77,22 +90,26 @@ public final class BatchOrder {
         }
     }
 
-    /** Notes that the producer gets an error for the batch: if it arrives again, it is a retry. */
-    public void reported(TopicPartition partition, ByteBuffer batch) {
-        header(batch)
-                .filter(BatchHeader::hasProducerId)
-                .ifPresent(header -> add(reported, new End(partition.topicId(), partition.partition(), header)));
-    }
-
     /**
-     * Whether the producer has no earlier batch that still needs to be stored. A retry follows that of the earlier batch,
-     * so it is held up only if that has failed again, in the same topic. Otherwise the producer has given it up.
+     * Whether the producer has no earlier batch that still needs to be stored; if it may have one, the caller holds the batch
+     * up. A retry follows that of the earlier batch, so it is held up only if that has failed again, in the same topic.
+     * Otherwise the producer has given it up.
      */
-    synchronized boolean isOldest(TopicPartition partition, BatchHeader batch) {
-        Long lastError = reported.get(new End(partition.topicId(), partition.partition(), batch));
-        return lastError == null
-                ? !severalBrokers.getAsBoolean() && previousFailure(ANY_TOPIC, partition, batch) == 0
-                : previousFailure(partition.topicId(), partition, batch) < lastError;
+    synchronized boolean admits(TopicPartition partition, BatchHeader batch, Arrival arrival) {
+        if (arrival == Arrival.DELAYED) {
+            return false;
+        }
+        End end = new End(partition.topicId(), partition.partition(), batch);
+        Long lastHeld = held.get(end);
+        boolean oldest = lastHeld == null
+                ? arrival == Arrival.ALONE
+                        && !severalBrokers.getAsBoolean()
+                        && previousFailure(ANY_TOPIC, partition, batch) == 0
+                : previousFailure(partition.topicId(), partition, batch) < lastHeld;
+        if (!oldest) {
+            add(held, end);
+        }
+        return oldest;
     }
 
     /** When the batch before this one was last not stored, or 0. */

@@ -40,7 +40,7 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
         final long deadlineNanos;
         final @Nullable Marker marker;
         final @Nullable Transaction transaction;
-        final @Nullable BatchOrder order;
+        final BatchOrder.@Nullable Check order;
         private final FirstSequence firstSequence;
         final CompletableFuture<ProduceOutcome> future = new CompletableFuture<>();
 
@@ -70,7 +70,9 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
                     || machine.checksSequenceOf(first)) {
                 return Optional.of(firstSequence);
             }
-            return order.isOldest(leader.partition(), first) ? Optional.of(FirstSequence.ANY) : Optional.empty();
+            return order.order().admits(leader.partition(), first, order.arrival())
+                    ? Optional.of(FirstSequence.ANY)
+                    : Optional.empty();
         }
 
         LeaderEvent<LeaderCommand> proposal(long nowMs, FirstSequence first) {

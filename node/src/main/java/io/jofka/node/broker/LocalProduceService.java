@@ -44,7 +44,7 @@ final class LocalProduceService implements ProduceService {
     }
 
     private static void notStored(TopicPartition partition, ByteBuffer batches, ProduceOptions options) {
-        options.order().ifPresent(order -> order.notStored(partition, batches));
+        options.order().ifPresent(check -> check.order().notStored(partition, batches));
     }
 
     @Override
@@ -65,7 +65,7 @@ final class LocalProduceService implements ProduceService {
                         return refused(new ProduceOutcome.Refused(
                                 Fault.LEADER_NOT_AVAILABLE, "The partition did not open in time."));
                     }
-                    return produce(later, batches, options, deadlineNanos);
+                    return produce(later, batches, options.delayed(options.timeoutMs()), deadlineNanos);
                 });
         };
     }
@@ -113,9 +113,9 @@ final class LocalProduceService implements ProduceService {
             int bytes,
             List<BatchHeader> headers) {
         count(outcome, bytes, headers);
-        BatchOrder order = options.order().orElse(null);
-        if (order != null && !(outcome instanceof ProduceOutcome.Appended)) {
-            order.notStored(leader.partition(), headers.getFirst());
+        BatchOrder.Check check = options.order().orElse(null);
+        if (check != null && !(outcome instanceof ProduceOutcome.Appended)) {
+            check.order().notStored(leader.partition(), headers.getFirst());
         }
     }
 

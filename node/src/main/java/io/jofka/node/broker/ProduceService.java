@@ -46,7 +46,7 @@ public interface ProduceService {
             boolean trusted,
             Optional<Transaction> transaction,
             FirstSequence first,
-            Optional<BatchOrder> order) {
+            Optional<BatchOrder.Check> order) {
         public ProduceOptions(Acks acks, int timeoutMs, boolean trusted, Optional<Transaction> transaction) {
             this(acks, timeoutMs, trusted, transaction, FirstSequence.ANY_IF_FORGOTTEN, Optional.empty());
         }
@@ -57,8 +57,19 @@ public interface ProduceService {
 
         /** For clients that build their batches themselves, and may have several in flight. */
         public static ProduceOptions pipelined(
-                Acks acks, int timeoutMs, Optional<Transaction> transaction, Optional<BatchOrder> order) {
+                Acks acks, int timeoutMs, Optional<Transaction> transaction, Optional<BatchOrder.Check> order) {
             return new ProduceOptions(acks, timeoutMs, false, transaction, FirstSequence.ZERO, order);
+        }
+
+        /** For an attempt that does not directly follow the arrival of the batches. */
+        public ProduceOptions delayed(int leftMs) {
+            return new ProduceOptions(
+                    acks,
+                    leftMs,
+                    trusted,
+                    transaction,
+                    first,
+                    order.map(check -> new BatchOrder.Check(check.order(), BatchOrder.Arrival.DELAYED)));
         }
     }
 

@@ -221,7 +221,12 @@ final class Connection implements Runnable, ClientConnection {
                     shared.clock().nanos());
             String clientId = header.clientId();
             RequestContext call = new RequestContext(
-                    api.key(), version, header.correlationId(), clientId == null ? "" : clientId, this);
+                    api.key(),
+                    version,
+                    header.correlationId(),
+                    clientId == null ? "" : clientId,
+                    this,
+                    outbox.isWaiting());
             throttle.begin(call.clientId(), sasl.login() != null);
             HandlerReply reply = answer(api, decoded, call, frame);
             if (reply instanceof HandlerReply.Blocked(Supplier<HandlerReply> rest)) {

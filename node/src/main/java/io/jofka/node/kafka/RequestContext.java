@@ -3,8 +3,14 @@ package io.jofka.node.kafka;
 import io.jofka.node.access.ResourceType;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** Properties of a request besides its body. {@code clientId} is empty if the client sent none. */
-public record RequestContext(ApiKeys api, short version, int correlationId, String clientId, ClientConnection client) {
+/**
+ * Properties of a request besides its body.
+ *
+ * @param clientId empty if the client sent none
+ * @param pipelined whether an earlier request of the connection is still being carried out
+ */
+public record RequestContext(
+        ApiKeys api, short version, int correlationId, String clientId, ClientConnection client, boolean pipelined) {
     /** Whether the client may use a resource in this request. A denial is reported. */
     public boolean permits(ResourceType type, String name) {
         return client.access().permits(api, type, name);

@@ -255,6 +255,24 @@ final class ResponseWriter {
         }
     }
 
+    /** Whether a queued response is not ready yet. */
+    boolean isWaiting() {
+        if (due.get() == 0) {
+            return false;
+        }
+        lock.lock();
+        try {
+            for (Due answer : queue) {
+                if (!answer.reply().isDone()) {
+                    return true;
+                }
+            }
+            return false;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private @Nullable Due pollReady() {
         lock.lock();
         try {

@@ -126,11 +126,7 @@ public final class LeaderMachine<T> {
     public boolean checksSequenceOf(BatchHeader batch) {
         ProducerEntry known = plan.producer(batch.producerId(), producers);
         return admissions.has(batch)
-                || (known != null && (known.hasSequence() || known.epoch() != batch.producerEpoch() || isWhole()));
-    }
-
-    private boolean isWhole() {
-        return logStart == 0 && !producers.isForgetful();
+                || (known != null && (known.hasSequence() || known.epoch() != batch.producerEpoch()));
     }
 
     /** Whether the high watermark waits for nothing but this node's flush. */
@@ -218,7 +214,7 @@ public final class LeaderMachine<T> {
             return;
         }
         ProducerEntry known = plan.producer(first.producerId(), producers);
-        switch (SequenceCheck.of(known, first, isWhole(), e.first())) {
+        switch (SequenceCheck.of(known, first, logStart == 0 && !producers.isForgetful(), e.first())) {
             case SequenceCheck.Refused r -> refuse(e.ticket(), r.fault(), r.detail(), effects);
             case SequenceCheck.Duplicate d -> duplicate(e, d.original(), effects);
             case SequenceCheck.InSequence s -> proposeNext(e, known, admitted, effects);

@@ -30,9 +30,9 @@ sealed interface SequenceCheck {
      * @param whole whether every producer that ever wrote to the partition is known
      */
     static SequenceCheck of(@Nullable ProducerEntry known, BatchHeader header, boolean whole, FirstSequence start) {
-        boolean forgotten = !whole && start != FirstSequence.ZERO;
+        boolean any = start == FirstSequence.ANY || (start == FirstSequence.ANY_IF_FORGOTTEN && !whole);
         if (known == null) {
-            return forgotten || start == FirstSequence.ANY || header.baseSequence() == 0
+            return any || header.baseSequence() == 0
                     ? IN_SEQUENCE
                     : new Refused(
                             Fault.SEQUENCE_GAP,
@@ -58,7 +58,7 @@ sealed interface SequenceCheck {
                             "Producer " + header.producerId() + " started epoch " + header.producerEpoch()
                                     + " with sequence " + first + "; expected 0.");
         }
-        if (forgotten && !known.hasSequence()) {
+        if (any && !known.hasSequence()) {
             return IN_SEQUENCE;
         }
         int expected = after(known.lastSequence());

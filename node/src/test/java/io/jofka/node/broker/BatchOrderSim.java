@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThan;
 
 import io.jofka.api.batch.BatchHeader;
+import io.jofka.node.broker.BatchOrder.Arrival;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.sim.Seeds;
 import java.nio.ByteBuffer;
@@ -69,14 +70,18 @@ final class BatchOrderSim {
             }
         }
 
+        private Arrival arrival() {
+            return Arrival.values()[random.nextInt(Arrival.values().length)];
+        }
+
         /** Whether the leader stores the batch. */
         private boolean stores(int sequence) {
             ByteBuffer batch = Batches.producer(7, 0, sequence, 0, "v");
-            if (random.nextInt(3) == 0 && (sequence == 0 || order.isOldest(PARTITION, BatchHeader.read(batch, 0)))) {
+            if (random.nextInt(3) == 0
+                    && (sequence == 0 || order.admits(PARTITION, BatchHeader.read(batch, 0), arrival()))) {
                 return true;
             }
             order.notStored(PARTITION, batch);
-            order.reported(PARTITION, batch);
             errors.add(sequence);
             return false;
         }

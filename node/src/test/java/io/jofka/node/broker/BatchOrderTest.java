@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.oneOf;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.BatchOrder.Arrival;
 import io.jofka.node.broker.ProduceService.Acks;
 import io.jofka.node.broker.ProduceService.ProduceOptions;
 import io.jofka.node.broker.ProduceService.Transaction;
@@ -50,10 +51,14 @@ final class BatchOrderTest {
     }
 
     private String send(TopicPartition partition, ByteBuffer batch) {
-        return send(partition, batch, Optional.of(order));
+        return send(partition, batch, checked(Arrival.ALONE));
     }
 
-    private String send(TopicPartition partition, ByteBuffer batch, Optional<BatchOrder> checked) {
+    private Optional<BatchOrder.Check> checked(Arrival arrival) {
+        return Optional.of(new BatchOrder.Check(order, arrival));
+    }
+
+    private String send(TopicPartition partition, ByteBuffer batch, Optional<BatchOrder.Check> checked) {
         ProduceOptions options = ProduceOptions.pipelined(Acks.ALL, 10_000, Optional.empty(), checked);
         return name(kit.broker
                 .produce()
@@ -105,13 +110,12 @@ final class BatchOrderTest {
     void batchThatTheProducerGaveUpCostsTheNextOneARetry() {
         order.notStored(created, batch(5));
         assertThat(send(created, batch(6)), is(HELD_BACK));
-        order.reported(created, batch(6));
         assertThat(send(created, batch(6)), is(STORED));
     }
 
     @Test
     void aRetryWaitsForAnEarlierBatchThatFailedAgain() {
-        order.reported(created, batch(6));
+        assertThat(send(created, batch(6), checked(Arrival.PIPELINED)), is(HELD_BACK));
         order.notStored(created, batch(5));
         assertThat(send(created, batch(6)), is(HELD_BACK));
     }
@@ -146,7 +150,24 @@ final class BatchOrderTest {
                         created,
                         Batches.transactional(7, (short) 0, sequence, kit.now(), List.of("v")),
                         ProduceOptions.pipelined(
-                                Acks.ALL, timeoutMs, Optional.of(new Transaction("t", false)), Optional.of(order)));
+                                Acks.ALL,
+                                timeoutMs,
+                                Optional.of(new Transaction("t", false)),
+                                checked(Arrival.PIPELINED)));
+    }
+
+    @Test
+    void batchBehindAnUnansweredRequestCostsARetry() {
+        assertThat(send(created, batch(6), checked(Arrival.PIPELINED)), is(HELD_BACK));
+        assertThat(send(created, batch(6), checked(Arrival.PIPELINED)), is(STORED));
+    }
+
+    @Test
+    void attemptsOfTheNodeItselfAreNeitherStoredNorCounted() {
+        assertThat(send(created, batch(6), checked(Arrival.DELAYED)), is(HELD_BACK));
+        assertThat(send(created, batch(6), checked(Arrival.PIPELINED)), is(HELD_BACK));
+        assertThat(send(created, batch(6), checked(Arrival.DELAYED)), is(HELD_BACK));
+        assertThat(send(created, batch(6), checked(Arrival.PIPELINED)), is(STORED));
     }
 
     @Test
@@ -160,7 +181,6 @@ final class BatchOrderTest {
     void failureInAnotherTopicCostsOnlyOneRetry() {
         order.notStored(other, batch(5));
         assertThat(send(created, batch(6)), is(HELD_BACK));
-        order.reported(created, batch(6));
         assertThat(send(created, batch(6)), is(STORED));
     }
 
@@ -168,10 +188,7 @@ final class BatchOrderTest {
     void onlyARetryIsStoredWhereAnotherBrokerMayHaveAnEarlierBatch() {
         order = new BatchOrder(() -> true);
         assertThat(send(created, batch(6)), is(HELD_BACK));
-        assertThat("an attempt of the node itself proves nothing", send(created, batch(6)), is(HELD_BACK));
-        order.reported(other, batch(6));
-        assertThat("nor does an error for another topic", send(created, batch(6)), is(HELD_BACK));
-        order.reported(created, batch(6));
+        assertThat("an attempt in another topic proves nothing", send(other, batch(6)), is(HELD_BACK));
         assertThat(send(created, batch(6)), is(STORED));
     }
 }

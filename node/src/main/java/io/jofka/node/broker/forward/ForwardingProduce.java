@@ -66,7 +66,7 @@ final class ForwardingProduce implements ProduceService {
             TopicPartition partition, ByteBuffer batches, ProduceOptions options) {
         if (!leaders.isSelf(leaders.of(partition))) {
             // this node may be the leader by the time that the producer's next batch arrives
-            options.order().ifPresent(order -> order.notStored(partition, batches));
+            options.order().ifPresent(check -> check.order().notStored(partition, batches));
             if (isForLeaderOnly(options)) {
                 return CompletableFuture.completedFuture(FOR_LEADER_ONLY);
             }
@@ -243,8 +243,7 @@ final class ForwardingProduce implements ProduceService {
 
     private ProduceOutcome attempt(
             int leader, TopicPartition partition, ByteBuffer batches, ProduceOptions options, int leftMs) {
-        ProduceOptions left = new ProduceOptions(
-                options.acks(), leftMs, options.trusted(), options.transaction(), options.first(), options.order());
+        ProduceOptions left = options.delayed(leftMs);
         int afterwardsMs = isRepeatable(batches) ? LeaderCall.REPLACED_MS : REPLACED_UNREPEATABLE_MS;
         try {
             if (leaders.isSelf(leader)) {

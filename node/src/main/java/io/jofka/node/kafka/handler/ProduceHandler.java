@@ -5,6 +5,7 @@ import io.jofka.api.batch.Compression;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.broker.BatchOrder;
+import io.jofka.node.broker.BatchOrder.Arrival;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceService;
 import io.jofka.node.broker.ProduceService.Acks;
@@ -230,7 +231,10 @@ final class ProduceHandler {
                         timeoutMs,
                         Optional.ofNullable(transactionalId).map(id -> new Transaction(id, adds)),
                         // such a producer starts each transaction with sequence 0
-                        adds && isTransactional(batches) ? Optional.empty() : Optional.of(order)));
+                        adds && isTransactional(batches)
+                                ? Optional.empty()
+                                : Optional.of(new BatchOrder.Check(
+                                        order, call.pipelined() ? Arrival.PIPELINED : Arrival.ALONE))));
     }
 
     private static ByteBuffer batches(PartitionProduceData data) {
@@ -279,7 +283,6 @@ final class ProduceHandler {
         for (Slot slot : slots) {
             if (slot.hasFailed()) {
                 notStored(slot);
-                slot.target().ifPresent(target -> order.reported(target, slot.batches()));
             }
             answer.add(slot, images);
         }
