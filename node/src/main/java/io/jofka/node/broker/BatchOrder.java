@@ -14,28 +14,31 @@ import java.util.function.BooleanSupplier;
  * Decides whether a producer that a partition does not know may start with a sequence above 0, as it does after its topic
  * was deleted and created again (KIP-360). The risk is that the batch overtakes an earlier one, which could then never be
  * stored. So the first attempt is stored only by a single broker that has answered all earlier requests of the connection,
- * and has not rejected the previous batch. Otherwise it is held up, and the producer's retry is stored.
+ * and has not rejected the previous batch. Otherwise it is held up, and the producer's retry is stored. Requests have an
+ * order only within their connection: those of one that the producer has closed may arrive at any later time.
  *
  * <p>Only for producers that send their batches in order and retry the oldest one first, as Kafka clients do.
  * Thread-safe.
  */
 public final class BatchOrder {
-    /** Of each kind; an entry takes about 120 bytes. */
+    /** Of each kind; an entry takes about 150 bytes. */
     private static final int MAX_ENTRIES = 50_000;
 
     /** In the place of a topic id: the next batch may find another topic of the same name, or the first one. */
     private static final UUID ANY_TOPIC = new UUID(0, 0);
+
+    private static final long ANY_CONNECTION = Long.MIN_VALUE;
 
     /** Where a batch ends. */
     private record End(UUID topic, int partition, long producerId, short epoch, int lastSequence) {
         End(UUID topic, int partition, BatchHeader batch, int lastSequence) {
             this(topic, partition, batch.producerId(), batch.producerEpoch(), lastSequence);
         }
-
-        End(UUID topic, int partition, BatchHeader batch) {
-            this(topic, partition, batch, batch.lastSequence());
-        }
     }
+
+    private record Failure(End batch, long connection) {}
+
+    private record Hold(long connection, long time) {}
 
     /** How a batch reaches the leader's queue. */
     public enum Arrival {
@@ -47,74 +50,92 @@ public final class BatchOrder {
         DELAYED
     }
 
-    /** The check of one attempt to store a batch. */
-    public record Check(BatchOrder order, Arrival arrival) {}
+    /**
+     * The check of one attempt to store a batch.
+     *
+     * @param connection when its connection was opened, by the monotonic clock
+     */
+    public record Check(BatchOrder order, long connection, Arrival arrival) {
+        /** Notes a batch for a topic or partition that does not exist; the bytes need not be valid. */
+        public void notStored(int partition, ByteBuffer batch) {
+            notStored(new TopicPartition(ANY_TOPIC, partition), batch);
+        }
+
+        /** Notes a batch that was rejected or is held up; the bytes need not be valid. */
+        public void notStored(TopicPartition partition, ByteBuffer batch) {
+            header(batch).ifPresent(header -> notStored(partition, header));
+        }
+
+        void notStored(TopicPartition partition, BatchHeader batch) {
+            if (batch.hasProducerId()) {
+                order.failed(partition, batch, connection);
+            }
+        }
+
+        /** Whether the producer has no earlier batch that still needs to be stored. If not, the caller holds the batch up. */
+        boolean admits(TopicPartition partition, BatchHeader batch) {
+            return arrival != Arrival.DELAYED && order.admits(partition, batch, connection, arrival == Arrival.ALONE);
+        }
+
+        Check delayed() {
+            return new Check(order, connection, Arrival.DELAYED);
+        }
+    }
 
     private final BooleanSupplier severalBrokers;
     /** When each batch was last not stored, oldest first. */
-    private final SequencedMap<End, Long> missing = new LinkedHashMap<>();
-    /** When each batch that arrived directly was last held up, oldest first. */
-    private final SequencedMap<End, Long> held = new LinkedHashMap<>();
-    /** Counts the entries of both kinds; it is their time. */
+    private final SequencedMap<Failure, Long> failures = new LinkedHashMap<>();
+    /** Where and when each batch that arrived directly was last held up, oldest first. */
+    private final SequencedMap<End, Hold> held = new LinkedHashMap<>();
+    /** Counts failures and holds; it is their time. */
     private long events;
 
     public BatchOrder(BooleanSupplier severalBrokers) {
         this.severalBrokers = severalBrokers;
     }
 
-    /** Notes a batch for a topic or partition that does not exist; the bytes need not be valid. */
-    public void notStored(int partition, ByteBuffer batch) {
-        header(batch).ifPresent(header -> note(ANY_TOPIC, partition, header));
+    private synchronized void failed(TopicPartition partition, BatchHeader batch, long connection) {
+        End anywhere = new End(ANY_TOPIC, partition.partition(), batch, batch.lastSequence());
+        End here = new End(partition.topicId(), partition.partition(), batch, batch.lastSequence());
+        events++;
+        add(failures, new Failure(anywhere, ANY_CONNECTION), events);
+        add(failures, new Failure(anywhere, connection), events);
+        add(failures, new Failure(here, connection), events);
     }
 
-    /** Notes a batch that was rejected or is held up; the bytes need not be valid. */
-    public void notStored(TopicPartition partition, ByteBuffer batch) {
-        header(batch).ifPresent(header -> notStored(partition, header));
-    }
-
-    void notStored(TopicPartition partition, BatchHeader batch) {
-        note(ANY_TOPIC, partition.partition(), batch);
-        note(partition.topicId(), partition.partition(), batch);
-    }
-
-    private void note(UUID topic, int partition, BatchHeader batch) {
-        if (batch.hasProducerId()) {
-            add(missing, new End(topic, partition, batch));
-        }
-    }
-
-    private synchronized void add(SequencedMap<End, Long> entries, End batch) {
-        entries.putLast(batch, ++events);
+    private static <K, V> void add(SequencedMap<K, V> entries, K key, V value) {
+        entries.putLast(key, value);
         if (entries.size() > MAX_ENTRIES) {
             entries.pollFirstEntry();
         }
     }
 
-    /**
-     * Whether the producer has no earlier batch that still needs to be stored; if it may have one, the caller holds the batch
-     * up. A retry follows that of the earlier batch, so it is held up only if that has failed again, in the same topic.
-     * Otherwise the producer has given it up.
-     */
-    synchronized boolean admits(TopicPartition partition, BatchHeader batch, Arrival arrival) {
-        if (arrival == Arrival.DELAYED) {
-            return false;
+    private synchronized boolean admits(TopicPartition partition, BatchHeader batch, long connection, boolean alone) {
+        End end = new End(partition.topicId(), partition.partition(), batch, batch.lastSequence());
+        Hold hold = held.get(end);
+        boolean oldest;
+        if (hold != null && hold.connection() == connection) {
+            // a retry follows that of the previous batch, unless the producer has given that one up
+            oldest = previousFailure(partition.topicId(), partition, batch, connection) < hold.time();
+        } else if (!alone || previousFailure(ANY_TOPIC, partition, batch, connection) > 0) {
+            oldest = false;
+        } else if (hold != null) {
+            // on a newer connection, a producer starts again with its oldest batch
+            oldest = connection - hold.connection() > 0;
+        } else {
+            oldest =
+                    !severalBrokers.getAsBoolean() && previousFailure(ANY_TOPIC, partition, batch, ANY_CONNECTION) == 0;
         }
-        End end = new End(partition.topicId(), partition.partition(), batch);
-        Long lastHeld = held.get(end);
-        boolean oldest = lastHeld == null
-                ? arrival == Arrival.ALONE
-                        && !severalBrokers.getAsBoolean()
-                        && previousFailure(ANY_TOPIC, partition, batch) == 0
-                : previousFailure(partition.topicId(), partition, batch) < lastHeld;
         if (!oldest) {
-            add(held, end);
+            add(held, end, new Hold(connection, ++events));
         }
         return oldest;
     }
 
     /** When the batch before this one was last not stored, or 0. */
-    private long previousFailure(UUID topic, TopicPartition partition, BatchHeader batch) {
-        return missing.getOrDefault(new End(topic, partition.partition(), batch, batch.baseSequence() - 1), 0L);
+    private long previousFailure(UUID topic, TopicPartition partition, BatchHeader batch, long connection) {
+        End previous = new End(topic, partition.partition(), batch, batch.baseSequence() - 1);
+        return failures.getOrDefault(new Failure(previous, connection), 0L);
     }
 
     private static Optional<BatchHeader> header(ByteBuffer batch) {

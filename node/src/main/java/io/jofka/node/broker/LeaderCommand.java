@@ -70,9 +70,7 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
                     || machine.checksSequenceOf(first)) {
                 return Optional.of(firstSequence);
             }
-            return order.order().admits(leader.partition(), first, order.arrival())
-                    ? Optional.of(FirstSequence.ANY)
-                    : Optional.empty();
+            return order.admits(leader.partition(), first) ? Optional.of(FirstSequence.ANY) : Optional.empty();
         }
 
         LeaderEvent<LeaderCommand> proposal(long nowMs, FirstSequence first) {

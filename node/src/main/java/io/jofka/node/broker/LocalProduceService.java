@@ -44,7 +44,7 @@ final class LocalProduceService implements ProduceService {
     }
 
     private static void notStored(TopicPartition partition, ByteBuffer batches, ProduceOptions options) {
-        options.order().ifPresent(check -> check.order().notStored(partition, batches));
+        options.order().ifPresent(check -> check.notStored(partition, batches));
     }
 
     @Override
@@ -115,7 +115,7 @@ final class LocalProduceService implements ProduceService {
         count(outcome, bytes, headers);
         BatchOrder.Check check = options.order().orElse(null);
         if (check != null && !(outcome instanceof ProduceOutcome.Appended)) {
-            check.order().notStored(leader.partition(), headers.getFirst());
+            check.notStored(leader.partition(), headers.getFirst());
         }
     }
 

@@ -63,13 +63,7 @@ public interface ProduceService {
 
         /** For an attempt that does not directly follow the arrival of the batches. */
         public ProduceOptions delayed(int leftMs) {
-            return new ProduceOptions(
-                    acks,
-                    leftMs,
-                    trusted,
-                    transaction,
-                    first,
-                    order.map(check -> new BatchOrder.Check(check.order(), BatchOrder.Arrival.DELAYED)));
+            return new ProduceOptions(acks, leftMs, trusted, transaction, first, order.map(BatchOrder.Check::delayed));
         }
     }
 

@@ -34,6 +34,8 @@ final class BatchOrderTest {
     private final BrokerKit kit = new BrokerKit(new SimulatedDisk(), images);
     private BatchOrder order = new BatchOrder(() -> false);
 
+    private long connection = 1;
+
     private TopicPartition topic(String name) {
         List<Integer> replicas = List.of(BrokerKit.NODE);
         PartitionImage partition = new PartitionImage(0, replicas, replicas, List.of(), BrokerKit.NODE, 0, 1);
@@ -55,7 +57,7 @@ final class BatchOrderTest {
     }
 
     private Optional<BatchOrder.Check> checked(Arrival arrival) {
-        return Optional.of(new BatchOrder.Check(order, arrival));
+        return Optional.of(new BatchOrder.Check(order, connection, arrival));
     }
 
     private String send(TopicPartition partition, ByteBuffer batch, Optional<BatchOrder.Check> checked) {
@@ -108,7 +110,7 @@ final class BatchOrderTest {
 
     @Test
     void batchThatTheProducerGaveUpCostsTheNextOneARetry() {
-        order.notStored(created, batch(5));
+        checked(Arrival.ALONE).orElseThrow().notStored(created, batch(5));
         assertThat(send(created, batch(6)), is(HELD_BACK));
         assertThat(send(created, batch(6)), is(STORED));
     }
@@ -116,7 +118,7 @@ final class BatchOrderTest {
     @Test
     void aRetryWaitsForAnEarlierBatchThatFailedAgain() {
         assertThat(send(created, batch(6), checked(Arrival.PIPELINED)), is(HELD_BACK));
-        order.notStored(created, batch(5));
+        checked(Arrival.ALONE).orElseThrow().notStored(created, batch(5));
         assertThat(send(created, batch(6)), is(HELD_BACK));
     }
 
@@ -171,6 +173,25 @@ final class BatchOrderTest {
     }
 
     @Test
+    void aLateCopyOnAClosedConnectionDoesNotMakeABatchARetry() {
+        order = new BatchOrder(() -> true);
+        connection = 2;
+        assertThat(send(created, batch(5)), is(HELD_BACK));
+        connection = 1;
+        assertThat(send(created, batch(6)), is(HELD_BACK));
+        connection = 2;
+        assertThat(send(created, batch(6)), is(HELD_BACK));
+    }
+
+    @Test
+    void producerThatReconnectsForEachAttemptContinues() {
+        order = new BatchOrder(() -> true);
+        assertThat(send(created, batch(5)), is(HELD_BACK));
+        connection++;
+        assertThat(send(created, batch(5)), is(STORED));
+    }
+
+    @Test
     void batchForAnotherTopicDoesNotStandInForTheMissingOne() {
         assertThat(send(new TopicPartition(new UUID(9, 9), 0), batch(5)), is(Fault.UNKNOWN_TOPIC_OR_PARTITION.name()));
         assertThat(send(other, batch(5)), is(STORED));
@@ -179,7 +200,7 @@ final class BatchOrderTest {
 
     @Test
     void failureInAnotherTopicCostsOnlyOneRetry() {
-        order.notStored(other, batch(5));
+        checked(Arrival.ALONE).orElseThrow().notStored(other, batch(5));
         assertThat(send(created, batch(6)), is(HELD_BACK));
         assertThat(send(created, batch(6)), is(STORED));
     }

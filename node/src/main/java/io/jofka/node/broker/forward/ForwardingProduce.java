@@ -66,7 +66,7 @@ final class ForwardingProduce implements ProduceService {
             TopicPartition partition, ByteBuffer batches, ProduceOptions options) {
         if (!leaders.isSelf(leaders.of(partition))) {
             // this node may be the leader by the time that the producer's next batch arrives
-            options.order().ifPresent(check -> check.order().notStored(partition, batches));
+            options.order().ifPresent(check -> check.notStored(partition, batches));
             if (isForLeaderOnly(options)) {
                 return CompletableFuture.completedFuture(FOR_LEADER_ONLY);
             }

@@ -113,7 +113,7 @@ final class ProduceHandler {
                         : refused(Fault.FORBIDDEN, "the client may not write to the topic");
                 Slot slot = new Slot(topicIndex, topic, known, partition, outcome);
                 if (slot.hasFailed()) {
-                    notStored(slot);
+                    notStored(slot, check(call));
                 }
                 full |= slot.isFull();
                 slots.add(slot);
@@ -231,10 +231,7 @@ final class ProduceHandler {
                         timeoutMs,
                         Optional.ofNullable(transactionalId).map(id -> new Transaction(id, adds)),
                         // such a producer starts each transaction with sequence 0
-                        adds && isTransactional(batches)
-                                ? Optional.empty()
-                                : Optional.of(new BatchOrder.Check(
-                                        order, call.pipelined() ? Arrival.PIPELINED : Arrival.ALONE))));
+                        adds && isTransactional(batches) ? Optional.empty() : Optional.of(check(call))));
     }
 
     private static ByteBuffer batches(PartitionProduceData data) {
@@ -270,11 +267,16 @@ final class ProduceHandler {
         return CompletableFuture.completedFuture(new ProduceOutcome.Refused(fault, detail));
     }
 
-    private void notStored(Slot slot) {
+    private BatchOrder.Check check(RequestContext call) {
+        return new BatchOrder.Check(
+                order, call.client().openedNanos(), call.pipelined() ? Arrival.PIPELINED : Arrival.ALONE);
+    }
+
+    private static void notStored(Slot slot, BatchOrder.Check check) {
         slot.target()
                 .ifPresentOrElse(
-                        target -> order.notStored(target, slot.batches()),
-                        () -> order.notStored(slot.partition(), slot.batches()));
+                        target -> check.notStored(target, slot.batches()),
+                        () -> check.notStored(slot.partition(), slot.batches()));
     }
 
     private HandlerReply answer(ProduceRequestData request, RequestContext call, List<Slot> slots) {
@@ -282,7 +284,7 @@ final class ProduceHandler {
                 call.version(), request, call.client().listener());
         for (Slot slot : slots) {
             if (slot.hasFailed()) {
-                notStored(slot);
+                notStored(slot, check(call));
             }
             answer.add(slot, images);
         }
