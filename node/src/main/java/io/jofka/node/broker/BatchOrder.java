@@ -58,7 +58,9 @@ public final class BatchOrder {
     public record Check(BatchOrder order, long connection, Arrival arrival) {
         /** Notes a batch for a topic or partition that does not exist; the bytes need not be valid. */
         public void notStored(int partition, ByteBuffer batch) {
-            notStored(new TopicPartition(ANY_TOPIC, partition), batch);
+            if (partition >= 0) {
+                notStored(new TopicPartition(ANY_TOPIC, partition), batch);
+            }
         }
 
         /** Notes a batch that was rejected or is held up; the bytes need not be valid. */
