@@ -213,5 +213,6 @@ test('watch a stream-processing application, and look up a row by keyboard', asy
   await expect(page.getByText('No row for “nobody”')).toBeVisible();
   await expect(page.getByRole('searchbox', { name: 'Key in count' })).toBeFocused();
   await stop();
-  await expect(page.getByText(/No member of a stream-processing application/)).toBeVisible();
+  // the page and its rows are polled separately, and each reports the error
+  await expect(page.getByText(/No member of a stream-processing application/).first()).toBeVisible();
 });

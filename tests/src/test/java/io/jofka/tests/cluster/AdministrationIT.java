@@ -190,11 +190,15 @@ class AdministrationIT {
             Await.until(DEADLINE, "it has moved", () -> replicas(asked, "share").equals("4 2"));
             Rest.Answer begun = fourth.api().post("/nodes/4/decommission", "").orFail();
             assertThat(begun.status(), is(202));
+            // another node may not have applied the change yet
+            Map<String, String> afterChange = Map.of(
+                    "Jofka-Min-Metadata-Index",
+                    begun.header("jofka-metadata-index").orElseThrow());
             Await.until(
                     DEADLINE,
                     "node 4 holds nothing",
                     () -> api(asked)
-                            .get("/nodes/4/decommission")
+                            .get("/nodes/4/decommission", afterChange)
                             .orFail()
                             .json()
                             .path("state")
