@@ -2,13 +2,15 @@ package io.jofka.node.boot;
 
 import io.jofka.node.common.Clock;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.PartitionImage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Whether all replicas of this node have been in sync once since its start. A rolling restart can then continue with the
- * next node. Later lag changes nothing, and after a time limit the node counts as ready in any case. Thread-safe.
+ * Whether this node has been online with all its replicas in sync once since its start. New topics can then be placed
+ * on it, and a rolling restart can continue with the next node. Later lag changes nothing, and after a time limit the
+ * node counts as ready in any case. Thread-safe.
  */
 final class SyncCheck {
     private final int self;
@@ -34,9 +36,11 @@ final class SyncCheck {
     }
 
     private boolean isInSync(ClusterImage image) {
-        return image.topics().stream()
-                .flatMap(topic -> topic.partitions().stream())
-                .noneMatch(this::isBehind);
+        boolean isFenced = image.node(self).filter(NodeImage::fenced).isPresent();
+        return !isFenced
+                && image.topics().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .noneMatch(this::isBehind);
     }
 
     /** Replicas that are being moved here, and those without a leader to copy from, need not be in sync. */

@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.node.metadata.BareImage;
+import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.sim.SimulatedClock;
@@ -16,9 +17,15 @@ import org.junit.jupiter.api.Test;
 final class SyncCheckTest {
     private final SimulatedClock clock = new SimulatedClock();
     private List<PartitionImage> partitions = List.of();
-    private final SyncCheck check = new SyncCheck(1, () -> new Image(partitions), clock, 1_000);
+    private boolean fenced;
+    private final SyncCheck check = new SyncCheck(1, () -> new Image(partitions, fenced), clock, 1_000);
 
-    private record Image(List<PartitionImage> partitions) implements BareImage {
+    private record Image(List<PartitionImage> partitions, boolean fenced) implements BareImage {
+        @Override
+        public Collection<NodeImage> nodes() {
+            return List.of(new NodeImage(1, new UUID(0, 1), true, true, fenced, "", Map.of(), List.of()));
+        }
+
         @Override
         public long index() {
             return 1;
@@ -41,6 +48,14 @@ final class SyncCheckTest {
         partitions = List.of(partition(2, 1, 2));
         assertThat(check.isDone(), is(true));
         partitions = List.of(partition(2, 2));
+        assertThat(check.isDone(), is(true));
+    }
+
+    @Test
+    void aFencedNodeIsNotReadyAlthoughItHasNoReplicas() {
+        fenced = true;
+        assertThat(check.isDone(), is(false));
+        fenced = false;
         assertThat(check.isDone(), is(true));
     }
 
