@@ -1,5 +1,6 @@
 package io.jofka.streams.watch;
 
+import io.jofka.streams.engine.Counts;
 import io.jofka.streams.engine.Task;
 import io.jofka.streams.state.RowStore;
 import java.util.Map;
@@ -34,5 +35,10 @@ record TaskFigures(
                 task.counts().in(),
                 task.counts().out(),
                 task.counts().errors());
+    }
+
+    TaskFigures with(Counts counts) {
+        return new TaskFigures(
+                isLoaded, lags, rows, stateBytes, eventTime, late, counts.in(), counts.out(), counts.errors());
     }
 }

@@ -1,5 +1,6 @@
 package io.jofka.streams.watch;
 
+import io.jofka.streams.engine.Counts;
 import io.jofka.streams.engine.Task;
 import io.jofka.streams.state.RowStore;
 import java.time.Duration;
@@ -14,7 +15,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One run of a task, as others see it. Thread-safe, except for {@link #turn}. */
+/** One run of a task, as others see it. Thread-safe, except for {@link #turn} and {@link #close}. */
 public final class TaskWatch implements AutoCloseable {
     private static final long LOOK_NANOS = Duration.ofMillis(500).toNanos();
     private static final int MAX_QUESTIONS = 100;
@@ -26,6 +27,7 @@ public final class TaskWatch implements AutoCloseable {
     private volatile Runnable wakeUp = () -> {};
     private volatile @Nullable TaskFigures figures;
     private volatile boolean isClosed;
+    private @Nullable Counts counts;
     private long lookedNanos = System.nanoTime() - LOOK_NANOS;
 
     private record Question<T>(Function<RowStore, T> question, CompletableFuture<T> answer) {
@@ -66,6 +68,7 @@ public final class TaskWatch implements AutoCloseable {
         long now = System.nanoTime();
         if (now - lookedNanos >= LOOK_NANOS) {
             lookedNanos = now;
+            counts = task.counts();
             figures = TaskFigures.of(task, rows, lags.get());
         }
     }
@@ -100,6 +103,11 @@ public final class TaskWatch implements AutoCloseable {
     public void close() {
         isClosed = true;
         wakeUp = () -> {};
+        TaskFigures last = figures;
+        if (last != null && counts != null) {
+            // the member keeps the counts, and the task may have handled events since the last snapshot
+            figures = last.with(counts);
+        }
         atEnd.accept(this);
         for (Question<?> next = questions.poll(); next != null; next = questions.poll()) {
             next.answer().completeExceptionally(new CancellationException());
