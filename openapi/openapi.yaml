@@ -2221,7 +2221,7 @@ components:
       type: object
       description: Measured every 5 seconds and returned in lists on request. Unknown values are absent.
       properties:
-        lagRecords: {type: integer, format: int64, description: Total of all partitions}
+        lagRecords: {type: integer, format: int64, description: Total of the partitions whose lag is known}
         lagChange: {type: integer, format: int64, description: Change over the last minute. Positive if the lag has grown}
       example: {lagRecords: 37, lagChange: -1200}
     GroupPage:
@@ -2247,7 +2247,7 @@ components:
       required: [group, lagRecords, lagSeconds, partitions]
       properties:
         group: {type: string}
-        lagRecords: {type: integer, format: int64, description: Total of all partitions}
+        lagRecords: {type: integer, format: int64, description: Total of the partitions whose lag is known}
         lagSeconds: {type: integer, format: int64, description: Lag of the partition that is furthest behind}
         partitions: {type: array, items: {$ref: '#/components/schemas/PartitionLag'}}
     LagSample:
@@ -2255,7 +2255,7 @@ components:
       required: [at, lagRecords]
       properties:
         at: {type: string, format: date-time}
-        lagRecords: {type: integer, format: int64, description: Total of all partitions}
+        lagRecords: {type: integer, format: int64, description: Total of the partitions whose lag is known}
     LagHistory:
       type: object
       required: [group, samples]

@@ -181,7 +181,7 @@ test('a record of 10 MB does not block the page and can be downloaded', async ({
 
 test('replay the past and share a moment by URL', async ({ page }) => {
   await open(page, '/live');
-  await expect(page.getByText('3 of 3')).toBeVisible();
+  await expect(page.locator('.tiles').getByText('3 of 3')).toBeVisible();
   // A replay needs at least two samples.
   await expect(async () => {
     await page.getByRole('slider', { name: 'Time', exact: true }).press('Home');

@@ -26,7 +26,7 @@ test('a page fails over when its node is killed', async ({ page, request }) => {
 
   const notice = page.getByText(`Node ${here} stopped responding.`);
   await expect(notice).toBeVisible();
-  await expect(page.getByText('2 of 3')).toBeVisible();
+  await expect(page.locator('.tiles').getByText('2 of 3')).toBeVisible();
   expect(new URL(page.url()).port).not.toBe(new URL(address).port);
   expect(new URL(page.url()).hash).toBe('');
   await expect(page.getByRole('button', { name: /^Theme: light/ })).toBeVisible();

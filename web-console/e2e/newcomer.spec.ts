@@ -11,7 +11,7 @@ test('a new user sees records move, kills the controller and watches the cluster
   const address = [...(await nodeUrls(request))].find(([node]) => node !== leader)?.[1];
   const begun = Date.now();
   await page.goto(`${process.env.CONSOLE_URL ?? address}/console/`);
-  await expect(page.getByText('3 of 3')).toBeVisible();
+  await expect(page.locator('.tiles').getByText('3 of 3')).toBeVisible();
   await page.getByRole('button', { name: 'Start demo load' }).click();
   await expect(page.getByTestId('acknowledged')).toHaveText(/[1-9]/);
   await expect(page.locator('.dots circle:visible').first()).toBeAttached();
@@ -25,9 +25,10 @@ test('a new user sees records move, kills the controller and watches the cluster
   await page.getByRole('button', { name: new RegExp(`^Node ${victim} .* leads`) }).click();
   await page.getByRole('button', { name: 'Kill…' }).click();
   await page.getByRole('button', { name: `Kill node ${victim}` }).click();
-  await expect(page.getByText('2 of 3')).toBeVisible();
-  // On a busy machine, there may be more incidents, because nodes miss heartbeats.
-  const recovery = page.getByRole('region', { name: 'Recovery' }).getByRole('article', { name: `Node ${victim} was killed` });
+  await expect(page.locator('.tiles').getByText('2 of 3')).toBeVisible();
+  // On a busy machine, there may be more incidents, because nodes miss heartbeats. The newest comes first.
+  const incidents = page.getByRole('region', { name: 'Recovery' });
+  const recovery = incidents.getByRole('article', { name: `Node ${victim} was killed` }).first();
   await expect(recovery.locator('li.done', { hasText: 'All partitions online' })).toBeVisible();
   const healed = Date.now() - begun;
   expect(healed).toBeLessThan(60_000);
@@ -35,7 +36,7 @@ test('a new user sees records move, kills the controller and watches the cluster
   // The start time depends on the machine.
   await page.getByRole('button', { name: 'Restart…' }).click();
   await page.getByRole('button', { name: `Restart node ${victim}` }).click();
-  await expect(page.getByText('3 of 3')).toBeVisible({ timeout: START_MS });
+  await expect(page.locator('.tiles').getByText('3 of 3')).toBeVisible({ timeout: START_MS });
   await expect(recovery.locator('output[data-done=true]')).toBeVisible({ timeout: START_MS });
   const steps = await recovery.getByRole('listitem').allInnerTexts();
   console.log(`records move after ${moving} ms, others lead after ${healed} ms, recovered after ${Date.now() - begun} ms`);

@@ -47,6 +47,8 @@ test('log in, reload, and log out', async ({ page }) => {
 test('an expired session loses nothing of the page', async ({ page, context }) => {
   await open(page, '/topics?create=yes');
   await logIn(page);
+  // Until then, the form is behind a modal dialog and ignores input.
+  await expect(page.getByRole('dialog', { name: 'Log in to Jofka' })).toBeHidden();
   await expect(page.getByRole('dialog', { name: 'Create topic' })).toBeVisible();
   await page.getByLabel('Name', { exact: true }).fill('orders');
   // The session ends just as the form is sent: any earlier, a refresh in the background would ask for the login first.

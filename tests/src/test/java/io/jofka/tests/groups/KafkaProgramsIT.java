@@ -221,12 +221,23 @@ class KafkaProgramsIT {
         assertThat(groups("--describe", "--group", "verifiers-classic"), containsString("verified"));
         String[] reset = {"--group", "verifiers-classic", "--reset-offsets", "--to-earliest", "--topic", "verified"};
         groups(append(reset, "--execute"));
-        JsonNode lag = cluster.node(1)
-                .api()
-                .get("/groups/verifiers-classic/lag")
-                .orFail()
-                .json();
+        JsonNode lag = completeLag("verifiers-classic");
         assertThat(lag.toString(), lag.path("lagRecords").asInt(), is(LINES));
+    }
+
+    /** A partition has no end offset while its leadership returns to a restarted node. */
+    private JsonNode completeLag(String group) {
+        JsonNode[] lag = {Rest.JSON.missingNode()};
+        Await.until(DEADLINE, () -> "all end offsets in " + lag[0], () -> {
+            lag[0] = cluster.node(1)
+                    .api()
+                    .get("/groups/" + group + "/lag")
+                    .orFail()
+                    .json();
+            return lag[0].findValues("endOffset").size()
+                    == lag[0].path("partitions").size();
+        });
+        return lag[0];
     }
 
     @Test

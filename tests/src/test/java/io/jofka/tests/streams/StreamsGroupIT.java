@@ -76,6 +76,7 @@ class StreamsGroupIT {
     @Test
     void wordCountIsExactWhenItsCoordinatorIsKilled() throws Exception {
         TestCluster cluster = SHARED.get();
+        cluster.awaitOnline();
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
             count(cluster.bootstrap(), admin, 3, () -> {
                 int coordinator = description(admin).coordinator().id();

@@ -78,19 +78,21 @@ class StreamsViewIT {
             }
             producer.send("lines", "fails").join();
         }
-        Await.until(
-                DEADLINE,
-                () -> "the application is " + admin(0).get("word-count"),
-                () -> Objects.equals(MEMBERS.getFirst().get(counts, "to"), (long) WORDS));
         // no task moves any more, and all words are counted
         for (int node = 0; node < CLIENTS.size(); node++) {
             StreamsAdmin admin = admin(node);
             Await.until(DEADLINE, () -> "" + admin.get("word-count"), () -> isSettled(admin.get("word-count")));
         }
+        // not earlier: a lookup in a task that does not run yet gets 503, which moves the client to another node
+        Await.until(
+                DEADLINE,
+                () -> "the application is " + admin(0).get("word-count"),
+                () -> Objects.equals(MEMBERS.getFirst().get(counts, "to"), (long) WORDS));
     }
 
     private static boolean isSettled(StreamsApplication seen) {
         return seen.members().size() == 2
+                && seen.members().stream().allMatch(member -> member.tasks() == TASKS / 2)
                 && seen.tasks().size() == TASKS
                 && seen.tasks().stream().allMatch(task -> task.state().equals("running"))
                 && seen.tasks().stream().mapToLong(StreamsTask::rows).sum() > WORDS

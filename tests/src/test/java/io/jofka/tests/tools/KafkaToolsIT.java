@@ -64,6 +64,7 @@ class KafkaToolsIT {
     static void start() throws Exception {
         assumeTrue(KafkaProgram.isThere(), "Kafka's tools are not there (tests/bench/prepare): they are not run");
         tools = new KafkaTools(SHARED);
+        SHARED.get().awaitOnline();
     }
 
     @AfterAll
