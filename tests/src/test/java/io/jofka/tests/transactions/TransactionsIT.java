@@ -130,10 +130,10 @@ class TransactionsIT {
                         committed.add("t" + i + "-" + partition);
                     }
                 }
+                producer.flush();
                 if (commits) {
                     producer.commitTransaction();
                 } else {
-                    producer.flush();
                     producer.abortTransaction();
                 }
             }
