@@ -2221,7 +2221,7 @@ components:
       type: object
       description: Measured every 5 seconds and returned in lists on request. Unknown values are absent.
       properties:
-        lagRecords: {type: integer, format: int64, description: Total of the partitions whose lag is known}
+        lagRecords: {type: integer, format: int64, description: Total of all partitions}
         lagChange: {type: integer, format: int64, description: Change over the last minute. Positive if the lag has grown}
       example: {lagRecords: 37, lagChange: -1200}
     GroupPage:
@@ -2255,7 +2255,7 @@ components:
       required: [at, lagRecords]
       properties:
         at: {type: string, format: date-time}
-        lagRecords: {type: integer, format: int64, description: Total of the partitions whose lag is known}
+        lagRecords: {type: integer, format: int64, description: Total of all partitions}
     LagHistory:
       type: object
       required: [group, samples]

@@ -326,8 +326,8 @@ final class SettingsTable {
                     "10m",
                     0,
                     DAY_MS,
-                    "After a start, /health/ready waits until all replicas of the node are in sync, but not longer than"
-                            + " this."),
+                    "After a start, /health/ready waits until the node is online and all its replicas are in sync, but"
+                            + " not longer than this."),
             size(
                     "jofka.controller.snapshot-bytes",
                     "20MiB",
