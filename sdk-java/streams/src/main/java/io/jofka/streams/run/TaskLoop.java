@@ -26,10 +26,6 @@ import java.util.Set;
 final class TaskLoop implements AutoCloseable {
     private static final Logger LOG = System.getLogger("io.jofka.streams");
     private static final int MAX_AT_ONCE = 2000;
-    /** So many records are handled between two looks at the clock, if that takes no longer than {@link #SLOW_NANOS}. */
-    private static final int STEP = 20;
-
-    private static final long SLOW_NANOS = Duration.ofMillis(10).toNanos();
 
     private static final long MAX_BUFFER_BYTES = 32L << 20;
     private static final long MIN_BUFFER_BYTES = 1L << 20;
@@ -60,8 +56,8 @@ final class TaskLoop implements AutoCloseable {
     private long cutNanos = System.nanoTime();
     /** Whether there may be more to do at once, as in the beginning. */
     private boolean isBusy = true;
-    /** Slow steps must not delay a commit by more than one of them. */
-    private int step = 1;
+
+    private final StepSize stepSize = new StepSize();
 
     /** Continues from rows that are complete. */
     TaskLoop(Surroundings surroundings, int number, RowStore rows, Outbox outbox) {
@@ -129,10 +125,11 @@ final class TaskLoop implements AutoCloseable {
         int handled = 0;
         do {
             long began = System.nanoTime();
+            int step = stepSize.records();
             isBusy = task.run(nowMs, step) == step;
             outbox.send(task.takeOutputs());
             handled += step;
-            step = System.nanoTime() - began > SLOW_NANOS ? 1 : Math.min(STEP, 2 * step);
+            stepSize.adjust(isBusy, System.nanoTime() - began);
         } while (isBusy && handled < MAX_AT_ONCE && !isCommitDue());
         if (isCommitDue()) {
             commit();
