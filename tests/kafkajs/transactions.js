@@ -23,6 +23,11 @@ async function main() {
     }
   }
   await producer.disconnect();
+  // kafkajs does not ask for stable offsets; the next producer with this id starts only when all markers are written
+  const next = kafka.producer({transactionalId: 'kafkajs', maxInFlightRequests: 1, idempotent: true});
+  await next.connect();
+  await next.transaction();
+  await next.disconnect();
   const admin = kafka.admin();
   await admin.connect();
   seen.offset = Number((await admin.fetchOffsets({groupId, topics: [topic]}))[0].partitions[0].offset);

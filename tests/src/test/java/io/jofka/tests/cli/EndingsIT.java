@@ -36,7 +36,8 @@ class EndingsIT {
         scratch = Folders.temporary("endings");
         node = NodeProcess.start("endings");
         shell = new Shell(node, scratch);
-        shell.run("jofka topic create box; seq 1 2000 | jofka produce box").orFail();
+        // more than a pipe holds, so that the command is still writing when its reader leaves
+        shell.run("jofka topic create box; seq 1 30000 | jofka produce box").orFail();
     }
 
     @AfterAll

@@ -84,7 +84,10 @@ class HardRecordsIT {
             }
             Topic<String, String> errors = Topic.of("hard-records.errors", Serde.text(), Serde.text());
             try (Latest<String, String> latest = new Latest<>(client, errors, "hard-records.errors")) {
-                assertThat(latest.read().keySet(), is(Set.of("bad")));
+                Await.until(
+                        DEADLINE,
+                        () -> "errors: " + latest.read().keySet(),
+                        () -> latest.read().keySet().equals(Set.of("bad")));
             }
         }
     }

@@ -85,9 +85,14 @@ class StepsIT {
                 await(client, out, "paid", expected);
                 assertThat("calls at the same time", most.get(), greaterThan(5));
                 producer.send("countries", "de", "Deutschland").join();
-                producer.send("orders", "o0", "de").join();
                 expected.put("o0", "de paid Deutschland");
-                await(client, out, "paid", expected);
+                try (Latest<String, String> latest = new Latest<>(client, out, "paid")) {
+                    // changes of a global table are not ordered with the records of a stream
+                    Await.until(DEADLINE, () -> "paid has " + latest.read(), () -> {
+                        producer.send("orders", "o0", "de").join();
+                        return latest.read().equals(expected);
+                    });
+                }
             }
         } finally {
             Folders.delete(scratch);

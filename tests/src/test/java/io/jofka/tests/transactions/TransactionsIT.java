@@ -22,6 +22,7 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.clients.admin.TransactionListing;
@@ -89,8 +90,26 @@ class TransactionsIT {
         }
     }
 
+    /** A commit is acknowledged before its markers are written. */
+    private static void awaitMarkers() {
+        ListTransactionsOptions ending = new ListTransactionsOptions()
+                .filterStates(Set.of(TransactionState.PREPARE_COMMIT, TransactionState.PREPARE_ABORT));
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.kafka()))) {
+            Await.until(
+                    Duration.ofSeconds(30),
+                    "the markers are written",
+                    () -> admin.listTransactions(ending)
+                            .all()
+                            .toCompletionStage()
+                            .toCompletableFuture()
+                            .join()
+                            .isEmpty());
+        }
+    }
+
     /** Reads all partitions to their ends. */
     private static Set<String> read(String topic, String isolation) {
+        awaitMarkers();
         List<TopicPartition> partitions = IntStream.range(0, PARTITIONS)
                 .mapToObj(partition -> new TopicPartition(topic, partition))
                 .toList();
@@ -213,7 +232,9 @@ class TransactionsIT {
             second.subscribe(List.of("shared-in"));
             poll(second, () -> {
                 first.poll(Duration.ofMillis(10));
-                return !second.assignment().isEmpty() && first.assignment().size() < PARTITIONS;
+                return !second.assignment().isEmpty()
+                        && !first.assignment().isEmpty()
+                        && first.assignment().size() < PARTITIONS;
             });
 
             Map<TopicPartition, OffsetAndMetadata> offsets =
@@ -309,7 +330,7 @@ class TransactionsIT {
     @Test
     void transactionThatTakesTooLongIsAborted() throws Exception {
         create("slow");
-        try (KafkaProducer<String, String> slow = producer("slow", 1_000)) {
+        try (KafkaProducer<String, String> slow = producer("slow", 3_000)) {
             slow.initTransactions();
             slow.beginTransaction();
             send(slow, "slow", "slow");
@@ -320,7 +341,7 @@ class TransactionsIT {
                 send(other, "slow", "other");
                 other.commitTransaction();
             }
-            io.jofka.tests.harness.Await.until(
+            Await.until(
                     Duration.ofSeconds(20),
                     "the open transaction to end",
                     () -> read("slow", "read_committed").size() == PARTITIONS);
@@ -344,7 +365,7 @@ class TransactionsIT {
                                 "read_committed"),
                         new StringDeserializer(),
                         new StringDeserializer());
-                KafkaProducer<String, String> killed = producer("killed", 1_000)) {
+                KafkaProducer<String, String> killed = producer("killed", 3_000)) {
             killed.initTransactions();
             killed.beginTransaction();
             killed.sendOffsetsToTransaction(Map.of(partition, new OffsetAndMetadata(7)), consumer.groupMetadata());
