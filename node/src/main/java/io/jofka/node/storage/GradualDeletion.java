@@ -222,7 +222,9 @@ final class GradualDeletion {
                 next.makeDeletionDurable();
                 long size = channel.size();
                 while (size > step && next.usableBytes() >= pace.scarceBytes()) {
-                    size -= step;
+                    // sockets may still refer to pages of the file (sendfile). Whole pages are dropped unchanged, but
+                    // the rest of a page in which the file ends would become zeros.
+                    size = Math.ceilDiv(size - step, pace.stepBytes()) * pace.stepBytes();
                     channel.truncate(size);
                     LockSupport.parkNanos(pace.pauseNanos());
                 }

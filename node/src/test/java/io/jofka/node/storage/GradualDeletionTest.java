@@ -48,7 +48,7 @@ class GradualDeletionTest {
         try (FileChannel seen = FileChannel.open(file)) {
             disk(0).deleteIfExists(file);
             assertThat(Files.exists(file), is(false));
-            assertThat("the last step closes the file", seen.size(), is((long) SIZE % STEP));
+            assertThat("the last step closes the file", seen.size(), is((long) STEP));
         }
     }
 
@@ -60,10 +60,10 @@ class GradualDeletionTest {
         try (FileChannel replaced = FileChannel.open(file);
                 FileChannel deleted = FileChannel.open(other)) {
             disk.rename(small, file);
-            assertThat(replaced.size(), is((long) SIZE % STEP));
+            assertThat(replaced.size(), is((long) STEP));
             assertThat(Files.readAllBytes(file), is(new byte[] {1, 2, 3}));
             disk.deleteTree(folder.resolve("log"));
-            assertThat(deleted.size(), is((long) SIZE % STEP));
+            assertThat(deleted.size(), is((long) STEP));
         }
         assertThat(Files.exists(folder.resolve("log")), is(false));
     }
@@ -79,7 +79,7 @@ class GradualDeletionTest {
             first.close();
             assertThat(second.read(ByteBuffer.allocate(SIZE), 0), is(SIZE));
             second.close();
-            assertThat(seen.size(), is((long) SIZE % STEP));
+            assertThat(seen.size(), is((long) STEP));
         }
     }
 
@@ -99,6 +99,7 @@ class GradualDeletionTest {
         }
     }
 
+    /** Files are cut only at multiples of the smallest step: sockets may still refer to their pages. */
     @Test
     void stepsGrowWithTheSpaceThatIsWaiting() throws IOException {
         Path other = Files.write(file.resolveSibling("other"), new byte[SIZE]);
@@ -109,8 +110,8 @@ class GradualDeletionTest {
             disk.deleteIfExists(file);
             disk.deleteIfExists(other);
             later.forEach(Runnable::run);
-            assertThat("steps of 4,002 bytes for 20,014", first.size(), is(SIZE - 2L * 4_002));
-            assertThat("steps of 2,001 bytes for the rest", second.size(), is(SIZE - 5L * 2_001));
+            assertThat("steps of 4,002 bytes for 20,014", first.size(), is(3L * STEP));
+            assertThat("steps of 2,001 bytes for the rest", second.size(), is((long) STEP));
         }
     }
 
