@@ -123,8 +123,8 @@ final class Calls {
             try {
                 // null is as good as absent everywhere
                 document.violations(schema, STRICT.readTree(body)).stream()
+                        .filter(violation -> !violation.getInstanceNode().isNull())
                         .map(Object::toString)
-                        .filter(text -> !text.contains("null found"))
                         .findFirst()
                         .ifPresent(wrong::add);
             } catch (IOException e) {

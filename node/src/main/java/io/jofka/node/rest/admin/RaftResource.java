@@ -46,7 +46,8 @@ public final class RaftResource {
     /** The previous voter change must be committed first. */
     private static final int VOTER_TIMEOUT_MS = 15_000;
 
-    private static final int MAX_TYPES = 1_024;
+    private static final int MAX_TYPES = 32;
+    private static final int MAX_TYPE_LENGTH = 32;
 
     private final AdminServices services;
     private final MetadataChanges changes;
@@ -140,9 +141,14 @@ public final class RaftResource {
                 ? OptionalLong.of(parameters.whole("from", 0L, Long.MAX_VALUE, 0L))
                 : OptionalLong.empty();
         List<String> types = parameters
-                .text("type", MAX_TYPES)
+                .text("type", MAX_TYPES * (MAX_TYPE_LENGTH + 1))
                 .map(names -> Arrays.asList(names.split(",", -1)))
                 .orElse(List.of());
+        if (types.size() > MAX_TYPES || types.stream().anyMatch(type -> type.length() > MAX_TYPE_LENGTH)) {
+            throw ProblemException.parameter(
+                    "type",
+                    "'type' can list at most " + MAX_TYPES + " names of at most " + MAX_TYPE_LENGTH + " characters.");
+        }
         MetadataHistory.Page page = services.metadata()
                 .history()
                 .read(from, limit, entry -> types.isEmpty() || types.contains(MetadataRecordViews.type(entry)));
