@@ -15,6 +15,8 @@ import java.util.zip.CRC32C;
  * acknowledged records. Confined to the engine's thread.
  */
 final class ForcedIndexFile implements GuardedRaftLog.Mark {
+    static final String NAME = "forced";
+
     private static final int SIZE = 2 * Long.BYTES;
 
     private final FileChannel file;

@@ -56,7 +56,7 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
         this.net = net;
         this.clock = clock;
         this.random = random;
-        this.folder = MetadataFolder.open(config, random);
+        this.folder = DamagedLogRemoval.run(config, MetadataFolder.open(config, random), events);
         net.serve(Network.Call.RAFT, (from, bytes) -> {
             RaftEngine running = engine;
             return running == null

@@ -109,7 +109,7 @@ final class RaftEngine implements AutoCloseable {
 
     static GuardedRaftLog openLog(RaftConfig config, Path directory, Time time, Scheduler scheduler) {
         try {
-            ForcedIndexFile mark = ForcedIndexFile.open(directory.resolveSibling("forced"));
+            ForcedIndexFile mark = ForcedIndexFile.open(directory.resolveSibling(ForcedIndexFile.NAME));
             RaftLogCheck.Report report = RaftLogCheck.check(directory, mark.read());
             if (!report.damage().isEmpty()) {
                 LOGGER.log(System.Logger.Level.WARNING, "truncating torn metadata log tail: {0}", report.damage());

@@ -38,14 +38,12 @@ final class RaftLogCheck {
     /** Throws {@link UnusableMetadataFolderException} if flushed records or the vote file are missing. */
     static Report check(Path log, OptionalLong forcedEnd) throws IOException {
         Report report = read(log);
-        long readable = report.validEnd() < 0 && report.damage().isEmpty() ? newestCheckpoint(log) : report.validEnd();
-        long forced = forcedEnd.orElse(0);
-        if (readable < forced) {
-            throw new UnusableMetadataFolderException("The metadata log in " + log + " is damaged ("
-                    + (report.damage().isEmpty() ? "its end is missing" : report.damage()) + "): it is readable up to"
-                    + " index " + Math.max(readable, 0) + ", but index " + forced + " had been acknowledged. The node"
-                    + " does not start. Nothing was changed. Restore the folder, or start with an empty one if other"
-                    + " controllers have the log.");
+        Optional<String> missing = missingRecords(log, report, forcedEnd);
+        if (missing.isPresent()) {
+            throw new UnusableMetadataFolderException(
+                    "The metadata log in " + log + " is damaged: " + missing.get() + ". The node"
+                            + " does not start. Nothing was changed. Restore the folder, or start with an empty one if other"
+                            + " controllers have the log.");
         }
         if (report.validEnd() > 0 && !Files.exists(log.resolveSibling(VoteFile.NAME))) {
             throw new UnusableMetadataFolderException(
@@ -53,6 +51,21 @@ final class RaftLogCheck {
                             + " could vote twice in one term. Nothing was changed. Restore the folder.");
         }
         return report;
+    }
+
+    /** Which flushed records cannot be read; empty if all can. */
+    static Optional<String> missingRecords(Path log, OptionalLong forcedEnd) throws IOException {
+        return missingRecords(log, read(log), forcedEnd);
+    }
+
+    private static Optional<String> missingRecords(Path log, Report report, OptionalLong forcedEnd) throws IOException {
+        long readable = report.validEnd() < 0 && report.damage().isEmpty() ? newestCheckpoint(log) : report.validEnd();
+        long forced = forcedEnd.orElse(0);
+        return readable < forced
+                ? Optional.of((report.damage().isEmpty() ? "its end is missing" : report.damage())
+                        + "; it is readable up to index " + Math.max(readable, 0) + ", but index " + forced
+                        + " had been acknowledged")
+                : Optional.empty();
     }
 
     /** End index of the latest snapshot, from its file name; 0 if there is none. */

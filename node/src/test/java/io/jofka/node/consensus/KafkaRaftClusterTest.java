@@ -126,6 +126,16 @@ final class KafkaRaftClusterTest {
         }
     }
 
+    private void awaitVoter(int node) throws InterruptedException {
+        await("it is a voter again", () -> {
+            try {
+                return membership(node).contains("membership=SETTLED");
+            } catch (IOException e) {
+                return false;
+            }
+        });
+    }
+
     private String membership(int node) throws IOException {
         return Files.readString(directory.resolve("n" + node).resolve("identity"));
     }
@@ -200,6 +210,22 @@ final class KafkaRaftClusterTest {
     }
 
     @Test
+    void voterWithADamagedLogFetchesItAgain() throws Exception {
+        VOTERS.forEach(this::start);
+        put("before the damage");
+        awaitEverywhere();
+        stop(2);
+        Path segment = directory.resolve("n2/__cluster_metadata-0/00000000000000000000.log");
+        byte[] bytes = Files.readAllBytes(segment);
+        bytes[65] ^= 1;
+        Files.write(segment, bytes);
+        start(2);
+        put("after the damage");
+        awaitEverywhere();
+        awaitVoter(2);
+    }
+
+    @Test
     void wipedVoterFollowsUntilItHasAllAndThenVotes() throws Exception {
         VOTERS.forEach(this::start);
         put("before the loss");
@@ -213,13 +239,7 @@ final class KafkaRaftClusterTest {
         start(1);
         put("after the loss");
         awaitEverywhere();
-        await("it is a voter again", () -> {
-            try {
-                return membership(2).contains("membership=SETTLED");
-            } catch (IOException e) {
-                return false;
-            }
-        });
+        awaitVoter(2);
         stop(0);
         put("with the vote of the wiped one");
         awaitEverywhere();

@@ -1,0 +1,72 @@
+package io.jofka.node.consensus;
+
+import io.jofka.node.common.EventSink;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Sets a damaged metadata log aside at the start, if the other voters can replace it. A voter then returns like one that
+ * has lost its disk (docs/decisions/0012-wiped-voters.md), but never takes the cluster for a new one.
+ */
+final class DamagedLogRemoval {
+    private static final System.Logger LOGGER = System.getLogger(DamagedLogRemoval.class.getName());
+
+    private DamagedLogRemoval() {}
+
+    /** Returns the folder with the membership that it has afterwards. */
+    static MetadataFolder run(RaftConfig config, MetadataFolder folder, EventSink events) {
+        // the others need a majority of their own to elect the leader that it catches up with
+        boolean replaceable = !config.votersMayChange()
+                && (!config.isVoter() || config.otherVoters().size() >= 2);
+        try {
+            Optional<String> damage = replaceable ? damage(folder) : Optional.empty();
+            if (damage.isEmpty()) {
+                return folder;
+            }
+            MetadataFolder lost = config.isVoter() ? folder.with(MetadataFolder.Membership.LOST) : folder;
+            Path aside = moveAside(folder);
+            String sentence = "The metadata log is damaged (" + damage.get() + "). It was moved to " + aside
+                    + " and is fetched again from the controllers.";
+            LOGGER.log(Level.WARNING, sentence);
+            events.publish("metadata.damaged", sentence, Map.of("detail", damage.get()));
+            return lost;
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot check the metadata log: " + e.getMessage(), e);
+        }
+    }
+
+    private static Optional<String> damage(MetadataFolder folder) throws IOException {
+        Path log = RaftEngine.logDirectory(folder);
+
+        try (ForcedIndexFile mark = ForcedIndexFile.open(folder.directory().resolve(ForcedIndexFile.NAME))) {
+            OptionalLong forced = mark.read();
+            if (Files.exists(log)) {
+                return RaftLogCheck.missingRecords(log, forced);
+            }
+            return forced.orElse(0) > 0 ? Optional.of("its folder is missing") : Optional.empty();
+        }
+    }
+
+    /** The flushed index goes last: until then, a crash leaves the damage to be found again. */
+    private static Path moveAside(MetadataFolder folder) throws IOException {
+        Path directory = folder.directory();
+        Path aside = Files.createTempDirectory(directory, "damaged-");
+        Path log = RaftEngine.logDirectory(folder);
+        if (Files.exists(directory.resolve(VoteFile.NAME))) {
+            Files.move(directory.resolve(VoteFile.NAME), aside.resolve(VoteFile.NAME));
+        }
+        if (Files.exists(log)) {
+            Files.move(log, aside.resolve(log.getFileName()));
+            ChecksummedProperties.forceFolder(directory);
+        }
+        Files.deleteIfExists(directory.resolve(ForcedIndexFile.NAME));
+        ChecksummedProperties.forceFolder(directory);
+        return aside;
+    }
+}
