@@ -191,6 +191,31 @@ paths:
           headers: {Jofka-Metadata-Index: {$ref: '#/components/headers/MetadataIndex'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/ElectionResult'}}}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/topics/{topic}/partitions/{partition}/damage:
+    parameters: [{$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/Partition'}]
+    get:
+      operationId: getPartitionDamage
+      x-right: describe cluster
+      tags: [Topics]
+      summary: List the damage that has been found in the replicas of a partition
+      responses:
+        '200': {description: The damage in each replica, content: {application/json: {schema: {$ref: '#/components/schemas/DamageReport'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/topics/{topic}/partitions/{partition}/damage/repair:
+    parameters: [{$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/Partition'}]
+    post:
+      operationId: repairPartition
+      x-right: alter cluster
+      tags: [Topics]
+      summary: Check a partition for damage, or accept the loss of damaged records
+      description: |
+        Damage that is found is repaired from the other replicas without a request. `scrub` reads all replicas in the
+        background, in order to find damage now. `acceptLoss` permanently gives up the damaged records that no running
+        replica has, so that readers and new replicas get past them.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RepairSpec'}}}}
+      responses:
+        '200': {description: The damage that remains, content: {application/json: {schema: {$ref: '#/components/schemas/DamageReport'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /api/v1/topics/{topic}/partitions/{partition}/producers:
     parameters: [{$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/Partition'}]
     get:
@@ -1886,6 +1911,42 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/Partition'}}
         nextPageToken: {type: string}
         total: {type: integer, format: int32}
+    RepairSpec:
+      type: object
+      description: Set exactly one of scrub and acceptLoss.
+      properties:
+        scrub: {type: boolean, description: Read all replicas in the background to find damage}
+        acceptLoss: {type: boolean, description: Give up the damaged records that no running replica has}
+      example: {scrub: true}
+    DamageReport:
+      type: object
+      required: [topic, partition, replicas, givenUp]
+      properties:
+        topic: {type: string}
+        partition: {type: integer, format: int32}
+        replicas: {type: array, items: {$ref: '#/components/schemas/ReplicaDamage'}}
+        givenUp: {type: array, items: {$ref: '#/components/schemas/DamagedOffsets'}, description: The offsets whose loss this request has accepted}
+      example: {topic: orders, partition: 3, replicas: [{node: 1, damaged: [], scrubbing: false, scrubbedMs: 1760000000000}], givenUp: []}
+    ReplicaDamage:
+      type: object
+      required: [node, damaged, scrubbing]
+      properties:
+        node: {type: integer, format: int32}
+        damaged: {type: array, items: {$ref: '#/components/schemas/DamagedOffsets'}, description: At most the first 1000 ranges}
+        scrubbing: {type: boolean, description: Whether the scrubber is reading the replica}
+        scrubbedMs: {type: integer, format: int64, description: "When the scrubber last finished the replica, or when it was created"}
+        error: {type: string, description: Why nothing is known about the replica}
+      example: {node: 1, damaged: [], scrubbing: false, scrubbedMs: 1760000000000}
+    DamagedOffsets:
+      type: object
+      required: [startOffset, endOffset, file, cause, lost]
+      properties:
+        startOffset: {type: integer, format: int64}
+        endOffset: {type: integer, format: int64, description: Exclusive}
+        file: {type: string, description: The segment file in the folder of the partition}
+        cause: {type: string}
+        lost: {type: boolean, description: Whether all other replicas have answered that they cannot repair the file}
+      example: {startOffset: 1500, endOffset: 1550, file: 00000000000000001000.log, cause: the CRC of a batch is wrong, lost: false}
     ElectionSpec:
       type: object
       description: Set exactly one of preferred, node and acceptLoss. acceptLoss can be combined with node.

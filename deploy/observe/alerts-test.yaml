@@ -81,6 +81,16 @@ tests:
     promql_expr_test:
       - {expr: 'count by (alertname, instance) (ALERTS{alertstate="firing"})', eval_time: 1m, exp_samples: [{labels: '{alertname="JofkaDiskOffline", instance="a"}', value: 1}]}
 
+  - name: damage is found, and on one node it stays for minutes
+    interval: 30s
+    input_series:
+      - {series: 'jofka_log_damage_found_total{job="jofka", instance="a"}', values: '0 1x20'}
+      - {series: 'jofka_log_damage_found_total{job="jofka", instance="c"}', values: '0x21'}
+      - {series: 'jofka_log_damaged_ranges{job="jofka", instance="a"}', values: '0 1 0x19'}
+      - {series: 'jofka_log_damaged_ranges{job="jofka", instance="b"}', values: '0 1x20'}
+    promql_expr_test:
+      - {expr: 'count by (alertname, instance) (ALERTS{alertstate="firing"})', eval_time: 8m, exp_samples: [{labels: '{alertname="JofkaDamageFound", instance="a"}', value: 1}, {labels: '{alertname="JofkaDamageNotRepaired", instance="b"}', value: 1}]}
+
   - name: a node rejects requests at a limit for minutes, and others only too large bodies or for a moment
     interval: 30s
     input_series:

@@ -70,6 +70,21 @@ groups:
           summary: "{{ $labels.instance }} accepts no more writes after a disk fault"
           description: A write or flush failed. Replace the disk if necessary, and restart the node.
 
+      - alert: JofkaDamageFound
+        expr: increase(jofka_log_damage_found_total[1h]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has found damaged records"
+          description: They are repaired from other replicas. Check the disk; the event log.damaged names the file.
+
+      - alert: JofkaDamageNotRepaired
+        expr: jofka_log_damaged_ranges > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot repair damaged records"
+          description: Start the other replicas. If none has the records, see docs/damage.md.
+
       - alert: JofkaRequestsRejected
         expr: sum by (job, instance, limit) (rate(jofka_rest_data_refusals_total{limit=~"requests|bodyBytes|longPolls|tails"}[5m])) > 0
         for: 5m

@@ -56,6 +56,7 @@ public enum Fault {
     FENCED_TRANSACTIONAL_ID(409, 90, false, "A newer producer uses the transactional id"),
     TRANSACTION_ABORTABLE(409, 120, false, "Transaction must be aborted"),
     OFFSET_OUT_OF_RANGE(410, 1, false, "Offset is out of range"),
+    RECORDS_LOST(410, 56, false, "Records are damaged and have no copy"),
     PRECONDITION_FAILED(412, -1, false, "The resource has changed"),
     BODY_TOO_LARGE(413, 10, false, "Request body is too large"),
     RECORD_TOO_LARGE(413, 10, false, "Record is too large"),
@@ -103,6 +104,7 @@ public enum Fault {
     STARTING(503, 5, true, "Node is starting"),
     SHUTTING_DOWN(503, 6, true, "Node is shutting down"),
     STORAGE_OFFLINE(503, 56, true, "Log directory is offline"),
+    RECORDS_DAMAGED(503, 56, true, "Records are being repaired"),
     OUTCOME_UNKNOWN(504, 7, true, "Outcome is unknown"),
     HTTP_VERSION_NOT_SUPPORTED(505, 35, false, "HTTP version is not supported"),
     DISK_FULL(507, 56, true, "Disk is full");

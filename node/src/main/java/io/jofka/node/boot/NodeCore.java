@@ -155,6 +155,7 @@ final class NodeCore implements AutoCloseable {
                 log.clusterId(),
                 FailureLabFactory.disk(lab, NioDisk.forLogs()),
                 NodeConfigFactory.storage(settings));
+        directory.reserve(settings.number("jofka.log.reserve"));
         metadata = new MetadataPlane(
                 NodeConfigFactory.metadata(settings, directory.directoryId()),
                 log,
@@ -179,6 +180,7 @@ final class NodeCore implements AutoCloseable {
                 metadata.watched(net),
                 health::unhealthy);
         broker.watched(live.traffic());
+        broker.scrubEvery(settings.number("jofka.log.scrub-interval"));
         every = access.audited(
                 alone
                         ? broker.services()
@@ -338,7 +340,8 @@ final class NodeCore implements AutoCloseable {
                 new ClusterCoordinators(access.audited(groups, true), access.audited(transactions.ofCluster())),
                 new AdminServices.Monitoring(
                         live.figures(),
-                        new ClusterApplications(nodeId, node.clock(), net, nodes, metrics.getPrometheusRegistry())),
+                        new ClusterApplications(nodeId, node.clock(), net, nodes, metrics.getPrometheusRegistry()),
+                        broker.damage()),
                 new AdminServices.Experiments(Optional.ofNullable(lab).map(parts -> parts.lab(nodes)), demo),
                 problems);
         return new AdminRoutes(

@@ -263,6 +263,18 @@ final class SettingsTable {
                     DAY_MS,
                     "How often writes in the page cache are flushed to disk in the background."),
             duration(
+                    "jofka.log.scrub-interval",
+                    "7d",
+                    0,
+                    365 * DAY_MS,
+                    "How often each log is read in the background to find damage. 0: only on request."),
+            size(
+                    "jofka.log.reserve",
+                    "256MiB",
+                    0,
+                    64 * GIB,
+                    "Disk space that records leave free for metadata and restarts; at most a quarter of the disk."),
+            duration(
                     "jofka.log.producer-expiry",
                     "1d",
                     1000,

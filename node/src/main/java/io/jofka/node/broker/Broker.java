@@ -27,11 +27,18 @@ public final class Broker {
     private static final ConfigKey LEAVE_RATE =
             NodeConfigKeys.table().key(NodeConfigKeys.LEAVE_RATE).orElseThrow();
 
+    private static final int REPAIR_MS = 500;
+    /** 8 MiB/s. */
+    private static final long SCRUB_BYTES = 4L << 20;
+
     private final ExecutorService openers;
     private final ExecutorService drainers;
     private final LocalPartitions partitions;
     private final Housekeeper housekeeper;
     private final FailedReplicas failed;
+    private final Repairs repairs;
+    private final Scrubber scrubber;
+    private final PartitionDamage damage;
     private final ReplicaFetchers fetchers;
     private final FollowerFetchHandler service;
     private final LeaderReplicas leaders;
@@ -73,14 +80,17 @@ public final class Broker {
                 drainers,
                 bugs,
                 (fault, detail) -> openers.execute(() -> failAll(fault, detail)));
-        LeaderOpener opener = new LeaderOpener(nodeId, context);
+        this.repairs = new Repairs(new ReplicaCopies(nodeId, store, images, net), clock);
+        this.scrubber = new Scrubber(clock);
+        LeaderOpener opener = new LeaderOpener(nodeId, context, repairs);
         this.followers = new FollowerReplicas(store, opener, openers, node.events(), bugs);
         this.fetchers =
                 new ReplicaFetchers(controller.incarnation(), followers, store, net, clock, config.replicaLagMs());
         followers.onMoreToFetch(fetchers::changed);
         this.leaders = new LeaderReplicas(store, opener, openers, followers, node.events(), bugs);
         this.partitions = new LocalPartitions(node, store, controller, config, leaders, followers);
-        this.failed = new FailedReplicas(nodeId, partitions, store, images, controller.isrProposals(), clock);
+        this.failed = new FailedReplicas(nodeId, partitions, store, images, controller.isrProposals(), repairs, clock);
+        this.damage = new DamageService(nodeId, store, partitions, repairs, net);
         this.service = new FollowerFetchHandler(partitions, images, context);
         service.serve(net);
         IsolationCheck isolation = new IsolationCheck(nodeId, images, clock);
@@ -98,6 +108,10 @@ public final class Broker {
         this.offsets = new LocalOffsetService(partitions, context);
         this.replicas = new LocalReplicaDescriptions(partitions, leaders, followers, store, clock);
         this.producerIds = new BlockProducerIds(controller.producerIds());
+        registerGauges(registry);
+    }
+
+    private void registerGauges(MeterRegistry registry) {
         BrokerMetrics.gauge(
                 registry,
                 "jofka.broker.partitions",
@@ -128,6 +142,10 @@ public final class Broker {
             service.limit(Long.parseLong(configs.nodeValue(after, LEAVE_RATE)));
         });
         housekeeper.start();
+        housekeeper.run("jofka-repair", REPAIR_MS, () -> {
+            repairs.look(MaintainedLog.all(leaders, followers));
+            scrubber.step(MaintainedLog.all(leaders, followers), SCRUB_BYTES);
+        });
         failed.start();
         return leaders.allOpened();
     }
@@ -174,6 +192,15 @@ public final class Broker {
         return openTransactions;
     }
 
+    /** Sets how often the scrubber reads each log; with 0, it does so only on request. */
+    public void scrubEvery(long intervalMs) {
+        scrubber.every(intervalMs);
+    }
+
+    public PartitionDamage damage() {
+        return damage;
+    }
+
     public FetchService fetch() {
         return fetch;
     }
@@ -198,6 +225,7 @@ public final class Broker {
     /** Rejects new work, then flushes and closes all logs; completes when that is done. */
     public CompletableFuture<Void> close() {
         failed.close();
+        repairs.stop();
         housekeeper.close();
         fetchers.stop();
         return partitions.close().whenComplete((v, e) -> {

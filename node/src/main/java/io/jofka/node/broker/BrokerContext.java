@@ -97,6 +97,13 @@ final class BrokerContext implements LeaderReplica.Context {
         return configs.nodeNumber(images.current(), OtherBrokerKeys.PRODUCER_EXPIRY, config.producerExpiryMs());
     }
 
+    long followersCompactedTo(LeaderReplica leader) {
+        return images.current()
+                .partition(leader.partition())
+                .map(leader.followers()::compactedTo)
+                .orElse(0L);
+    }
+
     long compactionMs() {
         return configs.nodeNumber(images.current(), OtherBrokerKeys.COMPACTION_INTERVAL, config.compactionMs());
     }

@@ -4,8 +4,11 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.LogConfig;
 import io.jofka.node.storage.LogDirectory;
+import io.jofka.node.storage.LogIntegrity;
 import io.jofka.node.storage.StorageFailure;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -24,7 +27,7 @@ public final class DirectoryStore implements LogStore {
 
     @Override
     public Log open(TopicPartition partition, LogConfig config) {
-        return directory.contains(partition)
+        return directory.contains(partition) || directory.isMissing(partition)
                 ? directory.openLog(partition, config)
                 : directory.createLog(partition, config);
     }
@@ -61,5 +64,15 @@ public final class DirectoryStore implements LogStore {
     @Override
     public long usableBytes() {
         return directory.usableBytes();
+    }
+
+    @Override
+    public List<TopicPartition> missing() {
+        return directory.missing();
+    }
+
+    @Override
+    public Optional<LogIntegrity> integrity(TopicPartition partition) {
+        return directory.integrity(partition);
     }
 }

@@ -33,6 +33,7 @@ final class FailedReplicas implements AutoCloseable {
     private final LogStore store;
     private final MetadataImages images;
     private final IsrProposals proposals;
+    private final Repairs repairs;
     private final Clock clock;
     private final Map<TopicPartition, Failures> known = new HashMap<>();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
@@ -53,7 +54,9 @@ final class FailedReplicas implements AutoCloseable {
             LogStore store,
             MetadataImages images,
             IsrProposals proposals,
+            Repairs repairs,
             Clock clock) {
+        this.repairs = repairs;
         this.self = self;
         this.partitions = partitions;
         this.store = store;
@@ -115,7 +118,9 @@ final class FailedReplicas implements AutoCloseable {
         PartitionImage is = image.get();
         List<Integer> others = is.isr().stream().filter(node -> node != self).toList();
         boolean counts = is.isr().contains(self) || (is.eligible().contains(self) && partitions.isDamaged(id));
-        if (counts && !others.isEmpty()) {
+        // the last in-sync replica gives up only if it lacks records that another replica has
+        boolean replaceable = partitions.isDamaged(id) && (!is.eligible().isEmpty() || repairs.isLongerElsewhere(id));
+        if (counts && (!others.isEmpty() || replaceable)) {
             // a rejection needs no handling: the next image shows the result, or the proposal is sent again
             proposals.propose(id, is.leaderEpoch(), is.partitionEpoch(), others, Map.of(), (certain, why) -> {});
         }

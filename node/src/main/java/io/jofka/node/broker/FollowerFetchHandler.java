@@ -16,6 +16,7 @@ import io.jofka.node.common.TrafficListener;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.partition.LeaderEvent;
+import io.jofka.node.storage.DamagedRecords;
 import io.jofka.node.storage.Log.EpochEnd;
 import io.jofka.node.storage.LogSlice;
 import io.jofka.node.storage.StorageFailure;
@@ -124,11 +125,19 @@ final class FollowerFetchHandler {
     private void acknowledge(int from, UUID incarnation, ReplicaFetchRequest request) {
         boolean mayJoin = images.current().node(from).filter(NodeImage::fenced).isEmpty();
         for (ReplicaPosition position : request.getPositionsList()) {
-            if (!(partitions.find(partition(position)) instanceof PartitionLookup.Found.Here(LeaderReplica leader))
-                    || objection(position, leader) != null) {
+            if (!(partitions.find(partition(position)) instanceof PartitionLookup.Found.Here(LeaderReplica leader))) {
                 continue;
             }
-            leader.followers().fetched(from, position.getOffset(), clock.nanos());
+            ReplicaFetchResult objection = objection(position, leader);
+            if (objection != null) {
+                if (position.getKeepsCommitted() && !objection.hasRefused()) {
+                    resign(leader, from);
+                }
+                continue;
+            }
+            // earlier versions do not report how far they have compacted, and are not waited for
+            long compactedTo = position.hasCompactedTo() ? position.getCompactedTo() : Long.MAX_VALUE;
+            leader.followers().fetched(from, position.getOffset(), compactedTo, clock.nanos());
             // a throttled replica must not count as in sync: acknowledgements would wait for it
             if (!isLimited(from, leader.partition()) || throttle.available(clock.nanos()) > 0) {
                 leader.step(new LeaderEvent.FollowerFetched<>(
@@ -141,6 +150,13 @@ final class FollowerFetchHandler {
                         logStart(position)));
             }
         }
+    }
+
+    private void resign(LeaderReplica leader, int follower) {
+        String why = "node " + follower + " has committed records that this log has lost";
+        leader.followers().foundMore();
+        context.storageFailed(leader.partition(), new StorageFailure(StorageFailure.Scope.PARTITION, why));
+        leader.fail(Fault.STORAGE_OFFLINE, "The leader resigns: " + why + ".");
     }
 
     private static long logStart(ReplicaPosition position) {
@@ -292,7 +308,18 @@ final class FollowerFetchHandler {
      */
     private long guarded(ReplicaPosition position, LeaderReplica leader, Room room, ReplicaFetchResult.Builder part) {
         try {
+            if (position.hasCompactedTo()) {
+                long followers = images.current()
+                        .partition(leader.partition())
+                        .map(leader.followers()::compactedTo)
+                        .orElse(0L);
+                part.setCompactedTo(Math.min(followers, leader.log().integrity().compactedTo()));
+            }
             return one(position, leader, room, part);
+        } catch (DamagedRecords e) {
+            // no refusal: the follower would pause between the fetches of all its partitions
+            damaged(leader, e);
+            return 0;
         } catch (StorageFailure e) {
             context.storageFailed(leader.partition(), e);
             leader.fail(Fault.STORAGE_OFFLINE, "A read of the partition failed: " + e.getMessage());
@@ -302,6 +329,20 @@ final class FollowerFetchHandler {
         }
         part.setRefused("the leader's storage failed");
         return 0;
+    }
+
+    /** Records that were damaged before any follower got them were not committed: a follower can lead without them. */
+    private void damaged(LeaderReplica leader, DamagedRecords damage) {
+        boolean others = images.current()
+                .partition(leader.partition())
+                .filter(image -> image.isr().size() > 1)
+                .isPresent();
+        if (others
+                && damage.range().lost()
+                && damage.range().fromOffset() >= leader.offsets().highWatermark()) {
+            context.storageFailed(leader.partition(), damage);
+            leader.fail(Fault.STORAGE_OFFLINE, "The leader resigns: " + damage.getMessage());
+        }
     }
 
     private static long one(
@@ -322,10 +363,8 @@ final class FollowerFetchHandler {
         if (position.getOffset() >= offsets.logEndOffset() || (room.left() == 0 && !room.first())) {
             return 0;
         }
-        try (LogSlice slice = leader.log().read(position.getOffset(), room.bytes(), offsets.logEndOffset(), true)) {
-            if (slice.sizeBytes() > room.left() && !room.first()) {
-                return 0;
-            }
+        int largest = room.first() ? Integer.MAX_VALUE : room.left();
+        try (LogSlice slice = leader.log().load(position.getOffset(), room.bytes(), offsets.logEndOffset(), largest)) {
             part.setBatches(UnsafeByteOperations.unsafeWrap(slice.toBuffer()));
             return slice.nextOffset() - position.getOffset();
         }

@@ -8,6 +8,7 @@ import io.jofka.node.partition.EndingTransactions;
 import io.jofka.node.partition.ProducerEntry;
 import io.jofka.node.partition.ProducerSnapshot;
 import io.jofka.node.partition.ProducerState;
+import io.jofka.node.storage.DamagedRecords;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.Log.StateSnapshot;
 import java.nio.ByteBuffer;
@@ -15,6 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -69,6 +71,9 @@ final class FollowerLog {
 
     private volatile String offline = "";
 
+    /** As reported by the leader: all replicas have compacted their logs up to this offset. */
+    private volatile long allCompactedTo;
+
     FollowerLog(TopicPartition partition, PartitionSettings settings, LeaderOpener opener) {
         this.partition = partition;
         this.settings = settings;
@@ -118,6 +123,21 @@ final class FollowerLog {
         }
     }
 
+    /** How far the log is compacted; empty unless its topic is compacted. */
+    synchronized OptionalLong compactedTo() {
+        return log == null || !settings.log().compact()
+                ? OptionalLong.empty()
+                : OptionalLong.of(log.integrity().compactedTo());
+    }
+
+    long allCompactedTo() {
+        return allCompactedTo;
+    }
+
+    void allCompactedTo(long offset) {
+        allCompactedTo = settings().log().compact() ? offset : 0;
+    }
+
     /**
      * Opens the log; called once, on an opener thread. A damaged log is truncated. Recovery may take long, but does not
      * block readers of this object's state.
@@ -138,7 +158,7 @@ final class FollowerLog {
                     damaged.accept(damagedAt);
                     opened.truncateTo(Math.max(damagedAt, opened.logStartOffset()));
                 }
-                LeaderOpener.State rebuilt = opener.state(opened);
+                LeaderOpener.State rebuilt = stateOf(opened, damaged);
                 synchronized (this) {
                     if (!settings.equals(with)) {
                         opened.configure(settings.log());
@@ -153,6 +173,21 @@ final class FollowerLog {
             }
         } finally {
             maintenance.unlock();
+        }
+    }
+
+    /** Damaged records that were not committed may be on no other replica, so that only a truncation removes them. */
+    private LeaderOpener.State stateOf(Log opened, LongConsumer damaged) {
+        try {
+            return opener.repairedState(partition, opened);
+        } catch (DamagedRecords e) {
+            long offset = e.range().fromOffset();
+            if (offset < opened.integrity().highWatermark()) {
+                throw e;
+            }
+            damaged.accept(offset);
+            opened.truncateTo(offset);
+            return opener.repairedState(partition, opened);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.jofka.node.broker;
 
 import io.jofka.node.broker.ReplicaDescriptions.Follower;
+import io.jofka.node.metadata.PartitionImage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,14 +13,18 @@ final class FollowerPositions {
     private static final class Seen {
         private volatile long end;
         private volatile long atNanos;
+        private volatile long compactedTo;
     }
 
     private volatile Map<Integer, Seen> followers = Map.of();
 
-    void fetched(int node, long end, long nowNanos) {
+    private volatile boolean haveMore;
+
+    void fetched(int node, long end, long compactedTo, long nowNanos) {
         Seen known = followers.get(node);
         Seen seen = known == null ? add(node) : known;
         seen.end = end;
+        seen.compactedTo = compactedTo;
         seen.atNanos = nowNanos;
     }
 
@@ -33,6 +38,27 @@ final class FollowerPositions {
         more.put(node, seen);
         followers = Map.copyOf(more);
         return seen;
+    }
+
+    /** Called when a follower has committed records that the leader lacks. */
+    void foundMore() {
+        haveMore = true;
+    }
+
+    boolean haveMore() {
+        return haveMore;
+    }
+
+    /** The offset up to which all followers have compacted their logs; 0 while one of them has not fetched. */
+    long compactedTo(PartitionImage partition) {
+        long lowest = Long.MAX_VALUE;
+        for (int node : partition.replicas()) {
+            if (node != partition.leader()) {
+                Seen seen = followers.get(node);
+                lowest = Math.min(lowest, seen == null ? 0 : seen.compactedTo);
+            }
+        }
+        return lowest;
     }
 
     /** Whether the node has not fetched for {@code forNanos}, or never. */

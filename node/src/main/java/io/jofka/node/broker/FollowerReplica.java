@@ -31,11 +31,12 @@ final class FollowerReplica {
     private final OrphanedAppends waiting = new OrphanedAppends();
     private final CompletableFuture<@Nullable Void> left = new CompletableFuture<>();
     private boolean leaving;
-    private long highWatermark;
+
     private long busyNanos;
     private long servedNanos;
     private boolean resting;
     private boolean damaged;
+    private boolean keepsCommitted;
 
     FollowerReplica(TopicPartition partition, PartitionImage image, PartitionSettings settings, LeaderOpener opener) {
         this.partition = partition;
@@ -106,7 +107,8 @@ final class FollowerReplica {
     }
 
     synchronized long highWatermark() {
-        return highWatermark;
+        Log now = stored.log();
+        return now == null ? 0 : now.integrity().highWatermark();
     }
 
     /** Why the replica does not follow; empty while it does. */
@@ -131,13 +133,22 @@ final class FollowerReplica {
 
     /** Throws while this replica can be elected: truncating its damaged log could then lose records on all replicas. */
     private synchronized void requireReplaceable(long damagedAt) {
-        damaged = image.isr().contains(opener.self()) || image.eligible().contains(opener.self());
+        damaged = isElectable() || image.leader() < 0;
         if (damaged) {
             throw new StorageFailure(
                     StorageFailure.Scope.PARTITION,
                     "damaged at offset " + damagedAt
-                            + "; the log will be truncated there once this replica can no longer be elected");
+                            + "; the log will be truncated there once another replica leads and this one can no longer be elected");
         }
+    }
+
+    private boolean isElectable() {
+        return image.isr().contains(opener.self()) || image.eligible().contains(opener.self());
+    }
+
+    /** Whether this replica has refused to truncate committed records for its current leader. */
+    synchronized boolean keepsCommitted() {
+        return keepsCommitted && isElectable();
     }
 
     /** Whether the log is damaged and cannot be truncated until this replica is no longer electable. */
@@ -150,6 +161,7 @@ final class FollowerReplica {
         boolean moved = newImage.leaderEpoch() != image.leaderEpoch();
         if (moved) {
             waiting.leaderChanged();
+            keepsCommitted = false;
         }
         boolean wakes = moved || (resting && newImage.isMoving());
         if (wakes) {
@@ -239,7 +251,8 @@ final class FollowerReplica {
             stored.append(batches, headers);
             busy();
         }
-        highWatermark = Math.max(highWatermark, Math.min(leaderHighWatermark, now.logEndOffset()));
+        now.integrity().committed(leaderHighWatermark);
+        long highWatermark = highWatermark();
         var _ = stored.ended(highWatermark);
         waiting.committed(highWatermark, leaderStart);
         if (leaderStart > now.logStartOffset()) {
@@ -271,14 +284,21 @@ final class FollowerReplica {
         }
     }
 
+    /**
+     * With {@code durability=forced}, every leader must have what is committed. One that does not has lost files, and
+     * resigns when it learns that. A replica that cannot be elected obeys: an operator may have accepted the loss.
+     */
     private void cut(Log now, long offset) {
+        keepsCommitted = offset < highWatermark()
+                && now.logStartOffset() < highWatermark()
+                && isElectable()
+                && stored.settings().rules().forced();
+        if (keepsCommitted) {
+            return;
+        }
         if (offset < now.logEndOffset()) {
             waiting.cut(offset, opener.nowNanos());
-            try {
-                stored.truncateTo(Math.max(offset, 0));
-            } finally {
-                highWatermark = Math.min(highWatermark, now.logEndOffset());
-            }
+            stored.truncateTo(Math.max(offset, 0));
         } else {
             // removes an epoch in which this node led and wrote nothing
             now.truncateTo(offset);

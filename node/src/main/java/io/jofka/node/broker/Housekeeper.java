@@ -4,6 +4,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.common.PeriodicThread;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.partition.LeaderEvent;
+import io.jofka.node.storage.DamagedRecords;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.StorageFailure;
 import java.util.ArrayList;
@@ -68,6 +69,11 @@ final class Housekeeper implements AutoCloseable {
         ScheduledExecutorService housekeeper = every("jofka-housekeeper", config.retentionMs(), this::retention);
         schedule(housekeeper, config.checkpointMs(), this::checkpoint);
         compactWhenDue(thread("jofka-compaction"), 0);
+    }
+
+    /** Runs other periodic work on a thread of its own, which ends with the others. */
+    void run(String threadName, long periodMs, Runnable round) {
+        var _ = every(threadName, periodMs, round);
     }
 
     /** Waits in steps, since the interval can change. */
@@ -172,8 +178,8 @@ final class Housekeeper implements AutoCloseable {
                 long stable = leader.offsets().lastStableOffset();
                 maintain(
                         leader,
-                        (log, highWatermark) ->
-                                freed[0] = log.compact(nowMs, Math.min(stable, highWatermark), this::isEnding));
+                        (log, highWatermark) -> freed[0] = compact(
+                                log, nowMs, Math.min(stable, highWatermark), context.followersCompactedTo(leader)));
                 rest(freed[0], began);
             }
         }
@@ -185,10 +191,19 @@ final class Housekeeper implements AutoCloseable {
                 long nowMs = context.clock().wallMs();
                 maintain(
                         replica,
-                        (log, highWatermark) ->
-                                log.compact(nowMs, replica.stored().compactableTo(highWatermark), this::isEnding));
+                        (log, highWatermark) -> compact(
+                                log,
+                                nowMs,
+                                replica.stored().compactableTo(highWatermark),
+                                replica.stored().allCompactedTo()));
             }
         }
+    }
+
+    /** Tombstones and markers stay until the other replicas have applied them: one that is away would miss them. */
+    private long compact(Log log, long nowMs, long endOffset, long othersCompactedTo) {
+        log.integrity().purgeOnlyBelow(othersCompactedTo);
+        return log.compact(nowMs, endOffset, this::isEnding);
     }
 
     private void rest(long freed, long began) {
@@ -218,6 +233,8 @@ final class Housekeeper implements AutoCloseable {
     private void guarded(TopicPartition partition, Runnable work, Consumer<String> fail) {
         try {
             work.run();
+        } catch (DamagedRecords e) {
+            LOG.log(System.Logger.Level.DEBUG, "Housekeeping continues after the repair", e);
         } catch (StorageFailure e) {
             if (e.scope() == StorageFailure.Scope.FULL) {
                 context.full(partition, e);

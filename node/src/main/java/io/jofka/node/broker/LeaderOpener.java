@@ -12,6 +12,7 @@ import io.jofka.node.partition.LeaderMachine;
 import io.jofka.node.partition.LeaderStart;
 import io.jofka.node.partition.ProducerSnapshot;
 import io.jofka.node.partition.ProducerState;
+import io.jofka.node.storage.DamagedRecords;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.Log.AbortedTransaction;
 import io.jofka.node.storage.Log.StateSnapshot;
@@ -32,7 +33,17 @@ final class LeaderOpener {
     private final int self;
     private final LeaderReplica.Context context;
 
-    LeaderOpener(int self, LeaderReplica.Context context) {
+    private final Repair repair;
+
+    /** Repairs a log that is being opened. */
+    @FunctionalInterface
+    interface Repair {
+        /** Returns whether the log is free of known damage afterwards. May block. */
+        boolean run(TopicPartition partition, Log log);
+    }
+
+    LeaderOpener(int self, LeaderReplica.Context context, Repair repair) {
+        this.repair = repair;
         this.self = self;
         this.context = context;
     }
@@ -61,21 +72,23 @@ final class LeaderOpener {
             PartitionImage image,
             PartitionSettings settings,
             PreviousRole previous) {
-        long knownHighWatermark = previous.highWatermark();
+
         Log.RecoveryReport report = log.recovery();
-        if (report.damagedAt() >= 0) {
+        if (report.damagedAt() >= 0 && !repair.run(partition, log)) {
             throw new StorageFailure(
                     StorageFailure.Scope.PARTITION,
                     "damaged at offset " + report.damagedAt()
                             + ", before the last flushed offset; the log was not truncated (" + report.detail() + ")");
         }
         long end = log.logEndOffset();
+        long knownHighWatermark =
+                Math.max(previous.highWatermark(), log.integrity().highWatermark());
         if (end < knownHighWatermark) {
             throw new StorageFailure(
                     StorageFailure.Scope.PARTITION,
                     "the log ends at offset " + end + ", but records up to " + knownHighWatermark + " were committed");
         }
-        State state = state(log);
+        State state = repairedState(partition, log);
         if (settings.rules().forced() && log.forcedOffset() < end) {
             // records acknowledged before a kill must be readable from the first moment on
             log.force();
@@ -105,6 +118,23 @@ final class LeaderOpener {
      * @param ended the newest transactions that ended after the snapshot: their markers may not be replicated
      */
     record State(ProducerState producers, long snapshotOffset, List<EndedTransaction> ended) {}
+
+    /** The {@link #state} of a log that was just opened; damaged batches that it depends on are repaired first. */
+    State repairedState(TopicPartition partition, Log log) {
+        long repairedTo = -1;
+        while (true) {
+            try {
+                log.integrity().restoreAborted();
+                return state(log);
+            } catch (DamagedRecords damaged) {
+                if (damaged.range().toOffset() == repairedTo) {
+                    throw damaged;
+                }
+                repairedTo = damaged.range().toOffset();
+                var _ = repair.run(partition, log);
+            }
+        }
+    }
 
     /** Rebuilds the producer state of a log from its newest usable snapshot and the batches after it. */
     State state(Log log) {

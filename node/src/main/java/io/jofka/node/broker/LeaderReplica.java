@@ -110,6 +110,7 @@ public final class LeaderReplica {
         this.settings = settings;
         this.owner = new LeaderExecutor(this, context, log, machine, snapshotOffset);
         this.offsets = owner.positions();
+        log.integrity().committed(offsets.highWatermark());
         this.inheritedEnd = offsets.logEndOffset();
         this.clock = context.clock();
         this.startNanos = clock.nanos();
@@ -344,6 +345,7 @@ public final class LeaderReplica {
     /** Called by the owner to make new offsets visible to readers. */
     void publish(PartitionOffsets moved) {
         offsets = moved;
+        log.integrity().committed(moved.highWatermark());
         waiters.wakeAll();
     }
 

@@ -2,6 +2,7 @@ package io.jofka.node.broker;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Clock;
+import io.jofka.node.storage.DamagedRecords;
 import io.jofka.node.storage.Log.AbortedTransaction;
 import io.jofka.node.storage.Log.EpochEnd;
 import io.jofka.node.storage.LogSlice;
@@ -171,6 +172,10 @@ final class LocalFetchService implements FetchService {
         }
         try {
             return readData(reading, leader, offsets, bytesLeft, nothingYet, isolation);
+        } catch (DamagedRecords e) {
+            DamageRefusal why = DamageRefusal.of(e);
+            reading.outcome = new FetchOutcome.Refused(why.fault(), why.detail(), offsets);
+            return true;
         } catch (StorageFailure e) {
             LeaderReplica.Offline why = leader.offline();
             if (why == null && e.scope() == StorageFailure.Scope.FULL) {

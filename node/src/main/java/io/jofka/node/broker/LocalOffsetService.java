@@ -3,6 +3,7 @@ package io.jofka.node.broker;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.storage.DamagedRecords;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.Log.EpochEnd;
 import io.jofka.node.storage.Log.TimestampedOffset;
@@ -155,6 +156,9 @@ final class LocalOffsetService implements OffsetService {
         }
         try {
             return look.apply(leader, offsets);
+        } catch (DamagedRecords e) {
+            DamageRefusal refusal = DamageRefusal.of(e);
+            return new Result.Refused<>(refusal.fault(), refusal.detail());
         } catch (StorageFailure e) {
             if (e.scope() == StorageFailure.Scope.FULL) {
                 return new Result.Refused<>(Fault.OVERLOADED, String.valueOf(e.getMessage()));

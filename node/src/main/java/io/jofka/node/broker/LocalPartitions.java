@@ -11,6 +11,7 @@ import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.OtherBrokerKeys;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.storage.LogIntegrity;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
@@ -126,6 +127,7 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
         }
         if (first) {
             reportStrays(after);
+            forgetDeleted(after);
         }
     }
 
@@ -189,10 +191,17 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
         return failed;
     }
 
-    /** Whether a follower's log has to be truncated before it can follow. */
+    /** Whether the replica is known to lack records at the end of its log. */
     boolean isDamaged(TopicPartition id) {
         FollowerReplica follower = followers.get(id);
-        return follower != null && follower.isDamaged();
+        if (follower != null) {
+            return follower.isDamaged();
+        }
+        LedPartition here = leaders.get(id);
+        LeaderReplica leader = here == null ? null : here.leader();
+        return leader == null
+                ? store.integrity(id).flatMap(LogIntegrity::missingEnd).isPresent()
+                : leader.followers().haveMore();
     }
 
     /** Closes a replica that has failed and reopens its log in the role that the image assigns. */
@@ -238,6 +247,17 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
             TopicPartition id = new TopicPartition(topic.id(), i);
             followers.removed(id);
             leaders.removed(id);
+        }
+    }
+
+    /** A folder that is missing, but no longer assigned to this node, was deleted on purpose just before a crash. */
+    private void forgetDeleted(ClusterImage after) {
+        for (TopicPartition missing : store.missing()) {
+            if (after.partition(missing)
+                    .filter(partition -> partition.replicas().contains(self))
+                    .isEmpty()) {
+                store.remove(missing);
+            }
         }
     }
 

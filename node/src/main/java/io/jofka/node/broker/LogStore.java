@@ -3,7 +3,10 @@ package io.jofka.node.broker;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.LogConfig;
+import io.jofka.node.storage.LogIntegrity;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The log directory as the broker sees it. Thread-safe; every method may throw {@code StorageFailure}. */
@@ -16,6 +19,12 @@ public interface LogStore extends FlushQueue {
 
     /** Deletes the files of a log that is not open. */
     void remove(TopicPartition partition);
+
+    /** The logs whose folders were gone at the start. Opening one returns a damaged log, removing it forgets it. */
+    List<TopicPartition> missing();
+
+    /** For a log that has been opened, even if it is closed again; empty for others. */
+    Optional<LogIntegrity> integrity(TopicPartition partition);
 
     Path path();
 

@@ -136,8 +136,9 @@ final class ReplicaFetch {
 
     private static ReplicaPosition position(FetchedReplica one) {
         FollowerReplica.Position at = one.position();
-        return ReplicaPosition.newBuilder()
-                .setTopicHigh(one.replica().partition().topicId().getMostSignificantBits())
+        ReplicaPosition.Builder position = ReplicaPosition.newBuilder();
+        one.replica().stored().compactedTo().ifPresent(position::setCompactedTo);
+        return position.setTopicHigh(one.replica().partition().topicId().getMostSignificantBits())
                 .setTopicLow(one.replica().partition().topicId().getLeastSignificantBits())
                 .setPartition(one.replica().partition().partition())
                 .setLeaderEpoch(at.leaderEpoch())
@@ -145,6 +146,7 @@ final class ReplicaFetch {
                 .setLastEpoch(at.lastEpoch())
                 .setLogStart(one.replica().logStart())
                 .setDoubtful(one.replica().isDoubtful())
+                .setKeepsCommitted(one.replica().keepsCommitted())
                 .build();
     }
 
@@ -168,6 +170,7 @@ final class ReplicaFetch {
                 if (take(one, part)) {
                     taken.add(one);
                 }
+                refused |= one.replica().keepsCommitted();
             } catch (BadBatch e) {
                 LOG.log(
                         System.Logger.Level.WARNING,
@@ -203,6 +206,9 @@ final class ReplicaFetch {
     /** Returns whether anything was appended. */
     private static boolean take(FetchedReplica one, ReplicaFetchResult part) {
         FollowerReplica replica = one.replica();
+        if (part.hasBatches()) {
+            replica.stored().allCompactedTo(part.hasCompactedTo() ? part.getCompactedTo() : Long.MAX_VALUE);
+        }
         if (part.hasAgreedEpoch()) {
             replica.agreed(one.position(), part.getAgreedEpoch());
         }

@@ -1,6 +1,7 @@
 package io.jofka.node.broker;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.storage.DamagedRecords;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.LogSlice;
 import io.jofka.node.storage.StorageFailure;
@@ -101,6 +102,9 @@ final class ReplicaReads implements FetchService {
                     some ? log.read(position.offset(), maxBytes, end, nothingYet) : LogSlice.empty(position.offset()),
                     offsets,
                     List.of());
+        } catch (DamagedRecords e) {
+            DamageRefusal why = DamageRefusal.of(e);
+            return new FetchOutcome.Refused(why.fault(), why.detail(), PartitionOffsets.UNKNOWN);
         } catch (StorageFailure e) {
             return new FetchOutcome.Refused(
                     Fault.STORAGE_OFFLINE, Optional.ofNullable(e.getMessage()).orElse(""), PartitionOffsets.UNKNOWN);

@@ -20,6 +20,10 @@ public interface Network {
         HEARTBEAT,
         /** A follower fetches record batches from a leader. Responses can have megabytes. */
         REPLICA,
+        /** A replica fetches copies of its damaged batches. Responses can have megabytes. */
+        REPAIR,
+        /** Asks a node for the damage in its replica of a partition, to look for more, or to give up lost records. */
+        DAMAGE,
         /** Record batches forwarded to a leader by the node that received them. Requests can have megabytes. */
         PRODUCE,
         /** The same within a transaction. */

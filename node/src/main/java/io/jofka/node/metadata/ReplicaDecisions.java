@@ -143,8 +143,9 @@ final class ReplicaDecisions {
 
     /**
      * A failed replica removes itself from the in-sync set; if it leads, another member takes over. An eligible replica
-     * with a damaged log gives up its eligibility in the same way. The leader epoch always rises: a fetch from before
-     * the failure must not count for the replica's log after it.
+     * with a damaged log gives up its eligibility in the same way. The last in-sync replica resigns only if it lacks
+     * records; an eligible one then leads, or else none. The leader epoch always rises: a fetch from before the failure
+     * must not count for the replica's log after it.
      */
     private static ItemResult<Integer> resign(
             Named named, List<Integer> proposed, int node, LeaderSelection leadership) {
@@ -157,11 +158,15 @@ final class ReplicaDecisions {
                     Fault.INVALID_REPLICA_ASSIGNMENT,
                     "Node " + node + " can remove only itself from the in-sync replicas " + old.isr());
         }
-        if (staying.stream().noneMatch(leadership::isAlive)) {
+        if (staying.isEmpty()
+                && PartitionDraft.without(old.replicas(), List.of(node)).stream()
+                        .anyMatch(leadership::isAlive)) {
+            draft.isr = staying;
+        } else if (staying.stream().noneMatch(leadership::isAlive)) {
             return ItemResult.refused(
                     Fault.PRECONDITION_FAILED, "Node " + node + " is the only running in-sync replica");
         }
-        if (staying.size() < old.isr().size()) {
+        if (staying.size() < draft.isr.size()) {
             draft.isr(staying);
         } else {
             draft.eligible = PartitionDraft.without(old.eligible(), List.of(node));

@@ -32,7 +32,11 @@ final class PeerCalls {
 
     /** Types with megabytes in a request or response; see docs/decisions/0013-bulk-over-netty.md. */
     static final Set<Network.Call> BULK = EnumSet.of(
-            Network.Call.REPLICA, Network.Call.PRODUCE, Network.Call.PRODUCE_IN_TRANSACTION, Network.Call.FETCH);
+            Network.Call.REPLICA,
+            Network.Call.REPAIR,
+            Network.Call.PRODUCE,
+            Network.Call.PRODUCE_IN_TRANSACTION,
+            Network.Call.FETCH);
 
     static final MethodDescriptor<PeerRequest, PeerResponse> CALL =
             MethodDescriptor.<PeerRequest, PeerResponse>newBuilder()

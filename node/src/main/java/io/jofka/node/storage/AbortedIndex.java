@@ -9,6 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * producer id, first and last offset, last stable offset, CRC-32C). A log without aborted transactions has neither.
  *
  * <p>Entries are durable before a producer-state snapshot that covers them; scanning the log from that snapshot
- * restores any entries lost in a crash. Thread-safe.
+ * restores any entries lost in a crash. A damaged file is noticed when it is read, and completed by {@link
+ * AbortedScan}. Thread-safe.
  */
 final class AbortedIndex {
     private static final int ENTRY_BYTES = 36;
@@ -46,6 +48,12 @@ final class AbortedIndex {
     @GuardedBy("this")
     private boolean nameUnforced;
 
+    /** The number of entries that are known to be durable; -1 if the checkpoint did not say. */
+    private volatile int durableEntries;
+
+    /** Whether the file had fewer valid entries than were written, and the rest has not been restored. */
+    private volatile boolean incomplete;
+
     AbortedIndex(LogPaths paths) {
         this.paths = paths;
     }
@@ -61,6 +69,40 @@ final class AbortedIndex {
         unforced = true;
         doubtful = true;
         nameUnforced = true;
+    }
+
+    /** Called with the number of entries in the checkpoint, before the file is read. */
+    synchronized void expect(int count) {
+        durableEntries = count;
+        onDisk |= count > 0;
+    }
+
+    /** For the checkpoint. While entries are missing, the next start must find that out again. */
+    int durableEntries() {
+        return incomplete ? Integer.MAX_VALUE : durableEntries;
+    }
+
+    /** If entries are missing, the offset at or after which their transactions started. */
+    synchronized OptionalLong missingFrom() {
+        if (!onDisk) {
+            return OptionalLong.empty();
+        }
+        List<AbortedTransaction> all = load();
+        return incomplete
+                ? OptionalLong.of(all.isEmpty() ? 0 : all.getLast().lastStableOffset())
+                : OptionalLong.empty();
+    }
+
+    /** Durably adds the transactions found in the log from {@link #missingFrom} on; returns whether any was missing. */
+    synchronized boolean complete(List<AbortedTransaction> found) throws IOException {
+        List<AbortedTransaction> all = new ArrayList<>(load());
+        long known = all.isEmpty() ? -1 : all.getLast().lastOffset();
+        found.stream().filter(transaction -> transaction.lastOffset() > known).forEach(all::add);
+        boolean added = all.size() > load().size();
+        rewrite(all);
+        paths.context().disk().forceDirectory(paths.directory());
+        incomplete = false;
+        return added;
     }
 
     synchronized boolean isOnDisk() {
@@ -108,12 +150,14 @@ final class AbortedIndex {
 
     synchronized void force() throws IOException {
         if (unforced) {
-            try (DiskFile file = paths.context().disk().open(path(), false)) {
-                if (doubtful) {
+            try (DiskFile file = paths.context().disk().open(path(), true)) {
+                if (doubtful || file.sizeBytes() < (long) load().size() * ENTRY_BYTES) {
                     file.write(new ByteBuffer[] {encode(load())}, 0);
+                    nameUnforced = true;
                 }
                 file.force();
             }
+            durableEntries = load().size();
             unforced = false;
             doubtful = false;
         }
@@ -135,6 +179,7 @@ final class AbortedIndex {
             file.truncate((long) kept * ENTRY_BYTES);
             file.force();
         }
+        durableEntries = Math.min(durableEntries, kept);
         unforced = doubtful;
     }
 
@@ -179,6 +224,7 @@ final class AbortedIndex {
         }
         paths.context().disk().rename(temporary, path());
         entries = kept;
+        durableEntries = kept.size();
         unforced = false;
         doubtful = false;
     }
@@ -201,6 +247,7 @@ final class AbortedIndex {
             file.read(bytes, 0);
             bytes.flip();
         } catch (NoSuchFileException absent) {
+            incomplete = durableEntries != 0;
             return all;
         } catch (IOException failure) {
             throw DirectoryHealth.unreadable("the aborted-transaction index of " + paths.partition(), failure);
@@ -210,10 +257,12 @@ final class AbortedIndex {
             AbortedTransaction transaction =
                     new AbortedTransaction(bytes.getLong(), bytes.getLong(), bytes.getLong(), bytes.getLong());
             if (bytes.getInt() != crc(bytes, at)) {
+                incomplete = true;
                 break;
             }
             all.add(transaction);
         }
+        incomplete |= all.size() < durableEntries;
         return all;
     }
 

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *     removed;
  *   <li>records of aborted transactions are removed;
  *   <li>a tombstone, or the marker of a transaction with no records left, is first given a delete horizon (KIP-534) and
- *     removed after it;
+ *     removed after it, once all other replicas have compacted their logs beyond it;
  *   <li>the latest batch of a producer is kept, if necessary without records, to preserve its sequence number (KIP-98).
  * </ul>
  *
@@ -35,6 +35,7 @@ final class BatchCleaner {
     private final long mapEnd;
     private final long nowMs;
     private final long horizonMs;
+    private final long purgeBelow;
     private final LogContext context;
     private final Map<Long, Long> newestOfProducer;
     private final Map<Long, List<AbortedTransaction>> aborted = new HashMap<>();
@@ -53,6 +54,7 @@ final class BatchCleaner {
         this.latest = latest;
         this.mapEnd = mapEnd;
         this.nowMs = nowMs;
+        this.purgeBelow = log.integrity.purgeBelow();
         this.horizonMs = nowMs + log.config().deleteRetentionMs();
         this.newestOfProducer = newestOfProducer;
         for (AbortedTransaction transaction : log.aborted.overlapping(0, mapEnd)) {
@@ -103,7 +105,7 @@ final class BatchCleaner {
         if (!header.hasDeleteHorizon()) {
             return rewrite(batch, header, Set.of(), true);
         }
-        if (nowMs <= header.baseTimestampMs()) {
+        if (nowMs <= header.baseTimestampMs() || header.baseOffset() >= purgeBelow) {
             return batch;
         }
         removedMarkers.add(header.baseOffset());
@@ -119,7 +121,7 @@ final class BatchCleaner {
                 ByteBuffer key = record.key();
                 boolean tombstone = record.value() == null;
                 // the map may end inside the batch: older values of a key beyond its end are still in the log
-                boolean expired = tombstone && late && record.offset() < mapEnd;
+                boolean expired = tombstone && late && record.offset() < Math.min(mapEnd, purgeBelow);
                 if (key == null || latest.get(key) > record.offset() || expired) {
                     dropped.add(record.offset());
                 } else {

@@ -2,11 +2,9 @@ package io.jofka.node.storage;
 
 import static io.jofka.api.batch.BatchFields.ATTRIBUTES;
 import static io.jofka.api.batch.BatchFields.BASE_OFFSET;
-import static io.jofka.api.batch.BatchFields.CURRENT_MAGIC;
 import static io.jofka.api.batch.BatchFields.HEADER_SIZE;
 import static io.jofka.api.batch.BatchFields.LAST_OFFSET_DELTA;
 import static io.jofka.api.batch.BatchFields.LEADER_EPOCH;
-import static io.jofka.api.batch.BatchFields.MAGIC;
 import static io.jofka.api.batch.BatchFields.MAX_TIMESTAMP;
 import static io.jofka.api.batch.BatchFields.PRODUCER_ID;
 
@@ -14,99 +12,108 @@ import io.jofka.api.batch.BatchFields;
 import io.jofka.api.batch.BatchHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Iterates over the batches in part of a segment, reading only headers: no object per batch, and one file read for many
- * small batches. Does not check CRCs; an impossible header is reported as damage. Not thread-safe. Must be closed to
- * return its buffer.
+ * Iterates over the valid batches of a segment. All reads of a log go through it, so that none returns damaged bytes:
+ * it records the damage that it meets and throws {@link DamagedRecords}. Not thread-safe. Must be closed to return its
+ * buffer.
  */
 final class BatchWalk implements AutoCloseable {
-    private final Segment segment;
-    private final OpenFile file;
-    private final BufferPool pool;
-    private final ByteBuffer buffer;
-    private final int readBytes;
-    private final int limit;
+    /** Where a walk starts: the position of a batch whose base offset is at least {@code offset}. */
+    record Start(int position, long offset) {
+        /** At an entry of the index, or at the start of the segment for a negative one. */
+        static Start at(Segment segment, SparseIndex index, int entry) {
+            return entry < 0
+                    ? first(segment)
+                    : new Start(index.position(entry), segment.baseOffset() + index.relativeOffset(entry));
+        }
 
-    /** File position of the buffer's first byte. */
-    private int windowStart;
+        static Start first(Segment segment) {
+            return new Start(0, segment.baseOffset());
+        }
+    }
 
+    private final SegmentReader reader;
+    private final @Nullable BufferPool pool;
+    private final ByteBuffer window;
+    private final BatchCheck check;
+    private final ByteBuffer header;
+    private long neededFrom;
     private int position;
     private int size;
+    private long nextOffset;
 
-    /**
-     * @param position start of a batch
-     * @param limit where the walk ends, the end of a batch
-     * @param readBytes how much to read at a time: little for a lookup, a full buffer for a scan
-     */
-    BatchWalk(Segment segment, OpenFile file, BufferPool pool, int position, int limit, int readBytes) {
-        this.segment = segment;
-        this.file = file;
+    private BatchWalk(SegmentReader reader, Start start, @Nullable BufferPool pool, int readBytes) {
+        this.reader = reader;
         this.pool = pool;
-        this.buffer = pool.take();
-        this.readBytes = Math.min(readBytes, buffer.capacity());
-        this.limit = limit;
-        this.position = position;
-        this.windowStart = position;
-        this.buffer.limit(0);
+        this.window = pool == null ? ByteBuffer.allocate(readBytes) : pool.take();
+        this.check = new BatchCheck(reader, window, readBytes);
+        this.header = check.header();
+        this.neededFrom = reader.log().startOffset();
+        this.position = start.position();
+        this.nextOffset = start.offset();
     }
 
-    /** Creates a walk for a lookup, with small reads. */
-    static BatchWalk lookUp(Segment segment, OpenFile file, int position, int limit) {
-        return new BatchWalk(segment, file, segment.paths().context().headers(), position, limit, 4096 + HEADER_SIZE);
+    /** Creates a walk that is expected to end after about this many bytes. */
+    static BatchWalk of(SegmentReader reader, Start start, int bytes) {
+        return new BatchWalk(reader, start, reader.log().context.reads(), Math.max(bytes, 4096 + HEADER_SIZE));
     }
 
-    /** Creates a walk for a large part of the segment, with full-buffer reads. */
-    static BatchWalk scan(Segment segment, OpenFile file, int position, int limit) {
-        return new BatchWalk(segment, file, segment.paths().context().scans(), position, limit, Integer.MAX_VALUE);
+    /** Creates a walk for a large part of the segment. */
+    static BatchWalk scan(SegmentReader reader, Start start) {
+        return new BatchWalk(reader, start, reader.log().context.scans(), Integer.MAX_VALUE);
+    }
+
+    /** Creates a walk that reads this many bytes at once into the heap, for {@link #kept}. */
+    static BatchWalk keeping(SegmentReader reader, Start start, int bytes) {
+        long wanted = Math.min(bytes + 2L * HEADER_SIZE, reader.extent().sizeBytes() - start.position());
+        return new BatchWalk(reader, start, null, (int) Math.max(wanted, HEADER_SIZE));
+    }
+
+    /** Passes over damage that ends at or below the offset. Damage below the log start offset is always passed. */
+    BatchWalk ignoringDamageBelow(long offset) {
+        neededFrom = Math.max(neededFrom, offset);
+        return this;
+    }
+
+    /** Passes over all damage; it is still recorded. */
+    BatchWalk ignoringDamage() {
+        return ignoringDamageBelow(Long.MAX_VALUE);
     }
 
     /** Moves to the next batch; false at the end. */
     boolean next() {
         position += size;
         size = 0;
-        if (position >= limit) {
-            return false;
+        while (position < reader.extent().sizeBytes()) {
+            SegmentDamage.Bytes damage = reader.segment().damage.at(position);
+            if (damage == null) {
+                String flaw = check.flaw(position, nextOffset);
+                if (flaw == null) {
+                    size = BatchFields.sizeAt(header, 0);
+                    nextOffset = lastOffset() + 1;
+                    return true;
+                }
+                damage = check.rangeAt(position, nextOffset, flaw);
+                reader.log().integrity.found(reader.segment(), damage);
+            }
+            if (damage.toOffset() > neededFrom) {
+                throw reader.segment().unread(reader.log().integrity.failure(reader.segment(), damage));
+            }
+            position = damage.toPosition();
+            nextOffset = damage.toOffset();
         }
-        if (position + HEADER_SIZE > windowStart + buffer.limit()) {
-            fill();
-        }
-        int at = position - windowStart;
-        size = BatchFields.sizeAt(buffer, at);
-        if (size < 0
-                || size > limit - position
-                || buffer.get(at + MAGIC) != CURRENT_MAGIC
-                || baseOffset() < segment.baseOffset()
-                || lastOffset() < baseOffset()) {
-            throw segment.unread(DirectoryHealth.damaged("No batch at position " + position + " of " + segment));
-        }
-        return true;
+        return false;
     }
 
-    private void fill() {
-        if (limit - position < HEADER_SIZE) {
-            throw segment.unread(DirectoryHealth.damaged("No batch at position " + position + " of " + segment));
-        }
-        buffer.clear().limit(Math.min(readBytes, limit - position));
-        try {
-            file.file().read(buffer, position);
-        } catch (IOException failure) {
-            throw segment.unread(DirectoryHealth.unreadable(segment + " at position " + position, failure));
-        }
-        windowStart = position;
-        buffer.flip();
-        if (buffer.limit() < HEADER_SIZE) {
-            throw segment.unread(
-                    DirectoryHealth.damaged(segment + " ends at " + (position + buffer.limit()) + ", not at " + limit));
-        }
+    /** Whether the header of the next batch states that it ends beyond the position. Does not check that batch. */
+    boolean nextEndsAfter(long limit) {
+        return end() < reader.extent().sizeBytes() && (long) end() + check.statedSize(end()) > limit;
     }
 
     int position() {
         return position;
-    }
-
-    int sizeBytes() {
-        return size;
     }
 
     /** File position after the current batch. */
@@ -114,37 +121,51 @@ final class BatchWalk implements AutoCloseable {
         return position + size;
     }
 
+    /** The offset after the current batch, or after the damage that was passed last. */
+    long nextOffset() {
+        return nextOffset;
+    }
+
     long baseOffset() {
-        return buffer.getLong(position - windowStart + BASE_OFFSET);
+        return header.getLong(BASE_OFFSET);
     }
 
     long lastOffset() {
-        return baseOffset() + buffer.getInt(position - windowStart + LAST_OFFSET_DELTA);
+        return baseOffset() + header.getInt(LAST_OFFSET_DELTA);
     }
 
     int leaderEpoch() {
-        return buffer.getInt(position - windowStart + LEADER_EPOCH);
+        return header.getInt(LEADER_EPOCH);
     }
 
     long maxTimestampMs() {
-        return buffer.getLong(position - windowStart + MAX_TIMESTAMP);
+        return header.getLong(MAX_TIMESTAMP);
     }
 
     long producerId() {
-        return buffer.getLong(position - windowStart + PRODUCER_ID);
+        return header.getLong(PRODUCER_ID);
     }
 
     boolean isControl() {
-        return (buffer.getShort(position - windowStart + ATTRIBUTES) & BatchFields.CONTROL_FLAG) != 0;
+        return (header.getShort(ATTRIBUTES) & BatchFields.CONTROL_FLAG) != 0;
     }
 
     BatchHeader header() {
-        return BatchHeader.read(buffer, position - windowStart);
+        return BatchHeader.read(header, 0);
     }
 
-    /** Reads the whole batch into a new heap buffer. */
+    /** The checked bytes between two positions if they are in the heap and outlive the walk, or else null. */
+    @Nullable
+    ByteBuffer kept(int from, int to) {
+        return pool == null ? check.loaded(from, to) : null;
+    }
+
+    /** Copies the whole batch into a new heap buffer. */
     ByteBuffer load() {
-        return load(segment, file, position, size);
+        ByteBuffer loaded = check.loaded(position, end());
+        return loaded == null
+                ? load(reader.segment(), reader.file(), position, size)
+                : ByteBuffer.allocate(size).put(loaded).flip();
     }
 
     static ByteBuffer load(Segment segment, OpenFile file, int position, int sizeBytes) {
@@ -161,6 +182,8 @@ final class BatchWalk implements AutoCloseable {
 
     @Override
     public void close() {
-        pool.give(buffer);
+        if (pool != null) {
+            pool.give(window);
+        }
     }
 }

@@ -5,8 +5,10 @@ import io.jofka.node.common.TopicPartition;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,11 +29,13 @@ record Checkpoint(long number, Map<TopicPartition, LogState> logs) {
     static void write(Disk disk, Path root, long number, Collection<LogState> states) throws IOException {
         long size = 12;
         for (LogState state : states) {
-            size += state.sizeBytes();
+            size += state.sizeBytes() + IntegrityState.Stored.BYTES;
         }
         ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(size));
         content.putLong(number).putInt(states.size());
         states.forEach(state -> state.write(content));
+        // last, where earlier versions do not read
+        states.forEach(state -> state.integrity().write(content));
         ChecksummedFile.replace(disk, root.resolve(FILE), KIND, VERSION, content.flip());
     }
 
@@ -41,8 +45,12 @@ record Checkpoint(long number, Map<TopicPartition, LogState> logs) {
             long number = in.getLong();
             int count = in.getInt();
             Map<TopicPartition, LogState> logs = HashMap.newHashMap(count);
+            List<LogState> states = new ArrayList<>(count);
             for (int i = 0; i < count; i++) {
-                LogState state = LogState.read(in);
+                states.add(LogState.read(in));
+            }
+            for (LogState read : states) {
+                LogState state = in.hasRemaining() ? read.with(read.clean(), IntegrityState.Stored.read(in)) : read;
                 logs.put(state.partition(), state);
             }
             return new Checkpoint(number, logs);

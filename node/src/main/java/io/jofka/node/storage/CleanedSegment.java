@@ -12,15 +12,17 @@ final class CleanedSegment implements AutoCloseable {
     private final long baseOffset;
     private final int intervalBytes;
     private final DiskFile file;
+    private final DiskReserve reserve;
     private final SparseIndex index = new SparseIndex();
     private final ByteBuffer buffer;
     private int written;
     private int size;
     private long maxTimestampMs = -1;
 
-    /** @param maxBytes maximum size of the file */
+    /** @param maxBytes expected size of the file, at most */
     CleanedSegment(LogPaths paths, long baseOffset, int intervalBytes, long maxBytes) throws IOException {
         this.baseOffset = baseOffset;
+        this.reserve = paths.context().reserve();
         this.intervalBytes = intervalBytes;
         this.buffer = ByteBuffer.allocate((int) Math.min(BUFFER_BYTES, maxBytes));
         this.file = paths.context().disk().open(paths.file(LogPaths.name(baseOffset, LogPaths.CLEANED)), true);
@@ -38,6 +40,7 @@ final class CleanedSegment implements AutoCloseable {
             flush();
         }
         if (batch.remaining() > buffer.remaining()) {
+            reserve.rewrite(batch.remaining());
             written += batch.remaining();
             file.write(new ByteBuffer[] {batch}, written - batch.remaining());
         } else {
@@ -48,6 +51,7 @@ final class CleanedSegment implements AutoCloseable {
     private void flush() throws IOException {
         buffer.flip();
         int count = buffer.remaining();
+        reserve.rewrite(count);
         file.write(new ByteBuffer[] {buffer}, written);
         written += count;
         buffer.clear();

@@ -4,10 +4,8 @@ import io.jofka.node.common.Disk;
 import io.jofka.node.common.TopicPartition;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,12 +22,12 @@ record DirectoryInventory(
         long checkpointNumber,
         Map<TopicPartition, LogState> states,
         Set<TopicPartition> partitions,
-        List<TopicPartition> missing) {
+        Map<TopicPartition, LogState> missing) {
 
     /** All logs in the checkpoint. */
     Set<TopicPartition> remembered() {
         Set<TopicPartition> all = new HashSet<>(states.keySet());
-        all.addAll(missing);
+        all.addAll(missing.keySet());
         return all;
     }
 
@@ -40,7 +38,7 @@ record DirectoryInventory(
         Map<TopicPartition, LogState> states =
                 new HashMap<>(checkpoint.map(Checkpoint::logs).orElse(Map.of()));
         if (checkpoint.isPresent() && mark.isPresent() && mark.get() == number) {
-            return new DirectoryInventory(true, number, states, new HashSet<>(states.keySet()), List.of());
+            return new DirectoryInventory(true, number, states, new HashSet<>(states.keySet()), Map.of());
         }
         Set<TopicPartition> found = new HashSet<>();
         for (String name : disk.list(root)) {
@@ -50,8 +48,8 @@ record DirectoryInventory(
                 partitionOf(name).ifPresent(found::add);
             }
         }
-        List<TopicPartition> missing = new ArrayList<>(states.keySet());
-        missing.removeAll(found);
+        Map<TopicPartition, LogState> missing = new HashMap<>(states);
+        missing.keySet().removeAll(found);
         states.keySet().retainAll(found);
         // for folders created just before the crash
         disk.forceDirectory(root);

@@ -109,7 +109,10 @@ final class FileCache {
                 if (segment.isRetired()) {
                     return null;
                 }
-                throw DirectoryHealth.unreadable(segment + ": its file is missing", absent);
+                if (create) {
+                    throw DirectoryHealth.unreadable(segment + ": its folder is missing", absent);
+                }
+                file = new OpenFile(new MissingFile(segment.path()), segment, health);
             } catch (TooManyOpenFilesException none) {
                 throw DirectoryHealth.full("Too many open files to open " + segment, none);
             } catch (IOException failure) {

@@ -1,5 +1,6 @@
 package io.jofka.node.storage;
 
+import io.jofka.node.common.Invariant;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
@@ -12,12 +13,25 @@ final class FileSlice implements LogSlice {
     private final int sizeBytes;
     private final long baseOffset;
     private final long nextOffset;
+    private final @Nullable ByteBuffer bytes;
     private @Nullable OpenFile file;
 
-    /** Takes ownership of one reference to the file. */
-    FileSlice(Segment segment, OpenFile file, int position, int sizeBytes, long baseOffset, long nextOffset) {
-        this.segment = segment;
-        this.file = file;
+    /**
+     * Takes a reference of its own to the reader's file.
+     *
+     * @param bytes the content, if it has been read already
+     */
+    FileSlice(
+            SegmentReader reader,
+            int position,
+            int sizeBytes,
+            long baseOffset,
+            long nextOffset,
+            @Nullable ByteBuffer bytes) {
+        Invariant.check(reader.file().retain(), "the file of %s is closed", reader.segment());
+        this.segment = reader.segment();
+        this.file = reader.file();
+        this.bytes = bytes;
         this.position = position;
         this.sizeBytes = sizeBytes;
         this.baseOffset = baseOffset;
@@ -39,11 +53,6 @@ final class FileSlice implements LogSlice {
         return nextOffset;
     }
 
-    /** File position after the slice. */
-    int endPosition() {
-        return position + sizeBytes;
-    }
-
     @Override
     public long transferTo(int from, int count, WritableByteChannel target) throws IOException {
         if (from < 0 || count < 0 || from > sizeBytes - count) {
@@ -54,7 +63,7 @@ final class FileSlice implements LogSlice {
 
     @Override
     public ByteBuffer toBuffer() {
-        return BatchWalk.load(segment, open(), position, sizeBytes);
+        return bytes == null ? BatchWalk.load(segment, open(), position, sizeBytes) : bytes.duplicate();
     }
 
     private OpenFile open() {

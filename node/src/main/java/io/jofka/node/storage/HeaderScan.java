@@ -25,7 +25,7 @@ final class HeaderScan {
         Segment segment = all[at];
         SegmentExtent extent = segment.extent();
         if (nextOffset < extent.endOffset()) {
-            if (extent.sizeBytes() > 0 && !visit(segment, extent, at == all.length - 1)) {
+            if (extent.sizeBytes() > 0 && !visit(segment)) {
                 return false;
             }
             nextOffset = Math.max(nextOffset, extent.endOffset());
@@ -33,12 +33,10 @@ final class HeaderScan {
         return nextOffset < log.endOffset();
     }
 
-    private boolean visit(Segment segment, SegmentExtent extent, boolean active) {
+    private boolean visit(Segment segment) {
         try (SegmentReader reader = new SegmentReader(log, segment)) {
-            SparseIndex index = reader.index(active);
-            int entry = index.floorOffset(nextOffset - segment.baseOffset());
-            int position = entry < 0 ? 0 : index.position(entry);
-            try (BatchWalk walk = BatchWalk.scan(segment, reader.file(), position, extent.sizeBytes())) {
+            try (BatchWalk walk =
+                    BatchWalk.scan(reader, reader.before(nextOffset)).ignoringDamageBelow(nextOffset)) {
                 while (walk.next()) {
                     if (walk.lastOffset() >= nextOffset) {
                         long next = walk.lastOffset() + 1;

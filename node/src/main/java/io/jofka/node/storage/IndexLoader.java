@@ -9,8 +9,10 @@ final class IndexLoader {
 
     private IndexLoader() {}
 
-    static SparseIndex load(Segment segment, OpenFile file, int intervalBytes) {
-        SegmentExtent extent = segment.extent();
+    static SparseIndex load(SegmentReader reader) {
+        Segment segment = reader.segment();
+        int intervalBytes = reader.log().config().indexIntervalBytes();
+        SegmentExtent extent = reader.extent();
         if (extent.sizeBytes() <= intervalBytes) {
             return new SparseIndex();
         }
@@ -23,14 +25,16 @@ final class IndexLoader {
             LOG.log(System.Logger.Level.WARNING, "cannot read the index of " + segment + ", rebuilding it", failure);
         }
         segment.paths().context().metrics().indexesRebuilt.increment();
-        return build(segment, file, 0, extent.sizeBytes(), intervalBytes);
+        return build(reader, intervalBytes);
     }
 
-    /** Builds the index from the batch headers of a segment up to {@code end}. */
-    static SparseIndex build(Segment segment, OpenFile file, int start, int end, int intervalBytes) {
+    /** Builds the index from the valid batches of a segment. */
+    private static SparseIndex build(SegmentReader reader, int intervalBytes) {
+        Segment segment = reader.segment();
         SparseIndex index = new SparseIndex();
         long maxTimestamp = -1;
-        try (BatchWalk walk = BatchWalk.scan(segment, file, start, end)) {
+        try (BatchWalk walk =
+                BatchWalk.scan(reader, BatchWalk.Start.first(segment)).ignoringDamage()) {
             while (walk.next()) {
                 if (walk.position() - index.lastPosition() >= intervalBytes) {
                     index.add((int) (walk.baseOffset() - segment.baseOffset()), walk.position(), maxTimestamp);

@@ -47,9 +47,21 @@ public interface Log extends AutoCloseable {
      * maxBytes} and ending at or below {@code endOffset} (exclusive; high watermark or last stable offset, at a batch
      * boundary). If {@code atLeastOne}, the first batch is returned whole even when larger than {@code maxBytes}. Empty
      * when there is nothing to read. The slice must be closed; the file stays readable until then, even if the segment
-     * is deleted.
+     * is deleted. All its batches have been checked; it ends before damaged ones.
+     *
+     * @throws DamagedRecords if the first batch is damaged
      */
     LogSlice read(long offset, int maxBytes, long endOffset, boolean atLeastOne);
+
+    /**
+     * Like {@link #read}, but cheaper for a caller that needs {@link LogSlice#toBuffer}.
+     *
+     * @param maxFirstBytes the first batch is returned if it is not larger than this
+     */
+    LogSlice load(long offset, int maxBytes, long endOffset, int maxFirstBytes);
+
+    /** The damage in this log, and the means to find and repair it. */
+    LogIntegrity integrity();
 
     /** Returns the first record at or after {@code logStartOffset} with a timestamp of at least {@code timestampMs}. */
     Optional<TimestampedOffset> findByTimestamp(long timestampMs, long endOffset);

@@ -39,9 +39,8 @@ final class LogAppender {
             if (headers.isEmpty()) {
                 return;
             }
-            check();
-            ensureIndex(log.active());
-            List<Piece> pieces = plan();
+            log.context.reserve().append(check());
+            List<Piece> pieces = plan(prepare(log.active()));
             write(pieces);
             publish(pieces);
             early = log.context.earlyFlush().isDue(log.active());
@@ -54,7 +53,8 @@ final class LogAppender {
         }
     }
 
-    private void check() {
+    /** Returns the size of the batches. */
+    private long check() {
         long expected = log.endOffset();
         long bytes = 0;
         for (BatchHeader header : headers) {
@@ -72,9 +72,11 @@ final class LogAppender {
             given += buffer.remaining();
         }
         Invariant.check(given == bytes, "%d bytes given, %d in the batches", given, bytes);
+        return bytes;
     }
 
-    private List<Piece> plan() {
+    /** @param appendable whether the active segment can take more batches */
+    private List<Piece> plan(boolean appendable) {
         List<Piece> pieces = new ArrayList<>(1);
         Segment segment = log.active();
         long firstTimestamp = firstTimestamp(segment);
@@ -83,7 +85,7 @@ final class LogAppender {
         int size = 0;
         for (int i = 0; i < headers.size(); i++) {
             BatchHeader header = headers.get(i);
-            if (mustRoll(segment, (long) position + size, firstTimestamp, header)) {
+            if ((i == 0 && !appendable) || mustRoll(segment, (long) position + size, firstTimestamp, header)) {
                 pieces.add(new Piece(segment, position, from, i, size));
                 segment = Segment.empty(
                         log.paths, baseOfNext(i), log.context.clock().wallMs());
@@ -133,34 +135,39 @@ final class LogAppender {
         return waitedMs > config.segmentMs();
     }
 
-    private void ensureIndex(Segment active) {
-        if (active.loadedIndex() == null) {
-            OpenFile file = owned(active);
-            try {
-                active.index(file, true, config.indexIntervalBytes());
-            } finally {
-                file.release();
-            }
+    /** Loads the index of the active segment. Returns false if its file has lost its end. */
+    private boolean prepare(Segment active) {
+        if (active.sizeBytes() == 0 || (active.verified && active.loadedIndex() != null)) {
+            return true;
         }
+        try (SegmentReader reader = new SegmentReader(log, active)) {
+            var _ = reader.index(true);
+            if (reader.file().file().sizeBytes() >= active.sizeBytes()) {
+                return true;
+            }
+        } catch (IOException failure) {
+            throw DirectoryHealth.unreadable(active.toString(), failure);
+        }
+        LogScrub.inspect(log, active);
+        return false;
     }
 
     private static SparseIndex indexOf(Segment segment) {
         return Objects.requireNonNull(segment.loadedIndex(), "index of an active segment");
     }
 
-    private static long firstTimestamp(Segment segment) {
+    private long firstTimestamp(Segment segment) {
         if (segment.sizeBytes() == 0) {
             // a timestamp recorded here belongs to a rejected append
             return -1;
         }
         if (segment.firstTimestampMs < 0) {
-            OpenFile file = owned(segment);
-            try (BatchWalk walk = BatchWalk.lookUp(segment, file, 0, segment.sizeBytes())) {
+            try (SegmentReader reader = new SegmentReader(log, segment);
+                    BatchWalk walk = BatchWalk.of(reader, BatchWalk.Start.first(segment), 0)
+                            .ignoringDamage()) {
                 if (walk.next()) {
                     segment.firstTimestampMs = walk.maxTimestampMs();
                 }
-            } finally {
-                file.release();
             }
         }
         return segment.firstTimestampMs;

@@ -42,14 +42,7 @@ final class LogCloser {
         if (index == null || index.count() == 0) {
             return;
         }
-        OpenFile file = log.context.files().acquire(active);
-        if (file != null) {
-            try {
-                SegmentSealer.write(log, active, file);
-            } finally {
-                file.release();
-            }
-        }
+        SegmentSealer.write(log, active);
     }
 
     /** Renames the directory before deleting it: after a crash, either the whole log is there or none of it. */

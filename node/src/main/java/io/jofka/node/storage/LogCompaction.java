@@ -2,7 +2,6 @@ package io.jofka.node.storage;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.jofka.api.batch.BadBatch;
-import io.jofka.api.batch.BatchFields;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.node.storage.StorageFailure.Scope;
@@ -13,7 +12,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +48,7 @@ final class LogCompaction {
 
     long run(long nowMs, long highWatermark) {
         log.requireWritable();
-        if (!config.compact() || log.damage() != null) {
+        if (!config.compact() || log.damage() != null || log.integrity.isDamaged()) {
             return 0;
         }
         Segment[] all = log.segments();
@@ -124,32 +122,20 @@ final class LogCompaction {
     }
 
     private void each(Segment segment, boolean whole, Step step) throws IOException {
-        int size = segment.sizeBytes();
-        if (size == 0) {
+        if (segment.sizeBytes() == 0) {
             return;
         }
+        BatchWalk.Start first = BatchWalk.Start.first(segment);
         try (SegmentReader reader = new SegmentReader(log, segment);
-                BatchWalk walk = whole
-                        ? BatchWalk.scan(segment, reader.file(), 0, size)
-                        : BatchWalk.lookUp(segment, reader.file(), 0, size)) {
+                BatchWalk walk = whole ? BatchWalk.scan(reader, first) : BatchWalk.of(reader, first, 0)) {
             boolean more = true;
             while (more && walk.next()) {
-                if (stopping.getAsBoolean()) {
+                if (stopping.getAsBoolean() || log.integrity.isDamaged()) {
                     throw new CancellationException("compaction was stopped");
                 }
                 more = step.visit(walk);
             }
         }
-    }
-
-    /** Returns the batch after checking its CRC: a damaged batch must not be trusted, or rewritten with a valid CRC. */
-    private static ByteBuffer verified(Segment segment, BatchWalk walk) {
-        ByteBuffer batch = walk.load();
-        if (!BatchFields.crcMatches(batch, batch.position())) {
-            throw DirectoryHealth.damaged(
-                    "The CRC of the batch at offset " + walk.baseOffset() + " of " + segment + " is wrong");
-        }
-        return batch;
     }
 
     private long clean(Segment[] segments, long dirtyFrom, long nowMs) throws IOException {
@@ -222,7 +208,7 @@ final class LogCompaction {
             if (segment.endOffset() > dirtyFrom && room[0]) {
                 each(segment, true, walk -> {
                     if (walk.lastOffset() >= dirtyFrom && !walk.isControl() && !cleaner.isAborted(walk.header())) {
-                        room[0] = note(latest, verified(segment, walk), dirtyFrom);
+                        room[0] = note(latest, walk.load(), dirtyFrom);
                     }
                     return room[0];
                 });
@@ -282,7 +268,7 @@ final class LogCompaction {
             }
             if (changed) {
                 cleaned.finish();
-                swapped = swap(run, cleaned, cleaner.removedMarkers());
+                swapped = new SegmentSwap(log, truncations).swap(run, cleaned, mapEnd, cleaner.removedMarkers());
             }
         } finally {
             if (!swapped && log.context.health().failure().isEmpty()) {
@@ -296,7 +282,7 @@ final class LogCompaction {
     private boolean copy(Segment segment, CleanedSegment cleaned, BatchCleaner cleaner) throws IOException {
         boolean[] changed = new boolean[1];
         each(segment, true, walk -> {
-            ByteBuffer batch = verified(segment, walk);
+            ByteBuffer batch = walk.load();
             ByteBuffer kept = cleaner.clean(batch, walk.header());
             changed[0] |= isOther(kept, batch);
             if (kept != null) {
@@ -305,74 +291,6 @@ final class LogCompaction {
             return true;
         });
         return changed[0];
-    }
-
-    /** Returns false when the segments of the run are no longer in the log. */
-    private boolean swap(List<Segment> run, CleanedSegment cleaned, Set<Long> removedMarkers) throws IOException {
-        long base = run.getFirst().baseOffset();
-        long end = run.getLast().endOffset();
-        synchronized (log.forceLock()) {
-            // a record may only be removed if the later one is durable, and the seal of the new segment states that
-            // everything below its end is; this flush may take long, and appends continue during it
-            LogFlusher.forceBelow(log, mapEnd);
-            synchronized (log) {
-                log.requireWritable();
-                requireUncut();
-                Segment[] all = log.segments();
-                int at = indexOf(all, run);
-                if (at < 0) {
-                    return false;
-                }
-                log.aborted.removeEndingAt(removedMarkers);
-                SegmentExtent extent = new SegmentExtent(cleaned.sizeBytes(), end, cleaned.maxTimestampMs());
-                EpochTable epochs = log.epochs().between(base, end);
-                SegmentSeal seal = new SegmentSeal(
-                        base, end, extent.sizeBytes(), extent.maxTimestampMs(), epochs, cleaned.index());
-                seal.prepare(log.paths);
-                String swap = SwapRecovery.swapName(base, end);
-                log.context.disk().rename(log.paths.file(LogPaths.name(base, LogPaths.CLEANED)), log.paths.file(swap));
-                replace(run, swap, seal);
-                publish(all, at, run.size(), extent, base, cleaned.index());
-                return true;
-            }
-        }
-    }
-
-    /** From here on, a restart would complete the swap. This process must complete it too, or stop using the log. */
-    @GuardedBy("log")
-    private void replace(List<Segment> run, String swap, SegmentSeal seal) {
-        List<String> old = new ArrayList<>();
-        for (Segment segment : run) {
-            old.add(LogPaths.name(segment.baseOffset(), LogPaths.LOG));
-            old.add(LogPaths.name(segment.baseOffset(), LogPaths.INDEX));
-        }
-        log.paths.forceDirectory();
-        // new readers wait for the lock: the paths are about to refer to other files
-        log.retire(run);
-        run.forEach(segment -> log.context.files().forget(segment, true));
-        try {
-            SwapRecovery.removeOld(log.paths, seal, old);
-            SwapRecovery.putInPlace(log.paths, swap, seal);
-        } catch (IOException failure) {
-            throw log.context.health().broken("finish the compaction of " + log.paths.partition(), failure);
-        }
-    }
-
-    @GuardedBy("log")
-    private void publish(Segment[] all, int at, int count, SegmentExtent extent, long base, SparseIndex index) {
-        Segment fresh = new Segment(log.paths, base, extent, all[at].createdMs());
-        fresh.exists = true;
-        fresh.setIndex(index);
-        log.swap(at, count, fresh);
-        log.context.indexes().admit(fresh, index);
-    }
-
-    private static int indexOf(Segment[] all, List<Segment> run) {
-        int at = Arrays.asList(all).indexOf(run.getFirst());
-        boolean whole = at >= 0
-                && at + run.size() < all.length
-                && Arrays.asList(all).subList(at, at + run.size()).equals(run);
-        return whole ? at : -1;
     }
 
     /** Compares by identity on purpose: the cleaner returns the same buffer when it keeps the whole batch. */

@@ -3,6 +3,7 @@ package io.jofka.node.storage;
 import io.jofka.api.batch.InflationLimits;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Disk;
+import io.jofka.node.common.EventSink;
 import io.jofka.node.common.NodeContext;
 import java.nio.file.Path;
 import java.util.function.Consumer;
@@ -10,7 +11,7 @@ import java.util.function.Consumer;
 /** What all logs of a directory share. Thread-safe. */
 final class LogContext {
     private static final int SCAN_BUFFER_BYTES = 256 << 10;
-    private static final int HEADER_BUFFER_BYTES = 8 << 10;
+    private static final int READ_BUFFER_BYTES = 64 << 10;
 
     private final Path root;
     private final Clock clock;
@@ -19,11 +20,14 @@ final class LogContext {
     private final LogMetrics metrics;
     private final FileCache files;
     private final IndexCache indexes;
-    private final BufferPool headers = new BufferPool(HEADER_BUFFER_BYTES, 16);
+    private final BufferPool reads = new BufferPool(READ_BUFFER_BYTES, 32);
     private final BufferPool scans = new BufferPool(SCAN_BUFFER_BYTES, 4);
     private final InflationLimits inflation;
     private final Consumer<Runnable> background;
     private final EarlyFlush earlyFlush;
+    private final EventSink events;
+    private final DiskReserve reserve;
+    private volatile Runnable checkpoint = () -> {};
 
     LogContext(NodeContext node, Path root, Disk disk, StorageConfig config, Consumer<Runnable> background) {
         this.root = root;
@@ -36,6 +40,8 @@ final class LogContext {
         this.inflation = new InflationLimits(config.maxInflatedBytes(), Integer.MAX_VALUE);
         this.background = background;
         this.earlyFlush = new EarlyFlush(clock);
+        this.events = node.events();
+        this.reserve = new DiskReserve(disk, root, clock);
     }
 
     Path root() {
@@ -70,9 +76,17 @@ final class LogContext {
         return indexes;
     }
 
-    /** Small buffers for lookups. */
-    BufferPool headers() {
-        return headers;
+    /** Buffers for reads and lookups. */
+    BufferPool reads() {
+        return reads;
+    }
+
+    EventSink events() {
+        return events;
+    }
+
+    DiskReserve reserve() {
+        return reserve;
     }
 
     /** Large buffers for recovery and rebuilding indexes. */
@@ -91,5 +105,14 @@ final class LogContext {
 
     EarlyFlush earlyFlush() {
         return earlyFlush;
+    }
+
+    void checkpointBy(Runnable writer) {
+        checkpoint = writer;
+    }
+
+    /** Writes the checkpoint of the directory. The caller must hold no lock of a log. */
+    void checkpoint() {
+        checkpoint.run();
     }
 }

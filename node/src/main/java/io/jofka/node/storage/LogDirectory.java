@@ -39,7 +39,7 @@ public final class LogDirectory implements AutoCloseable {
     private final Closeable lock;
     private final FlushPool pool;
     private final boolean clean;
-    private final List<TopicPartition> missing;
+
     private final @Nullable Thread timer;
     private final CountDownLatch ending = new CountDownLatch(1);
     private final Object checkpointLock = new Object();
@@ -61,7 +61,7 @@ public final class LogDirectory implements AutoCloseable {
         this.lock = lock;
         this.pool = pool;
         this.clean = inventory.clean();
-        this.missing = List.copyOf(inventory.missing());
+
         this.logs = new LogTable(inventory);
         this.checkpoints = new CheckpointWriter(context, inventory.checkpointNumber(), inventory.remembered());
         long every = context.config().checkpointMs();
@@ -130,6 +130,7 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     private void start(MeterRegistry registry) {
+        context.checkpointBy(this::checkpoint);
         Gauge.builder(
                         "jofka.log.directory.offline",
                         this,
@@ -138,6 +139,29 @@ public final class LogDirectory implements AutoCloseable {
                 .register(registry);
         Gauge.builder("jofka.log.files.open", context.files(), FileCache::openFiles)
                 .description("Open segment files")
+                .register(registry);
+        Gauge.builder(
+                        "jofka.log.damaged.ranges",
+                        logs,
+                        table -> table.opened().stream()
+                                .mapToInt(log -> log.integrity().damage().size()
+                                        + (log.integrity().missingEnd().isPresent() ? 1 : 0))
+                                .sum())
+                .description("Damaged ranges of offsets that have not been repaired")
+                .register(registry);
+        Gauge.builder(
+                        "jofka.log.scrub.age",
+                        logs,
+                        table -> table.opened().stream()
+                                .filter(log -> !log.internals().isClosed()
+                                        && log.integrity().scrubbedMs() > 0)
+                                .mapToLong(log -> (context.clock().wallMs()
+                                                - log.integrity().scrubbedMs())
+                                        / 1000)
+                                .max()
+                                .orElse(0))
+                .description("Time since the scrubber finished the log that has waited longest")
+                .baseUnit("seconds")
                 .register(registry);
         if (timer != null) {
             timer.start();
@@ -202,11 +226,27 @@ public final class LogDirectory implements AutoCloseable {
      * Logs in the last checkpoint before a crash that are no longer on disk: deleted just before the crash, or lost.
      */
     public List<TopicPartition> missing() {
-        return missing;
+        return logs.missing();
+    }
+
+    /** Whether the log is one of {@link #missing}. */
+    public boolean isMissing(TopicPartition partition) {
+        return logs.isMissing(partition);
+    }
+
+    /** Whatever the state of the log's replica: for others that repair theirs. Empty if the log has not been opened. */
+    public Optional<LogIntegrity> integrity(TopicPartition partition) {
+        return logs.latest(partition).map(Log::integrity);
+    }
+
+    /** Rejects records that would leave less than this free, or less than a quarter of a small disk. */
+    public void reserve(long bytes) {
+        context.reserve().set(Math.min(bytes, totalBytes() / 4));
     }
 
     /**
-     * Opens a log of {@link #list}, including one that this process has closed.
+     * Opens a log of {@link #list}, including one that this process has closed, or of {@link #missing}. A log that has
+     * lost its folder is damaged, not empty.
      *
      * @throws StorageFailure PARTITION if the log is unreadable
      */
@@ -215,13 +255,31 @@ public final class LogDirectory implements AutoCloseable {
                 .orElseThrow(() -> DirectoryHealth.damaged("There is no log " + partition + " in " + context.root()));
         LogPaths paths = new LogPaths(context, partition);
         LogState state = entry.state();
-        SegmentLog log = entry.trusted() && state != null && state.clean() && !hasSwap(paths, config, state)
+        SegmentLog log = ensureFolder(paths)
+                        && entry.trusted()
+                        && state != null
+                        && state.clean()
+                        && !hasSwap(paths, config, state)
                 ? SegmentLog.fromState(paths, config, state)
                 : new LogRecovery(paths, config, state).recover();
         log.internals().restoreTruncationMarker(entry.truncationMarker());
         report(log);
         logs.adopt(partition, log);
         return log;
+    }
+
+    /** Returns false if the folder was missing. */
+    private boolean ensureFolder(LogPaths paths) {
+        try {
+            if (context.disk().exists(paths.directory())) {
+                return true;
+            }
+            context.disk().createDirectories(paths.directory());
+            context.disk().forceDirectory(context.root());
+            return false;
+        } catch (IOException failure) {
+            throw paths.writeFailed("create the folder", failure);
+        }
     }
 
     /**
@@ -244,6 +302,7 @@ public final class LogDirectory implements AutoCloseable {
         if (contains(partition)) {
             throw new IllegalStateException("log " + partition + " already exists");
         }
+        logs.forgetMissing(partition);
         forgetPredecessor(partition);
         LogPaths paths = new LogPaths(context, partition);
         try {

@@ -69,6 +69,7 @@ final class LogInternals {
     final LogContext context;
     final AbortedIndex aborted;
     final ProducerSnapshots snapshots;
+    final IntegrityState integrity;
     private final Object forceLock = new Object();
     private volatile LogConfig config;
 
@@ -109,6 +110,7 @@ final class LogInternals {
         this.forced = forced;
         this.aborted = new AbortedIndex(paths);
         this.snapshots = new ProducerSnapshots(paths);
+        this.integrity = new IntegrityState(this);
     }
 
     /** The outer lock, to be used in a {@code synchronized} statement. */
@@ -438,6 +440,7 @@ final class LogInternals {
             forced = Forced.all(last.baseOffset(), last.extent());
         }
         compactedTo = Math.min(compactedTo, last.baseOffset());
+        integrity.truncated(last.endOffset());
         damage = null;
         newEntries = new NewEntries(true, newEntries.directory());
         markChanged();
@@ -462,6 +465,12 @@ final class LogInternals {
     @GuardedBy("this")
     void compacted(long offset) {
         compactedTo = Math.max(compactedTo, Math.min(offset, endOffset()));
+        markChanged();
+    }
+
+    /** Records from this offset on have to be compacted again. */
+    synchronized void uncompacted(long offset) {
+        compactedTo = Math.min(compactedTo, offset);
         markChanged();
     }
 

@@ -18,6 +18,9 @@ final class LogMetrics {
     final LongAdder compactions = new LongAdder();
     final LongAdder compactedBytesFreed = new LongAdder();
     final LongAdder checkpoints = new LongAdder();
+    final LongAdder damageFound = new LongAdder();
+    final LongAdder repairedBytes = new LongAdder();
+    final LongAdder scrubbedBytes = new LongAdder();
     final Timer forces;
 
     LogMetrics(MeterRegistry registry) {
@@ -31,6 +34,9 @@ final class LogMetrics {
         counter(registry, "jofka.log.compactions", compactions, "Compaction passes that changed a log");
         counter(registry, "jofka.log.compacted.bytes.freed", compactedBytesFreed, "Bytes freed by compaction");
         counter(registry, "jofka.log.checkpoints", checkpoints, "Checkpoints written");
+        counter(registry, "jofka.log.damage.found", damageFound, "Damaged ranges found in logs");
+        counter(registry, "jofka.log.repair.bytes", repairedBytes, "Bytes fetched from other replicas to repair logs");
+        counter(registry, "jofka.log.scrub.bytes", scrubbedBytes, "Bytes checked by the scrubber");
         forces = Timer.builder("jofka.log.force")
                 .description("Time to flush a log to disk")
                 .serviceLevelObjectives(

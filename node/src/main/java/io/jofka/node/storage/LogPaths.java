@@ -23,7 +23,7 @@ record LogPaths(LogContext context, TopicPartition partition) {
     static final String TRUNCATED = "truncated";
     static final String ABORTED = "aborted";
 
-    /** Suffix of a log directory that is being deleted. */
+    /** Suffix of a log directory that is being deleted, and of the empty file that a segment deleted on a full disk leaves. */
     static final String DELETED = ".deleted";
 
     Path directory() {

@@ -3,8 +3,6 @@ package io.jofka.node.storage;
 import io.jofka.node.common.Disk;
 import io.jofka.node.common.DiskFile;
 import io.jofka.node.storage.Log.RecoveryReport;
-import io.jofka.node.storage.LogState.SegmentState;
-import io.jofka.node.storage.ProducerSnapshots.Stored;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * seal, are known to be durable and are not read. The rest is read, and every CRC is checked:
  *
  * <ul>
- *   <li>invalid bytes below the known durable offset, or a log that ends below it, are damage: nothing is removed, but
+ *   <li>a closed segment that is missing or shorter than recorded stays in the log, with a {@link DamagedRange};
+ *   <li>other invalid bytes below the known durable offset, or a log that ends below it, are damage: nothing is removed, but
  *     for readers the log ends there, and it accepts no records until it is truncated (docs/log-files.md);
  *   <li>invalid bytes above it without valid batches after them are a torn tail, which is truncated;
  *   <li>invalid bytes above it with valid batches after them are damage too, unless one of their sectors was never
@@ -33,6 +32,10 @@ final class LogRecovery {
 
     private final List<Segment> segments = new ArrayList<>();
     private EpochTable epochs = EpochTable.EMPTY;
+    /** Segments whose files are missing or shorter than recorded. */
+    private final List<Segment> incomplete = new ArrayList<>();
+
+    private RecordedSegments recorded;
     private long known;
     private boolean truncated;
 
@@ -55,6 +58,7 @@ final class LogRecovery {
         this.disk = context.disk();
         this.config = config;
         this.state = state;
+        this.recorded = new RecordedSegments(paths, List.of(), null, 0);
     }
 
     /** Recovers the log. Read errors take the partition offline, write errors the directory. */
@@ -77,6 +81,7 @@ final class LogRecovery {
         long trustedTo = cut.orElse(Long.MAX_VALUE);
         known = state == null ? 0 : Math.min(state.forced().offset(), trustedTo);
         checkpointed = known;
+        recorded = new RecordedSegments(paths, names, state, checkpointed);
         if (state != null) {
             epochs = state.epochs().before(known);
         }
@@ -91,7 +96,12 @@ final class LogRecovery {
             // the checkpoint describes deleted records; those after them may have an older epoch
             epochs = EpochTable.EMPTY;
         }
-        raiseKnown(bases);
+        known = recorded.durableTo(bases);
+        if (!bases.isEmpty() && bases.getFirst() <= known) {
+            long recordedStart =
+                    truncated || state == null ? startMarker.orElse(0) : Math.max(start, state.startOffset());
+            start = addMissingBefore(bases.getFirst(), recordedStart).orElse(start);
+        }
         readSegments(bases, start);
         long end = end(start);
         if (end < start || segments.isEmpty()) {
@@ -112,16 +122,17 @@ final class LogRecovery {
         return build(names, start, trustedTo);
     }
 
-    /** A seal states that everything up to the end of its segment is durable; the latest valid one is enough. */
-    private void raiseKnown(List<Long> bases) throws IOException {
-        for (int i = bases.size() - 2; i >= 0 && bases.get(i + 1) > known; i--) {
-            try (DiskFile file = disk.open(paths.log(bases.get(i)), false)) {
-                Optional<SegmentSeal> seal = SegmentSeal.read(paths, bases.get(i), file.sizeBytes());
-                if (seal.isPresent() && seal.get().endOffset() == bases.get(i + 1)) {
-                    known = bases.get(i + 1);
-                }
-            }
+    /** Adds the segments before the first file that were not deleted on purpose; if there are any, returns the start. */
+    private OptionalLong addMissingBefore(long first, long start) throws IOException {
+        List<RecordedSegments.Entry> lost = recorded.before(first, start);
+        if (lost.isEmpty()) {
+            return OptionalLong.empty();
         }
+        if (state != null && lost.getFirst().baseOffset() < checkpointed) {
+            epochs = state.epochs().before(checkpointed);
+        }
+        lost.forEach(entry -> add(entry, 0));
+        return OptionalLong.of(start);
     }
 
     private List<Long> withoutThoseBelow(long start, List<Long> bases) throws IOException {
@@ -209,7 +220,12 @@ final class LogRecovery {
      */
     private boolean joins(List<Long> bases, int i, long base, long expected) throws IOException {
         Segment before = segments.getLast();
-        if (base > expected && base <= known && !isShortened(before)) {
+        List<RecordedSegments.Entry> lost = base <= known ? recorded.between(expected, base) : List.of();
+        if (!lost.isEmpty()) {
+            lost.forEach(entry -> add(entry, 0));
+            return true;
+        }
+        if (base > expected && base <= known && mayHaveGaps(base - expected) && !recorded.isShortened(before)) {
             SegmentExtent extent = before.extent();
             before.extend(new SegmentExtent(extent.sizeBytes(), base, extent.maxTimestampMs()));
             return true;
@@ -222,43 +238,29 @@ final class LogRecovery {
         return false;
     }
 
-    private boolean isShortened(Segment segment) throws IOException {
-        SegmentState remembered = state == null ? null : state.segment(segment.baseOffset());
-        return (remembered != null && remembered.sizeBytes() > segment.sizeBytes())
-                || SegmentSeal.readAny(paths, segment.baseOffset())
-                        .filter(seal -> seal.sizeBytes() > segment.sizeBytes())
-                        .isPresent();
+    private boolean mayHaveGaps(long offsets) {
+        return config.compact() || (state != null && state.cleanedTo() > 0) || offsets > Integer.MAX_VALUE / 2;
     }
 
-    /**
-     * Whether a closed segment need not be read, because the checkpoint or its seal shows that it is durable at this
-     * size.
-     */
+    /** Whether a closed segment need not be read, because the checkpoint or its seal shows that it is durable. */
     private boolean trusted(long base, long next, int size) throws IOException {
-        SegmentState remembered = state == null ? null : state.segment(base);
-        if (remembered != null && remembered.sizeBytes() == size && next <= checkpointed) {
-            add(new Segment(
-                    paths,
-                    base,
-                    new SegmentExtent(size, next, remembered.maxTimestampMs()),
-                    context.clock().wallMs()));
-            return true;
+        Optional<RecordedSegments.Entry> entry = recorded.of(base, next, size, mayHaveGaps(0));
+        entry.ifPresent(found -> add(found, size));
+        return entry.isPresent();
+    }
+
+    private void add(RecordedSegments.Entry entry, int fileSize) {
+        Segment segment = new Segment(
+                paths, entry.baseOffset(), entry.extent(), context.clock().wallMs());
+        add(segment);
+        epochs = epochs.with(entry.epochs());
+        if (fileSize < segment.sizeBytes()) {
+            incomplete.add(segment);
         }
-        Optional<SegmentSeal> seal = SegmentSeal.read(paths, base, size);
-        if (seal.isEmpty() || seal.get().endOffset() != next) {
-            return false;
-        }
-        add(new Segment(
-                paths,
-                base,
-                new SegmentExtent(size, next, seal.get().maxTimestampMs()),
-                context.clock().wallMs()));
-        epochs = epochs.with(seal.get().epochs());
-        if (next <= known) {
-            forced = LogInternals.Forced.all(base, segments.getLast().extent());
+        if (!entry.epochs().isEmpty() && segment.endOffset() <= known) {
+            forced = LogInternals.Forced.all(segment.baseOffset(), segment.extent());
             forcedFound = true;
         }
-        return true;
     }
 
     private void add(Segment segment) {
@@ -277,17 +279,16 @@ final class LogRecovery {
     /** Reads a segment; returns false if the log ends in it. */
     private boolean scan(List<Long> bases, int i, DiskFile file, int size) throws IOException {
         long base = bases.get(i);
-        LogState.SegmentState remembered = state == null ? null : state.segment(base);
         LogInternals.Forced point = state == null ? null : state.forced();
         boolean resumes = point != null
-                && remembered != null
+                && recorded.isInCheckpoint(base)
                 && isUnchangedBefore(bases, i)
                 && point.segmentBase() == base
                 && point.offset() == known
                 && checkpointed == known
                 && point.position() <= size
                 && point.position() > 0;
-        if (resumes && point != null && remembered != null) {
+        if (resumes && point != null) {
             boolean done = scan(bases, i, file, size, point.position(), known, point.maxTimestampMs());
             if (damagedAt != known) {
                 return done;
@@ -442,6 +443,10 @@ final class LogRecovery {
                 damagedAt < 0 ? null : new LogInternals.Damage(damagedAt, known),
                 state == null ? 0 : Math.min(state.cleanedTo(), log.active().baseOffset()));
         log.restoreTruncationMarker(trustedTo);
+        if (state != null) {
+            log.integrity.restore(state.integrity(), Math.min(trustedTo, end));
+        }
+        incomplete.forEach(segment -> LogScrub.inspect(log, segment));
         segments.forEach(new UnflushedRewriter(context)::unforcedEnd);
         log.recovered();
         if (damagedAt < 0 && state != null && Math.min(trustedTo, state.endOffset()) > end) {
@@ -455,37 +460,8 @@ final class LogRecovery {
                 log.aborted.cutTo(end);
             }
         }
-        log.snapshots.found(snapshots(names, Math.min(trustedTo, end), end));
+        log.snapshots.found(
+                ProducerSnapshots.recover(paths, names, state, Math.min(trustedTo, end), end, damagedAt >= 0));
         return new SegmentLog(log, new RecoveryReport(false, cutBytes, damagedAt, rebuiltIndexes, detail));
-    }
-
-    /**
-     * Returns the snapshots that match the recovered log. Later ones are deleted, durably, before their offsets are
-     * reused.
-     */
-    private List<Stored> snapshots(List<String> names, long trustedTo, long end) throws IOException {
-        List<Stored> found = new ArrayList<>();
-        if (state != null) {
-            state.snapshots().stream()
-                    .filter(stored -> stored.inline() != null && stored.offset() <= trustedTo)
-                    .forEach(found::add);
-        }
-        boolean removed = false;
-        for (String name : names) {
-            long offset = LogPaths.offsetOf(name, LogPaths.SNAPSHOT);
-            if (offset > end) {
-                if (damagedAt >= 0) {
-                    continue;
-                }
-                disk.deleteIfExists(paths.file(name));
-                removed = true;
-            } else if (offset >= 0) {
-                found.add(new Stored(offset, null));
-            }
-        }
-        if (removed) {
-            disk.forceDirectory(paths.directory());
-        }
-        return found;
     }
 }

@@ -117,6 +117,7 @@ final class LogRetention {
         }
         long freed = remove(Arrays.asList(all).subList(0, due), kept);
         dropAborted();
+        removeDeletionNotes();
         return freed;
     }
 
@@ -128,21 +129,52 @@ final class LogRetention {
     private long deleteWithoutNote(Segment[] all, int due) {
         Segment[] kept = Arrays.copyOfRange(all, 1, all.length);
         if (kept.length == 0) {
-            kept = new Segment[] {emptyFile()};
+            kept = new Segment[] {emptyFile(log)};
         }
+        noteDeletion(all[0]);
         long freed = remove(List.of(all[0]), kept);
         LogFlusher.forceNames(log);
         return due > 1 ? freed + delete(due - 1) : freed;
     }
 
-    /** Creates a new active segment together with its file, which takes no space while it is empty. */
-    @GuardedBy("log")
-    private Segment emptyFile() {
+    /** The start marker has made them needless. */
+    private void removeDeletionNotes() {
+        try {
+            for (String name : log.context.disk().list(log.paths.directory())) {
+                if (name.endsWith(LogPaths.DELETED)) {
+                    log.context.disk().deleteIfExists(log.paths.file(name));
+                }
+            }
+        } catch (IOException failure) {
+            var _ = log.paths.writeFailed("delete a file", failure);
+        }
+    }
+
+    /** Leaves an empty file, which takes no space, so that recovery does not take the segment for lost. */
+    private void noteDeletion(Segment segment) {
+        try {
+            log.context
+                    .disk()
+                    .open(log.paths.file(LogPaths.name(segment.baseOffset(), LogPaths.DELETED)), true)
+                    .close();
+            log.paths.forceDirectory();
+        } catch (IOException failure) {
+            StorageFailure outcome = log.paths.writeFailed("note the deletion of a segment", failure);
+            if (outcome.scope() != StorageFailure.Scope.FULL) {
+                throw outcome;
+            }
+        }
+    }
+
+    /** Creates a new active segment together with its file, which takes no space while it is empty. Needs both locks. */
+    static Segment emptyFile(LogInternals log) {
         Segment fresh =
                 Segment.empty(log.paths, log.endOffset(), log.context.clock().wallMs());
         try {
             log.context.files().create(fresh).release();
-            log.fileCreated(fresh);
+            synchronized (log) {
+                log.fileCreated(fresh);
+            }
             LogFlusher.forceNames(log);
             return fresh;
         } catch (IOException failure) {

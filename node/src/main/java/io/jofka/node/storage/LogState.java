@@ -6,7 +6,6 @@ import io.jofka.node.storage.ProducerSnapshots.Stored;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The checkpoint's entry for one log: enough to open it without reading anything else if it was closed cleanly, and to
@@ -27,7 +26,8 @@ record LogState(
         boolean aborted,
         List<SegmentState> segments,
         EpochTable epochs,
-        List<Stored> snapshots) {
+        List<Stored> snapshots,
+        IntegrityState.Stored integrity) {
     /** One segment. It ends where the next one starts, the last one at the log end offset. */
     record SegmentState(long baseOffset, int sizeBytes, long maxTimestampMs) {}
 
@@ -59,45 +59,30 @@ record LogState(
                     log.aborted.isOnDisk(),
                     segments,
                     log.epochs(),
-                    log.snapshots.stored());
+                    log.snapshots.stored(),
+                    log.integrity.stored());
         }
     }
 
     /** Returns the same state, but with recovery required when the log is opened. */
     LogState uncertain() {
-        return clean
-                ? new LogState(
-                        partition,
-                        false,
-                        startOffset,
-                        endOffset,
-                        forced,
-                        cleanedTo,
-                        damagedAt,
-                        aborted,
-                        segments,
-                        epochs,
-                        snapshots)
-                : this;
+        return clean ? with(false, integrity) : this;
     }
 
-    @Nullable
-    SegmentState segment(long baseOffset) {
-        int low = 0;
-        int high = segments.size() - 1;
-        while (low <= high) {
-            int middle = (low + high) >>> 1;
-            SegmentState at = segments.get(middle);
-            if (at.baseOffset == baseOffset) {
-                return at;
-            }
-            if (at.baseOffset < baseOffset) {
-                low = middle + 1;
-            } else {
-                high = middle - 1;
-            }
-        }
-        return null;
+    LogState with(boolean isClean, IntegrityState.Stored stored) {
+        return new LogState(
+                partition,
+                isClean,
+                startOffset,
+                endOffset,
+                forced,
+                cleanedTo,
+                damagedAt,
+                aborted,
+                segments,
+                epochs,
+                snapshots,
+                stored);
     }
 
     int sizeBytes() {
@@ -160,6 +145,17 @@ record LogState(
             snapshots.add(new Stored(offset, inline));
         }
         return new LogState(
-                partition, clean, start, end, forced, cleanedTo, damagedAt, aborted, segments, epochs, snapshots);
+                partition,
+                clean,
+                start,
+                end,
+                forced,
+                cleanedTo,
+                damagedAt,
+                aborted,
+                segments,
+                epochs,
+                snapshots,
+                IntegrityState.Stored.UNKNOWN);
     }
 }

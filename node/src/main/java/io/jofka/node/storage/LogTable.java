@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The logs of a {@link LogDirectory}, and the known state of those not opened yet. Thread-safe. */
@@ -22,6 +23,10 @@ final class LogTable {
     /** Logs found on disk or in the checkpoint and not opened yet. */
     @GuardedBy("this")
     private final Set<TopicPartition> known;
+
+    /** States of logs whose folders are gone. They stay in the checkpoint until it is known whether they are needed. */
+    @GuardedBy("this")
+    private final Map<TopicPartition, LogState> missing;
 
     /** Logs opened by this process, including closed ones, which the last checkpoint needs. */
     @GuardedBy("this")
@@ -45,6 +50,7 @@ final class LogTable {
         this.clean = inventory.clean();
         this.unopened = inventory.states();
         this.known = inventory.partitions();
+        this.missing = new HashMap<>(inventory.missing());
     }
 
     synchronized Set<TopicPartition> list() {
@@ -63,6 +69,24 @@ final class LogTable {
         return log == null ? known.contains(partition) : !log.internals().isDeleted();
     }
 
+    synchronized List<TopicPartition> missing() {
+        return List.copyOf(missing.keySet());
+    }
+
+    synchronized boolean isMissing(TopicPartition partition) {
+        return missing.containsKey(partition);
+    }
+
+    synchronized void forgetMissing(TopicPartition partition) {
+        changed |= missing.remove(partition) != null;
+    }
+
+    /** The log as it was opened last, even if it has been closed since. */
+    synchronized Optional<SegmentLog> latest(TopicPartition partition) {
+        return Optional.ofNullable(opened.get(partition))
+                .filter(log -> !log.internals().isDeleted());
+    }
+
     /** Returns what is known about a log; empty if it does not exist. */
     synchronized Optional<Entry> find(TopicPartition partition, boolean online) {
         requireNotOpen(partition);
@@ -72,6 +96,9 @@ final class LogTable {
                     LogState.of(before.internals(), true),
                     online,
                     before.internals().truncationMarker()));
+        }
+        if (missing.containsKey(partition)) {
+            return Optional.of(new Entry(missing.get(partition), false, Long.MAX_VALUE));
         }
         return known.contains(partition)
                 ? Optional.of(new Entry(unopened.get(partition), clean, Long.MAX_VALUE))
@@ -93,6 +120,7 @@ final class LogTable {
         requireNotOpen(partition);
         opened.put(partition, log);
         unopened.remove(partition);
+        missing.remove(partition);
         known.remove(partition);
         changed = true;
     }
@@ -101,6 +129,7 @@ final class LogTable {
         requireNotOpen(partition);
         known.remove(partition);
         unopened.remove(partition);
+        missing.remove(partition);
         opened.remove(partition);
         changed = true;
     }
@@ -116,7 +145,7 @@ final class LogTable {
 
     /** An atomic snapshot: a log that is being opened is in exactly one of the two lists. */
     synchronized Contents contents() {
-        List<LogState> states = unopened.values().stream()
+        List<LogState> states = Stream.concat(unopened.values().stream(), missing.values().stream())
                 .map(state -> clean ? state : state.uncertain())
                 .toList();
         return new Contents(states, opened());
@@ -127,7 +156,7 @@ final class LogTable {
      * missing, the next start must scan the folders.
      */
     synchronized boolean knowsAll() {
-        return unopened.keySet().containsAll(known);
+        return missing.isEmpty() && unopened.keySet().containsAll(known);
     }
 
     /** Whether logs were added or removed since the last call. */

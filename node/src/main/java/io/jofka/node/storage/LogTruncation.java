@@ -4,7 +4,6 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.jofka.node.common.Disk;
 import java.io.IOException;
 import java.util.Comparator;
-import java.util.Objects;
 
 /**
  * Truncates a log at an offset, or restarts it empty at one; durable on return. Before any data is removed, a durable
@@ -94,17 +93,10 @@ final class LogTruncation {
         Segment[] all = log.segments();
         int at = LogInternals.floor(all, offset);
         Segment last = all[at];
-        OpenFile file = last.sizeBytes() > 0
-                ? Objects.requireNonNull(log.context.files().acquire(last), "not retired under the force lock")
-                : null;
-        try {
-            SparseIndex index = file == null
-                    ? new SparseIndex()
-                    : Objects.requireNonNull(
-                            last.index(file, true, log.config().indexIntervalBytes()),
-                            "not retired under the force lock");
+        try (SegmentReader reader = last.sizeBytes() > 0 ? new SegmentReader(log, last) : null) {
+            SparseIndex index = reader == null ? new SparseIndex() : reader.index(true);
             SegmentExtent extent =
-                    file == null ? new SegmentExtent(0, last.baseOffset(), -1) : extentAt(last, file, index, offset);
+                    reader == null ? new SegmentExtent(0, last.baseOffset(), -1) : extentAt(reader, index, offset);
             long end = extent.endOffset();
             if (end <= log.startOffset()) {
                 restart(end);
@@ -114,8 +106,12 @@ final class LogTruncation {
 
             Segment shorter = new Segment(log.paths, last.baseOffset(), extent, last.createdMs());
             shorter.setIndex(index.until(extent.sizeBytes()));
-            shorter.exists = last.exists;
+            shorter.exists = last.exists
+                    && (reader == null
+                            || extent.sizeBytes() > 0
+                            || !reader.file().isMissing());
             shorter.firstTimestampMs = extent.sizeBytes() == 0 ? -1 : last.firstTimestampMs;
+            shorter.damage.inherit(last.damage, extent);
             log.truncate(at, shorter);
             truncateIndexes(end);
 
@@ -126,14 +122,11 @@ final class LogTruncation {
             removeUnknown(last.baseOffset());
             disk.deleteIfExists(log.paths.index(last.baseOffset()));
             log.paths.forceDirectory();
-            if (file != null) {
-                file.file().truncate(extent.sizeBytes());
-                file.file().force();
+            if (reader != null) {
+                reader.file().file().truncate(extent.sizeBytes());
+                reader.file().file().force();
             }
         } finally {
-            if (file != null) {
-                file.release();
-            }
             log.context.files().forget(last, false);
         }
     }
@@ -150,26 +143,30 @@ final class LogTruncation {
      * The extent of the segment without the batches that reach the offset. It ends with the last remaining batch, even
      * if offsets are missing after it, because that is the end that recovery would find.
      */
-    private static SegmentExtent extentAt(Segment segment, OpenFile file, SparseIndex index, long offset) {
-        SegmentExtent extent = segment.extent();
-        if (offset >= extent.endOffset()) {
-            return extent;
+    private static SegmentExtent extentAt(SegmentReader reader, SparseIndex index, long offset) {
+        Segment segment = reader.segment();
+        if (offset >= reader.extent().endOffset()) {
+            return reader.extent();
         }
         // start one entry earlier, so that the walk finds a batch that remains
         int entry = index.floorOffset(offset - segment.baseOffset()) - 1;
-        int from = entry < 0 ? 0 : index.position(entry);
-        long maxTimestamp = entry < 0 ? -1 : index.maxTimestampBefore(entry);
-        long end = segment.baseOffset();
-        try (BatchWalk walk = BatchWalk.lookUp(segment, file, from, extent.sizeBytes())) {
-            while (walk.next()) {
-                if (walk.lastOffset() >= offset) {
-                    return new SegmentExtent(walk.position(), end, maxTimestamp);
-                }
-                end = walk.lastOffset() + 1;
-                maxTimestamp = Math.max(maxTimestamp, walk.maxTimestampMs());
+        BatchWalk.Start start = BatchWalk.Start.at(segment, index, entry);
+        SegmentExtent kept =
+                new SegmentExtent(start.position(), start.offset(), entry < 0 ? -1 : index.maxTimestampBefore(entry));
+        try (BatchWalk walk = BatchWalk.of(reader, start, 0).ignoringDamage()) {
+            while (walk.next() && walk.lastOffset() < offset) {
+                kept = new SegmentExtent(
+                        walk.end(), walk.nextOffset(), Math.max(kept.maxTimestampMs(), walk.maxTimestampMs()));
             }
         }
-        return new SegmentExtent(extent.sizeBytes(), end, extent.maxTimestampMs());
+        // damaged records below the offset still belong to the log, and will be repaired
+        SegmentDamage.Bytes damage = segment.damage.at(kept.sizeBytes());
+        return damage != null && damage.fromOffset() < offset
+                ? new SegmentExtent(
+                        damage.toPosition(),
+                        Math.min(damage.toOffset(), offset),
+                        reader.extent().maxTimestampMs())
+                : kept;
     }
 
     private void truncateIndexes(long end) throws IOException {

@@ -32,6 +32,10 @@ final class OpenFile {
         return file;
     }
 
+    boolean isMissing() {
+        return file instanceof MissingFile;
+    }
+
     Segment segment() {
         return segment;
     }

@@ -123,4 +123,36 @@ final class ProducerSnapshots {
     private Path path(long offset) {
         return paths.file(LogPaths.name(offset, LogPaths.SNAPSHOT));
     }
+
+    /**
+     * Returns the snapshots that match the recovered log. Later ones are deleted, durably, before their offsets are
+     * reused.
+     */
+    static List<Stored> recover(
+            LogPaths paths, List<String> names, @Nullable LogState state, long trustedTo, long end, boolean damaged)
+            throws IOException {
+        List<Stored> found = new ArrayList<>();
+        if (state != null) {
+            state.snapshots().stream()
+                    .filter(stored -> stored.inline() != null && stored.offset() <= trustedTo)
+                    .forEach(found::add);
+        }
+        boolean removed = false;
+        for (String name : names) {
+            long offset = LogPaths.offsetOf(name, LogPaths.SNAPSHOT);
+            if (offset > end) {
+                if (damaged) {
+                    continue;
+                }
+                paths.context().disk().deleteIfExists(paths.file(name));
+                removed = true;
+            } else if (offset >= 0) {
+                found.add(new Stored(offset, null));
+            }
+        }
+        if (removed) {
+            paths.context().disk().forceDirectory(paths.directory());
+        }
+        return found;
+    }
 }

@@ -34,6 +34,8 @@ final class Segment {
     /** Whether the size of the file was compared with the extent. Owner only. */
     boolean verified;
 
+    final SegmentDamage damage = new SegmentDamage();
+
     volatile @Nullable OpenFile openFile;
     private volatile @Nullable SparseIndex index;
 
@@ -135,7 +137,7 @@ final class Segment {
      * @param active whether this is the log's last segment, whose index stays in memory
      */
     @Nullable
-    SparseIndex index(OpenFile file, boolean active, int intervalBytes) {
+    SparseIndex index(SegmentReader reader, boolean active) {
         SparseIndex loaded = index;
         if (loaded != null) {
             return loaded;
@@ -145,7 +147,7 @@ final class Segment {
             if (loaded != null) {
                 return loaded;
             }
-            loaded = IndexLoader.load(this, file, intervalBytes);
+            loaded = IndexLoader.load(reader);
             if (retired) {
                 return null;
             }

@@ -18,6 +18,7 @@ final class SegmentLog implements Log {
 
     private final LogInternals internals;
     private final RecoveryReport recovery;
+    private final LogIntegrity integrity;
     private volatile SliceFinder.@Nullable Hint hint;
 
     /** This log's queue entry in the flush pool, for group commit. */
@@ -26,6 +27,7 @@ final class SegmentLog implements Log {
     SegmentLog(LogInternals internals, RecoveryReport recovery) {
         this.internals = internals;
         this.recovery = recovery;
+        this.integrity = new SegmentLogIntegrity(this, internals);
     }
 
     /** Opens a log that was closed cleanly, without reading any files. */
@@ -51,11 +53,12 @@ final class SegmentLog implements Log {
                         : new LogInternals.Damage(
                                 state.damagedAt(), state.forced().offset()),
                 state.cleanedTo());
+        internals.integrity.restore(state.integrity(), state.endOffset());
         if (state.aborted()) {
             internals.aborted.mayBeOnDisk();
         }
         internals.snapshots.found(state.snapshots());
-        String detail = state.damagedAt() >= 0 ? "damaged before the last shutdown" : "";
+        String detail = state.damagedAt() >= 0 ? "flushed records are invalid or missing" : "";
         return new SegmentLog(internals, new RecoveryReport(state.damagedAt() < 0, 0, state.damagedAt(), 0, detail));
     }
 
@@ -128,19 +131,24 @@ final class SegmentLog implements Log {
 
     @Override
     public LogSlice read(long offset, int maxBytes, long endOffset, boolean atLeastOne) {
+        return read(
+                new SliceFinder.Request(offset, maxBytes, endOffset, atLeastOne ? Integer.MAX_VALUE : maxBytes, false));
+    }
+
+    @Override
+    public LogSlice load(long offset, int maxBytes, long endOffset, int maxFirstBytes) {
+        return read(new SliceFinder.Request(offset, maxBytes, endOffset, maxFirstBytes, true));
+    }
+
+    private LogSlice read(SliceFinder.Request request) {
+        long offset = request.offset();
         return withoutRetired(() -> {
             Segment[] all = internals.segments();
-            for (int i = LogInternals.floor(all, offset); i < all.length; i++) {
-                Segment segment = all[i];
-                SegmentExtent extent = segment.extent();
-                long end = Math.min(endOffset, extent.endOffset());
-                if (offset >= endOffset) {
-                    break;
-                }
-                if (offset >= end || extent.sizeBytes() == 0) {
-                    continue;
-                }
-                LogSlice slice = slice(segment, i == all.length - 1, extent, offset, maxBytes, end, atLeastOne);
+            for (int i = LogInternals.floor(all, offset);
+                    i < all.length && Math.max(offset, all[i].baseOffset()) < request.endOffset();
+                    i++) {
+                SegmentExtent extent = all[i].extent();
+                LogSlice slice = offset < extent.endOffset() && extent.sizeBytes() > 0 ? slice(all[i], request) : null;
                 if (slice != null) {
                     return slice;
                 }
@@ -149,39 +157,25 @@ final class SegmentLog implements Log {
         });
     }
 
-    private @Nullable LogSlice slice(
-            Segment segment,
-            boolean active,
-            SegmentExtent extent,
-            long offset,
-            int maxBytes,
-            long end,
-            boolean atLeastOne) {
-        OpenFile file = internals.context.files().acquire(segment);
-        if (file == null) {
-            throw new RetiredSegment();
-        }
-        LogSlice slice = null;
-        try {
-            SparseIndex index = segment.index(file, active, internals.config().indexIntervalBytes());
-            if (index == null) {
-                throw new RetiredSegment();
+    private @Nullable LogSlice slice(Segment segment, SliceFinder.Request request) {
+        try (SegmentReader reader = new SegmentReader(internals, segment)) {
+            SliceFinder finder = new SliceFinder(reader, request, hint);
+            LogSlice slice = finder.find();
+            if (slice instanceof FileSlice) {
+                hint = finder.hint();
+                internals.context.metrics().readSlices.increment();
             }
-            slice = new SliceFinder(segment, extent, file, index).find(offset, maxBytes, end, atLeastOne, hint);
-        } finally {
-            if (!(slice instanceof FileSlice)) {
-                file.release();
-            }
+            return slice;
         }
-        if (slice instanceof FileSlice found) {
-            hint = new SliceFinder.Hint(segment, found.nextOffset(), found.endPosition());
-            internals.context.metrics().readSlices.increment();
-        }
-        return slice;
+    }
+
+    @Override
+    public LogIntegrity integrity() {
+        return integrity;
     }
 
     /** Repeats a read that meets a retired segment, after waiting for the change of the segment list to finish. */
-    private <T> T withoutRetired(Supplier<T> reading) {
+    <T> T withoutRetired(Supplier<T> reading) {
         for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
             try {
                 return reading.get();

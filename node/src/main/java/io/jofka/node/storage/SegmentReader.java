@@ -7,17 +7,32 @@ package io.jofka.node.storage;
 final class SegmentReader implements AutoCloseable {
     private final LogInternals log;
     private final Segment segment;
+    private final SegmentExtent extent;
     private final OpenFile file;
 
     /** The segment must have records: an empty one may have no file. */
     SegmentReader(LogInternals log, Segment segment) {
         this.log = log;
         this.segment = segment;
+        this.extent = segment.extent();
         OpenFile opened = log.context.files().acquire(segment);
         if (opened == null) {
             throw new RetiredSegment();
         }
         this.file = opened;
+    }
+
+    LogInternals log() {
+        return log;
+    }
+
+    Segment segment() {
+        return segment;
+    }
+
+    /** The extent of the segment when this reader was created. */
+    SegmentExtent extent() {
+        return extent;
     }
 
     OpenFile file() {
@@ -30,11 +45,17 @@ final class SegmentReader implements AutoCloseable {
      * @param active whether the segment was the last one in the list it was taken from
      */
     SparseIndex index(boolean active) {
-        SparseIndex index = segment.index(file, active, log.config().indexIntervalBytes());
+        SparseIndex index = segment.index(this, active);
         if (index == null) {
             throw new RetiredSegment();
         }
         return index;
+    }
+
+    /** The start of a walk that reaches the offset. */
+    BatchWalk.Start before(long offset) {
+        SparseIndex index = index(segment == log.active());
+        return BatchWalk.Start.at(segment, index, index.floorOffset(offset - segment.baseOffset()));
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.jofka.node.storage;
 
 import java.io.IOException;
-import java.util.Objects;
 
 /**
  * Makes segments durable and writes their {@link SegmentSeal}: for rolled segments, and for the active one on close.
@@ -20,15 +19,7 @@ final class SegmentSealer {
                 return;
             }
             LogFlusher.forceBelow(log, segment.endOffset());
-            OpenFile file = log.context.files().acquire(segment);
-            if (file == null) {
-                return;
-            }
-            try {
-                write(log, segment, file);
-            } finally {
-                file.release();
-            }
+            write(log, segment);
         }
     }
 
@@ -36,9 +27,11 @@ final class SegmentSealer {
      * An index that cannot be written because the disk is full is rebuilt when needed. If it records a gap after the
      * segment, it must be as durable as the records after the gap.
      */
-    static void write(LogInternals log, Segment segment, OpenFile file) {
-        SparseIndex index =
-                segment.index(file, segment == log.active(), log.config().indexIntervalBytes());
+    static void write(LogInternals log, Segment segment) {
+        SparseIndex index;
+        try (SegmentReader reader = new SegmentReader(log, segment)) {
+            index = reader.index(segment == log.active());
+        }
         SegmentExtent extent = segment.extent();
         SegmentSeal seal = new SegmentSeal(
                 segment.baseOffset(),
@@ -46,7 +39,7 @@ final class SegmentSealer {
                 extent.sizeBytes(),
                 extent.maxTimestampMs(),
                 log.epochs().between(segment.baseOffset(), extent.endOffset()),
-                Objects.requireNonNull(index, "not retired under the force lock"));
+                index);
         boolean needed = segment.endsWithGap;
         try {
             if (needed) {

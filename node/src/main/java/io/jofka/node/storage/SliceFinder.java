@@ -2,100 +2,91 @@ package io.jofka.node.storage;
 
 import org.jspecify.annotations.Nullable;
 
-/** Finds the range of whole batches in one segment that a read returns. */
+/** Finds and checks the range of whole batches in one segment that a read returns. Used once. */
 final class SliceFinder {
     /** The end of the last read, where the next one usually starts. */
-    record Hint(Segment segment, long offset, int position) {}
+    record Hint(Segment segment, long offset, BatchWalk.Start start) {}
 
-    private final Segment segment;
-    private final SegmentExtent extent;
-    private final OpenFile file;
-    private final SparseIndex index;
+    /**
+     * The arguments of {@link Log#read}.
+     *
+     * @param keep whether the caller wants the bytes in the heap
+     */
+    record Request(long offset, int maxBytes, long endOffset, int maxFirstBytes, boolean keep) {}
 
-    SliceFinder(Segment segment, SegmentExtent extent, OpenFile file, SparseIndex index) {
-        this.segment = segment;
-        this.extent = extent;
-        this.file = file;
-        this.index = index;
+    /** Bytes from an entry of the index to the batch that is looked for, unless the batches are large. */
+    private static final int LEAD_BYTES = 4096;
+
+    private final SegmentReader reader;
+    private final Request request;
+    private final long endOffset;
+    private @Nullable Hint hint;
+
+    SliceFinder(SegmentReader reader, Request request, @Nullable Hint hint) {
+        this.reader = reader;
+        this.request = request;
+        this.endOffset = Math.min(request.endOffset(), reader.extent().endOffset());
+        this.hint = hint;
+    }
+
+    /** Where the read after this one starts. */
+    @Nullable
+    Hint hint() {
+        return hint;
     }
 
     /**
-     * @param endOffset at most the end offset of the segment
-     * @return a slice that takes over the caller's reference to the file; null if no batch of this segment reaches
-     *     {@code offset}; an empty slice if one does, but does not fit below {@code endOffset} or within {@code
-     *     maxBytes}
+     * @return the valid batches up to the first damage; null if no batch of this segment reaches the offset; an empty
+     *     slice if one does, but does not fit below the end offset or within the size
      */
     @Nullable
-    LogSlice find(long offset, int maxBytes, long endOffset, boolean atLeastOne, @Nullable Hint hint) {
-        int start;
-        int firstEnd;
-        long firstOffset;
-        long firstLast;
-        try (BatchWalk walk = BatchWalk.lookUp(segment, file, startOf(offset, hint), extent.sizeBytes())) {
+    LogSlice find() {
+        long offset = request.offset();
+        Hint last = hint;
+        BatchWalk.Start start = last != null && last.segment() == reader.segment() && last.offset() == offset
+                ? last.start()
+                : reader.before(offset);
+        int bytes = (int) Math.min((long) request.maxBytes() + LEAD_BYTES, Integer.MAX_VALUE / 2);
+        try (BatchWalk walk =
+                request.keep() ? BatchWalk.keeping(reader, start, bytes) : BatchWalk.of(reader, start, bytes)) {
+            var _ = walk.ignoringDamageBelow(offset);
             do {
+                // a batch that does not fit is not read and checked
+                if (walk.nextOffset() >= offset
+                        && request.maxFirstBytes() < Integer.MAX_VALUE
+                        && walk.nextEndsAfter((long) walk.end() + request.maxFirstBytes())) {
+                    return LogSlice.empty(offset);
+                }
                 if (!walk.next()) {
                     return null;
                 }
             } while (walk.lastOffset() < offset);
-            start = walk.position();
-            firstEnd = walk.end();
-            firstOffset = walk.baseOffset();
-            firstLast = walk.lastOffset();
+            boolean tooLarge = walk.end() - walk.position() > request.maxFirstBytes();
+            return walk.lastOffset() >= endOffset || tooLarge ? LogSlice.empty(offset) : sliceFrom(walk);
         }
-        if (firstLast >= endOffset || (firstEnd - start > maxBytes && !atLeastOne)) {
-            return LogSlice.empty(offset);
-        }
-        if (firstEnd - start >= maxBytes) {
-            return slice(start, firstEnd, firstOffset, firstLast + 1);
-        }
-        int bound = endOffset < extent.endOffset() ? boundary(endOffset, firstEnd) : extent.sizeBytes();
-        if (bound - start <= maxBytes) {
-            return slice(start, bound, firstOffset, endOffset);
-        }
-        return cut(start, firstEnd, firstOffset, firstLast + 1, start + maxBytes);
     }
 
-    private int startOf(long offset, @Nullable Hint hint) {
-        if (hint != null && hint.segment == segment && hint.offset == offset && hint.position < extent.sizeBytes()) {
-            return hint.position;
-        }
-        int entry = index.floorOffset(offset - segment.baseOffset());
-        return entry < 0 ? 0 : index.position(entry);
-    }
-
-    /** Position of the first batch that is not entirely below {@code endOffset}. */
-    private int boundary(long endOffset, int atLeast) {
-        int entry = index.floorOffset(endOffset - segment.baseOffset());
-        int from = Math.max(atLeast, entry < 0 ? 0 : index.position(entry));
-        try (BatchWalk walk = BatchWalk.lookUp(segment, file, from, extent.sizeBytes())) {
-            while (walk.next()) {
-                if (walk.lastOffset() >= endOffset) {
-                    return walk.position();
+    private LogSlice sliceFrom(BatchWalk walk) {
+        int start = walk.position();
+        long baseOffset = walk.baseOffset();
+        long limit = (long) start + request.maxBytes();
+        int end = walk.end();
+        long after = walk.nextOffset();
+        boolean complete = false;
+        try {
+            while (!complete && after < endOffset && end < limit && !walk.nextEndsAfter(limit)) {
+                complete = !walk.next() || walk.lastOffset() >= endOffset;
+                if (!complete) {
+                    end = walk.end();
+                    after = walk.nextOffset();
                 }
             }
+        } catch (DamagedRecords later) {
+            // the next read starts there and reports it
+            complete = false;
         }
-        return extent.sizeBytes();
-    }
-
-    /** Returns the batches that end at or before {@code limit}, but at least the first. */
-    private LogSlice cut(int start, int firstEnd, long firstOffset, long firstNext, int limit) {
-        int end = firstEnd;
-        long next = firstNext;
-        int entry = index.floorPosition(limit);
-        if (entry >= 0 && index.position(entry) > firstEnd) {
-            end = index.position(entry);
-            next = segment.baseOffset() + index.relativeOffset(entry);
-        }
-        try (BatchWalk walk = BatchWalk.lookUp(segment, file, end, extent.sizeBytes())) {
-            while (walk.next() && walk.end() <= limit) {
-                end = walk.end();
-                next = walk.lastOffset() + 1;
-            }
-        }
-        return slice(start, end, firstOffset, next);
-    }
-
-    private LogSlice slice(int start, int end, long firstOffset, long nextOffset) {
-        return new FileSlice(segment, file, start, end - start, firstOffset, nextOffset);
+        long nextOffset = complete ? endOffset : after;
+        hint = new Hint(reader.segment(), nextOffset, new BatchWalk.Start(end, after));
+        return new FileSlice(reader, start, end - start, baseOffset, nextOffset, walk.kept(start, end));
     }
 }

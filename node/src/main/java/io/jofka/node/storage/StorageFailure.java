@@ -8,7 +8,7 @@ import java.io.Serial;
  * {@link Scope#FULL}: the disk is full; the write is undone, the partition stays readable, and writes may be retried
  * when there is space again.
  */
-public final class StorageFailure extends RuntimeException {
+public sealed class StorageFailure extends RuntimeException permits DamagedRecords {
     @Serial
     private static final long serialVersionUID = 1L;
 

@@ -28,7 +28,7 @@ final class TimeSearch {
                 break;
             }
             if (extent.sizeBytes() > 0 && extent.maxTimestampMs() >= timestampMs && extent.endOffset() > startOffset) {
-                TimestampedOffset found = in(segment, extent, timestampMs);
+                TimestampedOffset found = in(segment, timestampMs);
                 if (found != null) {
                     return found.offset() < endOffset ? Optional.of(found) : Optional.empty();
                 }
@@ -60,7 +60,7 @@ final class TimeSearch {
             SegmentExtent extent = segment.extent();
             if (segment.baseOffset() < endOffset && extent.endOffset() > startOffset && extent.sizeBytes() > 0) {
                 try (SegmentReader reader = new SegmentReader(log, segment);
-                        BatchWalk walk = BatchWalk.scan(segment, reader.file(), 0, extent.sizeBytes())) {
+                        BatchWalk walk = BatchWalk.scan(reader, BatchWalk.Start.first(segment))) {
                     while (walk.next() && walk.baseOffset() < endOffset) {
                         boolean counts = walk.lastOffset() >= startOffset
                                 && walk.header().recordCount() > 0;
@@ -83,14 +83,13 @@ final class TimeSearch {
         long largest = -1;
         try (SegmentReader reader = new SegmentReader(log, segment)) {
             SparseIndex index = reader.index(segment == log.active());
-            int from = 0;
+            int entry = -1;
             if (segment.baseOffset() >= startOffset) {
                 // the last entry below the end covers all batches before it
-                int entry = index.floorOffset(endOffset - 1 - segment.baseOffset());
-                from = entry < 0 ? 0 : index.position(entry);
+                entry = index.floorOffset(endOffset - 1 - segment.baseOffset());
                 largest = entry < 0 ? -1 : index.maxTimestampBefore(entry);
             }
-            try (BatchWalk walk = BatchWalk.lookUp(segment, reader.file(), from, extent.sizeBytes())) {
+            try (BatchWalk walk = BatchWalk.of(reader, BatchWalk.Start.at(segment, index, entry), 0)) {
                 while (walk.next() && walk.baseOffset() < endOffset) {
                     if (walk.lastOffset() >= startOffset && walk.maxTimestampMs() > largest) {
                         largest = largestOf(walk, largest);
@@ -114,15 +113,15 @@ final class TimeSearch {
         return largest;
     }
 
-    private @Nullable TimestampedOffset in(Segment segment, SegmentExtent extent, long timestampMs) {
+    private @Nullable TimestampedOffset in(Segment segment, long timestampMs) {
         try (SegmentReader reader = new SegmentReader(log, segment)) {
             SparseIndex index = reader.index(segment == log.active());
             int entry = index.floorTimestamp(timestampMs);
             if (segment.baseOffset() < startOffset) {
                 entry = Math.max(entry, index.floorOffset(startOffset - segment.baseOffset()));
             }
-            int from = entry < 0 ? 0 : index.position(entry);
-            try (BatchWalk walk = BatchWalk.lookUp(segment, reader.file(), from, extent.sizeBytes())) {
+
+            try (BatchWalk walk = BatchWalk.of(reader, BatchWalk.Start.at(segment, index, entry), 0)) {
                 while (walk.next() && walk.baseOffset() < endOffset) {
                     if (walk.maxTimestampMs() >= timestampMs && walk.lastOffset() >= startOffset) {
                         TimestampedOffset found = inBatch(segment, walk.load(), walk.leaderEpoch(), timestampMs);

@@ -47,7 +47,7 @@ final class FollowerFetchHandlerTest {
 
     @BeforeEach
     void lead() {
-        LeaderOpener opener = new LeaderOpener(1, context);
+        LeaderOpener opener = new LeaderOpener(1, context, (_, _) -> false);
         for (int i = 0; i < 3; i++) {
             TopicPartition id = new TopicPartition(TOPIC, i);
             PartitionImage image = new PartitionImage(i, List.of(1, 2), List.of(1, 2), List.of(), 1, 1, 1);

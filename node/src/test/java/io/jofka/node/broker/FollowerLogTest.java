@@ -34,7 +34,7 @@ final class FollowerLogTest {
     private final FollowerLog follower = new FollowerLog(
             new TopicPartition(new UUID(9, 9), 0),
             SETTINGS,
-            new LeaderOpener(1, TestFollowers.context(store, kit.wall, bugs)));
+            new LeaderOpener(1, TestFollowers.context(store, kit.wall, bugs), (_, _) -> false));
 
     @BeforeEach
     void open() {

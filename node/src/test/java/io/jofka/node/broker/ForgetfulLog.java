@@ -3,6 +3,7 @@ package io.jofka.node.broker;
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.LogConfig;
+import io.jofka.node.storage.LogIntegrity;
 import io.jofka.node.storage.LogSlice;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -17,6 +18,16 @@ record ForgetfulLog(Log log) implements Log {
     @Override
     public Optional<StateSnapshot> latestSnapshot() {
         return Optional.empty();
+    }
+
+    @Override
+    public LogIntegrity integrity() {
+        return log.integrity();
+    }
+
+    @Override
+    public LogSlice load(long offset, int maxBytes, long endOffset, int maxFirstBytes) {
+        return log.load(offset, maxBytes, endOffset, maxFirstBytes);
     }
 
     @Override

@@ -4,11 +4,9 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.greaterThan;
-import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.instanceOf;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThan;
-import static org.hamcrest.Matchers.notNullValue;
 import static org.hamcrest.Matchers.nullValue;
 
 import io.jofka.api.batch.BatchBuilder;
@@ -70,10 +68,10 @@ class HousekeepingTest {
             kit.broker.housekeeper().compaction();
             for (LeaderReplica leader : leaders) {
                 boolean broken = leader.partition().equals(damaged);
-                assertThat(leader.offline(), broken ? notNullValue() : nullValue());
+                assertThat(leader.offline(), nullValue());
+                assertThat(leader.log().integrity().needsRepair(), is(broken));
                 assertThat(leader.log().sizeBytes(), broken ? greaterThan(2_000_000L) : lessThan(2_000_000L));
             }
-            assertThat(kit.events, hasItem("partition.offline"));
         }
     }
 

@@ -36,7 +36,7 @@ final class LeaderReplicasTest {
     private final LogStore store = new DirectoryStore(kit.directory);
     private final LeaderReplicas leaders = new LeaderReplicas(
             store,
-            new LeaderOpener(1, TestFollowers.context(store, clock, bugs)),
+            new LeaderOpener(1, TestFollowers.context(store, clock, bugs), (_, _) -> false),
             Runnable::run,
             TestFollowers.of(store, clock, Runnable::run, bugs),
             (type, sentence, details) -> {},

@@ -73,6 +73,8 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
     private final ProduceService produce;
     private final FetchService reads;
     private final ServedCall replicas = new ServedCall();
+    private final RepairCalls copies;
+    private final Repairs repairs;
     private boolean shuttingDown;
 
     ReplicaBroker(ReplicaWorld world, ReplicaNode node, MetadataImage image) {
@@ -103,13 +105,15 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
                     world.mark(Mark.DISK_FAILED);
                     opener(() -> failAll(fault, detail));
                 });
-        LeaderOpener opener = new LeaderOpener(node.id, context);
+        copies = new RepairCalls(world, node.id);
+        repairs = new Repairs(new ReplicaCopies(node.id, store, this, copies), this);
+        LeaderOpener opener = new LeaderOpener(node.id, context, repairs);
         context.admitting((partition, producer) -> world.admissions.admit(this, partition, producer));
         followers = new FollowerReplicas(store, opener, this::opener, (t, s, d) -> {}, ReplicaBroker::bug);
         followers.onMoreToFetch(this::fetchSoonFrom);
         leaders = new LeaderReplicas(store, opener, this::opener, followers, (t, s, d) -> {}, ReplicaBroker::bug);
         partitions = new LocalPartitions(identity, store, controller, context.config(), leaders, followers);
-        failed = new FailedReplicas(node.id, partitions, store, this, this, this);
+        failed = new FailedReplicas(node.id, partitions, store, this, this, repairs, this);
         counters = new BrokerMetrics(metrics);
         new FollowerFetchHandler(partitions, this, context).serve(replicas);
         produce = new LocalProduceService(
@@ -225,6 +229,17 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
         every(900 * MS, housekeeper::retention);
         every(800 * MS, housekeeper::compaction);
         every(100 * MS, failed::look);
+        if (world.hasDamage) {
+            RepairCalls.repairAndScrub(this, repairs, () -> MaintainedLog.all(leaders, followers));
+        }
+    }
+
+    RepairCalls copies() {
+        return copies;
+    }
+
+    void checkpoint() {
+        directory.checkpoint();
     }
 
     /** Fetches from each leader that a replica on this broker follows. */
@@ -428,7 +443,7 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
             int rounds = hasRecords && behind ? roundsWithoutRecords.merge(partition, 1, Integer::sum) : 0;
             if (rounds == 0) {
                 roundsWithoutRecords.remove(partition);
-            } else if (rounds > MAX_ROUNDS_WITHOUT_RECORDS) {
+            } else if (rounds > MAX_ROUNDS_WITHOUT_RECORDS && !world.hasDamage) {
                 throw new AssertionError("the follower of partition " + partition + " on node " + node.id + " starves");
             }
         }

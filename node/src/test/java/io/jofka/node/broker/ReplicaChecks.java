@@ -4,6 +4,7 @@ import io.jofka.node.broker.FetchService.FetchOutcome;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.ReplicaWorld.Mark;
 import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.storage.DamagedRecords;
 import io.jofka.node.storage.Log;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -147,6 +148,16 @@ final class ReplicaChecks {
 
     /** The node has the right values, not only enough records. */
     private void checkValues(int p, History history, ReplicaNode node) {
+        try {
+            checkReadableValues(p, history, node);
+        } catch (DamagedRecords e) {
+            if (!world.hasDamage) {
+                throw e;
+            }
+        }
+    }
+
+    private void checkReadableValues(int p, History history, ReplicaNode node) {
         Map<Long, String> log = node.withHealthyDisk(() -> values(Objects.requireNonNull(node.log(p))));
         for (Map.Entry<Long, String> expected :
                 history.values.tailMap(history.start, true).entrySet()) {

@@ -111,7 +111,12 @@ abstract class ReplicaController {
             assignment.put(p, nodes(p));
         }
         Map<String, String> configs = Map.of(
-                "min.insync.replicas", Integer.toString(minIsr), "durability", world.forced ? "forced" : "replicated");
+                "min.insync.replicas",
+                Integer.toString(minIsr),
+                "durability",
+                world.forced ? "forced" : "replicated",
+                "segment.ms",
+                world.hasDamage ? "100" : "604800000");
         return new CreateTopics(List.of(new NewTopic("t", TOPIC, -1, -1, assignment, configs)));
     }
 

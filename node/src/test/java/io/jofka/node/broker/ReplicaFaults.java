@@ -31,6 +31,11 @@ final class ReplicaFaults {
         TRANSFER_CONTROLLER,
         CRASH_DURING_WRITE;
 
+        /** Whether the fault leaves all replicas and their files where they are. */
+        boolean keepsFiles() {
+            return compareTo(LOSE_DISK) < 0 || this == SHUT_DOWN || this == DRAIN;
+        }
+
         boolean isOfQuorum() {
             return compareTo(STOP_CONTROLLER) >= 0;
         }
@@ -51,6 +56,7 @@ final class ReplicaFaults {
                 kinds.add(kind);
             }
         }
+        kinds.removeIf(kind -> world.hasDamage && !kind.keepsFiles());
         next();
     }
 

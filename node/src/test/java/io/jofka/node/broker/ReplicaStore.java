@@ -7,11 +7,14 @@ import io.jofka.api.batch.LogRecord;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.LogConfig;
+import io.jofka.node.storage.LogIntegrity;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -56,6 +59,16 @@ record ReplicaStore(LogStore inner, FlushQueue forces) implements LogStore {
     @Override
     public long usableBytes() {
         return inner.usableBytes();
+    }
+
+    @Override
+    public List<TopicPartition> missing() {
+        return inner.missing();
+    }
+
+    @Override
+    public Optional<LogIntegrity> integrity(TopicPartition partition) {
+        return inner.integrity(partition);
     }
 
     /** Values by offset; a control record has a text of its own. */

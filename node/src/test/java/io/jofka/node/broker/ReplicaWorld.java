@@ -119,6 +119,9 @@ final class ReplicaWorld {
 
     boolean hasTransactions;
 
+    /** Whether files are damaged, so that brokers scrub and repair. */
+    boolean hasDamage;
+
     /** Whether compaction may remove a value although no later one has its key. */
     Predicate<String> removable = _ -> false;
 
@@ -130,6 +133,11 @@ final class ReplicaWorld {
 
     /** @param quorum whether the controllers are a quorum on the same nodes, instead of an ideal one */
     ReplicaWorld(long seed, Planted planted, boolean quorum) {
+        this(seed, planted, quorum, false);
+    }
+
+    ReplicaWorld(long seed, Planted planted, boolean quorum, boolean hasDamage) {
+        this.hasDamage = hasDamage;
         random = new SplittableRandom(seed);
         this.planted = planted;
         forced = random.nextInt(3) > 0;

@@ -131,7 +131,7 @@ final class SimPartition implements LeaderReplica.Context {
         Log seenByOpener = planted == Planted.STATE_NOT_REBUILT ? new ForgetfulLog(raw) : raw;
         log = raw;
         PartitionImage image = new PartitionImage(0, List.of(1), List.of(1), List.of(), 1, epoch, epoch);
-        leader = new LeaderOpener(1, this).open(ID, seenByOpener, image, settings, PreviousRole.NONE);
+        leader = new LeaderOpener(1, this, (_, _) -> false).open(ID, seenByOpener, image, settings, PreviousRole.NONE);
         history.restarted(leader.offsets());
         completeFlushes();
     }

@@ -17,7 +17,7 @@ final class TestFollowers {
     static FollowerReplicas of(LogStore store, Clock clock, Executor openers, List<Throwable> bugs) {
         return new FollowerReplicas(
                 store,
-                new LeaderOpener(1, context(store, clock, bugs)),
+                new LeaderOpener(1, context(store, clock, bugs), (_, _) -> false),
                 openers,
                 (type, sentence, details) -> {},
                 bugs::add);

@@ -25,6 +25,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** One partition on nodes 1, 2, 3 of four: who leads and who is in sync while nodes come and go. */
 final class ReplicaDecisionsTest {
@@ -221,6 +223,17 @@ final class ReplicaDecisionsTest {
         fence(2, 3);
         assertThat(MachineFixture.faultOf(resign(1)), is(Fault.PRECONDITION_FAILED));
         assertThat(state(), is("leader 1 isr [1] eligible []"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 'leader 2 isr [2] eligible []'", "1, 'leader -1 isr [] eligible []'"})
+    void theLastInSyncReplicaResignsIfAnotherOneRuns(String minInsyncReplicas, String expected) {
+        create(Map.of("min.insync.replicas", minInsyncReplicas));
+        fence(3);
+        fence(2);
+        unfence(2);
+        MachineFixture.accepted(resign(1));
+        assertThat(state(), is(expected));
     }
 
     /** KIP-903: the leader saw it caught up, then it lost its disk, and only then the proposal arrives. */

@@ -111,7 +111,9 @@ class CompactionPassTest {
             throw new AssertionError("damage was compacted");
         } catch (StorageFailure failure) {
             assertThat(failure.scope(), is(StorageFailure.Scope.PARTITION));
-            assertThat(failure.getMessage(), containsString("The CRC of the batch at offset 0"));
+            assertThat(
+                    failure.getMessage(),
+                    containsString("offsets 0 to 9 in 00000000000000000000.log: the CRC of a batch is wrong"));
         }
     }
 

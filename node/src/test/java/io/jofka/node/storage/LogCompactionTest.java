@@ -156,7 +156,7 @@ class LogCompactionTest {
             throw new AssertionError("damage was compacted");
         } catch (StorageFailure failure) {
             assertThat(failure.scope(), is(StorageFailure.Scope.PARTITION));
-            assertThat(failure.getMessage(), containsString("The CRC of the batch at offset"));
+            assertThat(failure.getMessage(), containsString("the CRC of a batch is wrong"));
         }
         assertThat("the segment is as it was", kit.disk.size(LogKit.segment(0)), is(size));
     }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What recovery says of damage that no power cut makes, and of the holes that one does. */
@@ -73,6 +74,71 @@ class RecoveryTest {
             return;
         }
         throw new AssertionError("a damaged log took a record");
+    }
+
+    private void assertDamagedRange(Log log, long from, long to, long end) {
+        assertThat(
+                log.integrity().damage().stream()
+                        .map(range -> List.of(range.fromOffset(), range.toOffset()))
+                        .toList(),
+                is(List.of(List.of(from, to))));
+        assertThat(kit.events, hasItem("log.damaged"));
+        assertThat(log.logStartOffset(), is(0L));
+        assertThat(LogKit.values(log, to, end, 1 << 20), equalTo(values((int) to, (int) end)));
+        assertThrows(DamagedRecords.class, () -> log.read(from, 1, end, true));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "0, false", "20, true", "20, false", "30, false"})
+    void missingSegmentIsADamagedRange(long base, boolean checkpointed) throws IOException {
+        fill(TEN_BATCHES, 45).force();
+        if (checkpointed) {
+            directory.checkpoint();
+            kit.disk.deleteIfExists(LogKit.index(base));
+        }
+        kit.disk.deleteIfExists(LogKit.segment(base));
+        assertDamagedRange(killAndOpen(TEN_BATCHES), base, base + 10, 45);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void missingFolderIsDamageAlsoAfterFurtherStarts(boolean clean) throws IOException {
+        fill(TEN_BATCHES, 45).force();
+        directory.checkpoint();
+        if (clean) {
+            directory.close();
+        }
+        kit.disk.kill();
+        kit.disk.deleteTree(LogKit.ROOT.resolve(LogKit.PARTITION.toString()));
+        kit.open().close();
+        assertDamaged(
+                kit.open().openLog(LogKit.PARTITION, TEN_BATCHES), 0, "flushed records up to offset 45 are missing");
+    }
+
+    @Test
+    void logContinuesAfterAMissingEndWhoseLossIsAccepted() {
+        fill(ONE_SEGMENT, 40).force();
+        directory.checkpoint();
+        kit.disk.cutFile(LogKit.segment(0), 30L * BATCH);
+        killAndOpen(ONE_SEGMENT).integrity().acceptMissingEnd();
+        Log log = killAndOpen(ONE_SEGMENT);
+        assertThat(log.integrity().missingEnd().isPresent(), is(false));
+        assertThat(log.logEndOffset(), is(40L));
+        assertThat(LogKit.values(log), equalTo(values(0, 30)));
+    }
+
+    @Test
+    void highWatermarkIsStoredButNotAboveWhatIsFlushedOrTruncated() {
+        Log log = fill(ONE_SEGMENT, 30);
+        log.force();
+        append(log, 0, 1, "not flushed");
+        log.integrity().committed(31);
+        directory.checkpoint();
+        log = killAndOpen(ONE_SEGMENT);
+        assertThat(log.integrity().highWatermark(), is(30L));
+        log.truncateTo(20);
+        append(log, 1, 1, "another");
+        assertThat(killAndOpen(ONE_SEGMENT).integrity().highWatermark(), is(20L));
     }
 
     /** A leader that was elected without this replica has other records there, of an epoch before the deleted ones. */
@@ -238,7 +304,7 @@ class RecoveryTest {
         directory.checkpoint();
         kit.disk.kill();
         kit.disk.cutFile(LogKit.segment(20), 5L * BATCH);
-        assertDamaged(killAndOpen(TEN_BATCHES), 25, "segment 30 does not start at offset 25");
+        assertDamagedRange(killAndOpen(TEN_BATCHES), 25, 30, 45);
     }
 
     /** Linux tells of a failed force once and holds the pages for clean; the process starts again, the machine does not. */

@@ -3,7 +3,9 @@ package io.jofka.cli;
 import static io.jofka.cli.Column.number;
 import static io.jofka.cli.Column.text;
 
+import io.jofka.api.model.DamageReport;
 import io.jofka.api.model.Partition;
+import io.jofka.api.model.RepairSpec;
 import io.jofka.api.model.Topic;
 import io.jofka.api.model.TopicPatch;
 import io.jofka.api.model.TopicSpec;
@@ -161,5 +163,25 @@ final class TopicCommands {
                         topics().offsets(topic, at).offsets(),
                         number("PARTITION", o -> o.partition()),
                         number("OFFSET", o -> o.offset()));
+    }
+
+    @Command(description = "Show the damage that has been found in the replicas of a topic.")
+    void damage(@Parameters(paramLabel = TOPIC) String topic) {
+        new DamageTable(main.out())
+                .show(topics().partitions(topic).stream()
+                        .map(one -> topics().damage(topic, one.partition()))
+                        .toList());
+    }
+
+    @Command(description = "Check the replicas of a partition for damage, or give up damaged records.")
+    void repair(
+            @Parameters(paramLabel = TOPIC) String topic,
+            @Parameters(paramLabel = "PARTITION") int partition,
+            @Option(
+                            names = "--accept-loss",
+                            description = "Permanently give up the damaged records that no running replica has.")
+                    boolean acceptLoss) {
+        DamageReport report = topics().repair(topic, partition, new RepairSpec(!acceptLoss, acceptLoss));
+        new DamageTable(main.out()).showRepair(report, acceptLoss);
     }
 }

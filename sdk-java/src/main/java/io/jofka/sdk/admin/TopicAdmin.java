@@ -6,12 +6,14 @@ import io.jofka.api.fault.Fault;
 import io.jofka.api.model.ConfigEntry;
 import io.jofka.api.model.ConfigPage;
 import io.jofka.api.model.ConfigPatch;
+import io.jofka.api.model.DamageReport;
 import io.jofka.api.model.ElectionResult;
 import io.jofka.api.model.ElectionSpec;
 import io.jofka.api.model.Partition;
 import io.jofka.api.model.PartitionPage;
 import io.jofka.api.model.PartitionProducer;
 import io.jofka.api.model.PartitionProducerPage;
+import io.jofka.api.model.RepairSpec;
 import io.jofka.api.model.Segment;
 import io.jofka.api.model.SegmentPage;
 import io.jofka.api.model.Topic;
@@ -130,6 +132,16 @@ public final class TopicAdmin {
     public ElectionResult planElection(String topic, int partition, ElectionSpec election) {
         String path = path(PARTITION, topic, partition) + "/elect-leader?dryRun=true";
         return calls.change(ElectionResult.class, "POST", path, election);
+    }
+
+    /** Returns the damage that has been found in the replicas of a partition. */
+    public DamageReport damage(String topic, int partition) {
+        return calls.get(DamageReport.class, path(PARTITION, topic, partition) + "/damage");
+    }
+
+    /** Checks the replicas of a partition for damage, or accepts the loss of damaged records. */
+    public DamageReport repair(String topic, int partition, RepairSpec repair) {
+        return calls.change(DamageReport.class, "POST", path(PARTITION, topic, partition) + "/damage/repair", repair);
     }
 
     /** Returns the idempotent producers whose state the partition keeps. */

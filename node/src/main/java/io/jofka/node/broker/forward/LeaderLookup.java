@@ -21,6 +21,7 @@ final class LeaderLookup {
             Fault.NOT_LEADER,
             Fault.LEADER_NOT_AVAILABLE,
             Fault.STARTING,
+            Fault.RECORDS_DAMAGED,
             Fault.SHUTTING_DOWN,
             Fault.UNKNOWN_LEADER_EPOCH);
 

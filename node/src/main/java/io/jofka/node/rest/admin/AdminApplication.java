@@ -41,6 +41,7 @@ public final class AdminApplication {
                 .register(new TopicConfigsResource(services))
                 .register(new PartitionsResource(services))
                 .register(new ElectionsResource(services))
+                .register(new DamageResource(services))
                 .register(new ReassignmentsResource(services))
                 .register(new GroupsResource(services))
                 .register(new GroupOffsetsResource(services))

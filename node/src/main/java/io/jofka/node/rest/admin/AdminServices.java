@@ -1,5 +1,6 @@
 package io.jofka.node.rest.admin;
 
+import io.jofka.node.broker.PartitionDamage;
 import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.common.Clock;
 import io.jofka.node.controller.AccessAdmin;
@@ -65,8 +66,8 @@ public record AdminServices(
     /** The services that change users, ACLs and quotas, the sessions of browsers, and what was denied. */
     public record Access(UserAccounts users, AccessAdmin rules, Sessions sessions, ClusterDenials denials) {}
 
-    /** What is measured in the cluster, and what stream-processing applications tell about themselves. */
-    public record Monitoring(ClusterMetrics figures, ClusterApplications applications) {}
+    /** What is measured in the cluster, what stream-processing applications report, and the damage in logs. */
+    public record Monitoring(ClusterMetrics figures, ClusterApplications applications, PartitionDamage damage) {}
 
     /**
      * Operations that try out a cluster.

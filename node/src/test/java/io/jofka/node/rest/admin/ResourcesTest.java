@@ -22,6 +22,7 @@ class ResourcesTest {
             TopicConfigsResource.class,
             PartitionsResource.class,
             ElectionsResource.class,
+            DamageResource.class,
             ReassignmentsResource.class,
             GroupsResource.class,
             GroupOffsetsResource.class,

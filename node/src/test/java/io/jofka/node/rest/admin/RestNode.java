@@ -4,6 +4,8 @@ import io.helidon.webserver.WebServer;
 import io.helidon.webserver.WebServerConfig;
 import io.helidon.webserver.http.HttpRouting;
 import io.jofka.node.broker.OffsetService;
+import io.jofka.node.broker.OffsetService.Result;
+import io.jofka.node.broker.PartitionDamage;
 import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.broker.ProducerIds;
 import io.jofka.node.broker.idempotency.IdempotencyConfig;
@@ -116,7 +118,9 @@ final class RestNode implements AutoCloseable {
                                 new SystemClock(),
                                 new NoNetwork(),
                                 List::of,
-                                new PrometheusRegistry())),
+                                new PrometheusRegistry()),
+                        (_, _, action) -> CompletableFuture.completedFuture(new Result.Ok<>(new PartitionDamage.Report(
+                                List.of(), List.of(), action == PartitionDamage.Action.SCRUB, 1)))),
                 new AdminServices.Experiments(
                         lab,
                         new DemoLoads(FakeCluster.NODE, new SystemClock(), live.events(), new NoNetwork(), List::of)),

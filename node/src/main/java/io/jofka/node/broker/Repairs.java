@@ -1,0 +1,132 @@
+package io.jofka.node.broker;
+
+import io.jofka.node.common.Clock;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.storage.DamagedRange;
+import io.jofka.node.storage.Log;
+import io.jofka.node.storage.LogIntegrity;
+import io.jofka.node.storage.StorageFailure;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Repairs the damaged logs of this node from the other replicas, while they lead or follow. Attempts that fail are
+ * repeated after growing pauses. One thread calls {@link #look}; the other methods are thread-safe.
+ */
+final class Repairs implements LeaderOpener.Repair {
+    private static final System.Logger LOG = System.getLogger(Repairs.class.getName());
+    private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long LAST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private record Pause(long nanos, long endNanos) {}
+
+    private final ReplicaCopies copies;
+    private final Clock clock;
+    private final Map<TopicPartition, Pause> pauses = new HashMap<>();
+    /** Losses that an operator has accepted, until the next attempt on that log. */
+    private final Map<TopicPartition, CompletableFuture<List<DamagedRange>>> accepted = new ConcurrentHashMap<>();
+
+    private final Set<TopicPartition> longerElsewhere = ConcurrentHashMap.newKeySet();
+    private volatile boolean stopped;
+
+    Repairs(ReplicaCopies copies, Clock clock) {
+        this.copies = copies;
+        this.clock = clock;
+    }
+
+    /** Makes one attempt on each log that needs it. */
+    void look(Stream<MaintainedLog> logs) {
+        List<MaintainedLog> damaged =
+                logs.filter(one -> one.log().integrity().needsRepair()).toList();
+        pauses.keySet().retainAll(damaged.stream().map(MaintainedLog::partition).collect(Collectors.toSet()));
+        for (MaintainedLog one : damaged) {
+            Pause pause = pauses.get(one.partition());
+            if (pause == null || clock.nanos() - pause.endNanos() >= 0 || accepted.containsKey(one.partition())) {
+                one.maintain().accept(log -> {
+                    if (attempt(one.partition(), log, one.isClosing())) {
+                        pauses.remove(one.partition());
+                    } else {
+                        long nanos = pause == null ? FIRST_PAUSE_NANOS : Math.min(LAST_PAUSE_NANOS, 2 * pause.nanos());
+                        pauses.put(one.partition(), new Pause(nanos, clock.nanos() + nanos));
+                    }
+                });
+            }
+        }
+    }
+
+    @Override
+    public boolean run(TopicPartition partition, Log log) {
+        return attempt(partition, log, () -> false);
+    }
+
+    /**
+     * Lets the next attempt on the log give up the records that it cannot get. Completes with their offsets; completing
+     * it otherwise withdraws the acceptance.
+     */
+    CompletableFuture<List<DamagedRange>> acceptLoss(TopicPartition partition) {
+        CompletableFuture<List<DamagedRange>> done =
+                accepted.computeIfAbsent(partition, _ -> new CompletableFuture<>());
+        var _ = done.whenComplete((_, _) -> accepted.remove(partition, done));
+        return done;
+    }
+
+    private boolean attempt(TopicPartition partition, Log log, BooleanSupplier isClosing) {
+        LogIntegrity integrity = log.integrity();
+        CompletableFuture<List<DamagedRange>> acceptance = accepted.get(partition);
+        Optional<DamagedRange> missingEnd = integrity.missingEnd();
+        longerElsewhere.remove(partition);
+        if (missingEnd.isPresent() && acceptance == null) {
+            long offset = missingEnd.get().fromOffset();
+            if (copies.sources(partition, false).stream()
+                    .anyMatch(other -> other.copy(offset)
+                            .filter(copy -> copy.batches().hasRemaining())
+                            .isPresent())) {
+                longerElsewhere.add(partition);
+            }
+            return false;
+        }
+        try {
+            integrity.acceptMissingEnd();
+            List<DamagedRange> unavailable = integrity.repair(
+                    copies.sources(partition, acceptance == null),
+                    acceptance != null,
+                    () -> stopped || isClosing.getAsBoolean());
+            if (acceptance != null && integrity.needsRepair()) {
+                acceptance.completeExceptionally(new IllegalStateException(
+                        "the repair was interrupted, or a running replica did not answer; try again"));
+            } else if (acceptance != null) {
+                acceptance.complete(
+                        Stream.concat(unavailable.stream(), missingEnd.stream()).toList());
+            }
+        } catch (StorageFailure e) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "The repair of {0} failed and will be repeated: {1}",
+                    partition,
+                    e.getMessage());
+            if (acceptance != null) {
+                acceptance.completeExceptionally(e);
+            }
+        }
+        return !integrity.needsRepair() && integrity.missingEnd().isEmpty();
+    }
+
+    /** Whether the last attempt to lead with this log found its missing end on another replica. */
+    boolean isLongerElsewhere(TopicPartition partition) {
+        return longerElsewhere.contains(partition);
+    }
+
+    /** Ends a running repair. */
+    void stop() {
+        stopped = true;
+    }
+}

@@ -1,0 +1,167 @@
+package io.jofka.tests.cluster;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.hasSize;
+import static org.hamcrest.Matchers.is;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.TestCluster;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Damage to the files of running nodes, as docs/damage.md describes it. */
+@Tag("cluster")
+class DamageIT {
+    private static final Duration DEADLINE = Duration.ofSeconds(60);
+    private static final int BATCHES = 35;
+    private static final int PER_BATCH = 100;
+    private static final List<Integer> NODES = List.of(1, 2, 3);
+
+    @SuppressWarnings("NullAway.Init")
+    private static TestCluster cluster;
+
+    @BeforeAll
+    static void start() {
+        cluster = TestCluster.start("damage", 3);
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    private static Rest rest() {
+        return cluster.node(2).api();
+    }
+
+    private static String value(long offset) {
+        return offset + "a".repeat(1000);
+    }
+
+    /** Returns the four segment files of each node. */
+    private static List<List<Path>> fill(String topic) throws IOException {
+        cluster.createTopicOn(topic, NODES, Map.of("segment.bytes", "1048576", "min.insync.replicas", "2"));
+        cluster.awaitInSync(topic, 3);
+        for (int batch = 0; batch < BATCHES; batch++) {
+            String records = IntStream.range(batch * PER_BATCH, (batch + 1) * PER_BATCH)
+                    .mapToObj(offset -> "{\"value\":\"" + value(offset) + "\"}")
+                    .collect(Collectors.joining(","));
+            rest().post("/topics/" + topic + "/partitions/0/records", "{\"records\":[" + records + "]}")
+                    .orFail();
+        }
+        String folder = rest().get("/topics/" + topic).orFail().json().get("id").asText() + "-0";
+        List<List<Path>> all = new ArrayList<>();
+        for (int node : NODES) {
+            try (Stream<Path> files =
+                    Files.list(cluster.options(node).data().resolve("log").resolve(folder))) {
+                all.add(files.filter(file -> file.toString().endsWith(".log"))
+                        .sorted()
+                        .toList());
+            }
+            assertThat(all.getLast(), hasSize(4));
+        }
+        return all;
+    }
+
+    private static void flip(Path file) throws IOException {
+        try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
+            open.seek(500);
+            int old = open.read();
+            open.seek(500);
+            open.write(old ^ 2);
+        }
+    }
+
+    /** Reads to the end, repeating requests while the partition is unavailable; returns the number of records. */
+    private static int read(String topic) {
+        long[] next = {0};
+        int[] count = {0};
+        Await.until(DEADLINE, "all records are read", () -> {
+            Rest.Answer answer = rest().get(
+                            "/topics/" + topic + "/partitions/0/records?format=text&maxRecords=1000&offset=" + next[0]);
+            if (answer.served()) {
+                for (JsonNode record : answer.json().get("records")) {
+                    assertThat(
+                            record.get("value").asText(),
+                            is(value(record.get("offset").asLong())));
+                    count[0]++;
+                }
+                next[0] = answer.json().get("nextOffset").asLong();
+            }
+            return next[0] == BATCHES * PER_BATCH;
+        });
+        return count[0];
+    }
+
+    private static void awaitEqual(List<List<Path>> files) {
+        Await.until(
+                DEADLINE,
+                "the replicas are equal",
+                () -> IntStream.range(0, 4)
+                        .allMatch(i -> isSame(files.get(0).get(i), files.get(1).get(i))
+                                && isSame(files.get(0).get(i), files.get(2).get(i))));
+    }
+
+    private static boolean isSame(Path one, Path other) {
+        try {
+            return Files.mismatch(one, other) < 0;
+        } catch (NoSuchFileException notYet) {
+            return false;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void replicasThatAreAllDamagedRepairEachOther() throws IOException {
+        List<List<Path>> files = fill("everywhere");
+        flip(files.get(0).get(1));
+        flip(files.get(0).get(3));
+        Files.write(files.get(1).get(2), new byte[0]);
+        Files.delete(files.get(2).get(0));
+        assertThat(read("everywhere"), is(BATCHES * PER_BATCH));
+        rest().post("/topics/everywhere/partitions/0/damage/repair", "{\"scrub\":true}")
+                .orFail();
+        awaitEqual(files);
+    }
+
+    @Test
+    void recordsWithoutACopyAreNamedUntilTheirLossIsAccepted() throws IOException {
+        List<List<Path>> files = fill("lost");
+        for (List<Path> own : files) {
+            flip(own.get(1));
+        }
+        String damaged = "/topics/lost/partitions/0/records?offset=1000";
+        Await.until(DEADLINE, "the loss is known", () -> !rest().get(damaged).unavailable());
+        Rest.Answer lost = rest().get(damaged);
+        assertThat(lost.problem(), is("records-lost"));
+        assertThat(lost.text(), containsString("offsets 1000 to 1099"));
+        rest().get("/topics/lost/partitions/0/records?offset=1100").orFail();
+
+        String repair = "/topics/lost/partitions/0/damage/repair";
+        JsonNode givenUp =
+                rest().post(repair, "{\"acceptLoss\":true}").orFail().json().get("givenUp");
+        assertThat(givenUp.findValuesAsText("endOffset"), is(List.of("1100")));
+        assertThat(read("lost"), is((BATCHES - 1) * PER_BATCH));
+        rest().post(repair, "{\"scrub\":true}").orFail();
+        awaitEqual(files);
+    }
+}
