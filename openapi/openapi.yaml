@@ -1361,7 +1361,7 @@ paths:
   /api/v1/lab/nodes/{node}/{verb}:
     parameters:
       - {$ref: '#/components/parameters/Node'}
-      - {name: verb, in: path, required: true, description: "The fault to inject, or the action that ends it", schema: {type: string, enum: [isolate, slow-disk, heal, kill, pause, resume, restart]}}
+      - {name: verb, in: path, required: true, description: "The fault to inject, or the action that ends it", schema: {type: string, enum: [isolate, slow-disk, heal, kill, pause, resume, restart, flip-bit]}}
     post:
       operationId: disturbNode
       x-right: alter cluster
@@ -1374,6 +1374,8 @@ paths:
         * `kill`: ends the process like `kill -9`. The node stays down until `restart`.
         * `pause`, `resume`: suspends the process, and continues it.
         * `restart`: stops the node if it is running, and starts it.
+        * `flip-bit`: flips one bit of a committed batch in a segment file of the node, which then finds and repairs the
+          damage. It is refused with `POLICY_VIOLATION` unless another in-sync replica has an intact copy.
 
         `isolate`, `slow-disk` and `pause` last for `ttlSeconds`. `resume` and `restart` need a supervisor
         (`jofka.lab.supervisor`). A body field that does not apply to the verb is rejected.
@@ -2988,7 +2990,7 @@ components:
         faults: {type: array, items: {$ref: '#/components/schemas/LabFault'}}
         silent: {type: array, items: {type: integer, format: int32}, description: Nodes that did not respond because they are paused or not running}
         note: {type: string, description: "What is missing to use the lab, and how to get it"}
-      example: {enabled: true, verbs: [isolate, slow-disk, heal, kill, pause, resume, restart], faults: [{verb: isolate, node: 2, secondsLeft: 27}, {verb: link, from: 1, to: 3, delayMs: 200, secondsLeft: 9}], silent: []}
+      example: {enabled: true, verbs: [isolate, slow-disk, heal, kill, pause, resume, restart, flip-bit], faults: [{verb: isolate, node: 2, secondsLeft: 27}, {verb: link, from: 1, to: 3, delayMs: 200, secondsLeft: 9}], silent: []}
     DetailValues: {type: object, description: "Strings, numbers and booleans by name", additionalProperties: {description: "A string, number or boolean"}}
     Event:
       type: object
@@ -3021,7 +3023,7 @@ components:
       required: [id, cause, at, done]
       properties:
         id: {type: string, description: Unique on the node that responds}
-        cause: {type: string, description: "kill, pause, isolate, link, slow-disk or silence. With silence, the node stopped responding without an injected fault"}
+        cause: {type: string, description: "kill, pause, isolate, link, slow-disk, flip-bit or silence. With silence, the node stopped responding without an injected fault"}
         node: {type: integer, format: int32, description: The affected node}
         at: {type: string, format: date-time, description: Start of the incident}
         sentence: {type: string, description: Human-readable description}
@@ -3031,7 +3033,8 @@ components:
         controllerMs: {type: integer, format: int64, description: "When a new active controller was elected, if the old one was lost"}
         ledMs: {type: integer, format: int64, description: When every partition had a leader again}
         inSyncMs: {type: integer, format: int64, description: When all replicas were in sync again}
-        done: {type: boolean, description: Whether the cluster has recovered completely}
+        repairedMs: {type: integer, format: int64, description: When the log with the flipped bit was repaired}
+        done: {type: boolean, description: "Whether the cluster has recovered completely, or no further step is expected"}
       example: {id: 2-mj9xk2vc, cause: kill, node: 2, at: '2026-01-01T00:00:00Z', sentence: Node 2 was killed, leaders: 4, wasController: false, detectedMs: 310, ledMs: 420, inSyncMs: 9200, done: true}
     IncidentPage:
       type: object

@@ -6,10 +6,14 @@ import io.jofka.node.common.NodeContext;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.lab.FailureLab;
 import io.jofka.node.lab.LabConfig;
+import io.jofka.node.lab.LabService;
 import io.jofka.node.live.events.EventLog;
 import io.jofka.node.metadata.NodeImage;
+import io.jofka.node.storage.DirectoryReplicaFiles;
+import io.jofka.node.storage.LogDirectory;
 import io.jofka.node.storage.SlowDisk;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +36,11 @@ final class FailureLabFactory {
     /** Returns the disk itself, or one that the lab can slow down. */
     static Disk disk(@Nullable FailureLab lab, Disk disk) {
         return lab == null ? disk : new SlowDisk(disk, lab::diskDelayMs);
+    }
+
+    static Optional<LabService> service(@Nullable FailureLab lab, MetadataImages images, LogDirectory directory) {
+        return Optional.ofNullable(lab)
+                .map(parts -> parts.lab(members(images), images::current, new DirectoryReplicaFiles(directory)));
     }
 
     static Supplier<List<Integer>> members(MetadataImages images) {

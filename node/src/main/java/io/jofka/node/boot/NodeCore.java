@@ -342,7 +342,7 @@ final class NodeCore implements AutoCloseable {
                         live.figures(),
                         new ClusterApplications(nodeId, node.clock(), net, nodes, metrics.getPrometheusRegistry()),
                         broker.damage()),
-                new AdminServices.Experiments(Optional.ofNullable(lab).map(parts -> parts.lab(nodes)), demo),
+                new AdminServices.Experiments(FailureLabFactory.service(lab, metadata.images(), directory), demo),
                 problems);
         return new AdminRoutes(
                         services,

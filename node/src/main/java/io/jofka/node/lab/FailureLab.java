@@ -3,6 +3,8 @@ package io.jofka.node.lab;
 import io.jofka.node.common.EventSink;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.NodeContext;
+import io.jofka.node.common.ReplicaFiles;
+import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.peer.FaultyNetwork;
 import java.util.List;
 import java.util.function.Supplier;
@@ -44,14 +46,11 @@ public final class FailureLab implements AutoCloseable {
         return faults.diskDelayMs();
     }
 
-    /** The service for callers; {@code members} returns the ids of all registered nodes. */
-    public LabService lab(Supplier<List<Integer>> members) {
-        return new LabService(
-                self,
-                config,
-                new LabPeers(self, local, members, net),
-                new Supervisor(config.supervisor(), config.supervisorMs()),
-                events);
+    /** Creates the service for callers, once; {@code members} returns the ids of all registered nodes. */
+    public LabService lab(Supplier<List<Integer>> members, Supplier<ClusterImage> images, ReplicaFiles files) {
+        LabPeers peers = new LabPeers(self, local, members, net);
+        local.flipBitsWith(new BitFlips(self, images, files, peers, config.answerMs(), events));
+        return new LabService(self, config, peers, new Supervisor(config.supervisor(), config.supervisorMs()), events);
     }
 
     /** Reports expired faults; to be called about once a second. */

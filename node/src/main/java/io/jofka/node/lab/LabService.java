@@ -25,6 +25,9 @@ public final class LabService {
     /** Timeout for the state of a node: every request for the lab's state waits this long for a suspended node. */
     private static final int STATE_TIMEOUT_MS = 700;
 
+    /** The node first asks the other replicas and flushes its log. */
+    private static final int FLIP_TIMEOUT_MS = 10_000;
+
     private static final int SUPERVISED_AT_ONCE = 4;
     private static final String UNSUPERVISED =
             "This requires a supervisor, because a process cannot resume or restart itself. Set jofka.lab.supervisor"
@@ -157,6 +160,13 @@ public final class LabService {
 
     public LabOutcome kill(int node) {
         return send(node, LabWire.KILL, Set.of(node));
+    }
+
+    /** Damages a committed batch on the node, provided that another replica has an intact copy. */
+    public LabOutcome flipBit(int node) {
+        return refusal(node, nodes.send(node, LabWire.FLIP_BIT, FLIP_TIMEOUT_MS))
+                .<LabOutcome>map(refused -> refused)
+                .orElseGet(() -> new LabOutcome.Done(state()));
     }
 
     /** All other nodes keep a record of the pause, since a suspended node cannot report it. */

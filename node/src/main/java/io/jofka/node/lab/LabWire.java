@@ -18,6 +18,7 @@ final class LabWire {
 
     static final LabRequest REPORT = LabRequest.newBuilder().setTell(true).build();
     static final LabRequest KILL = LabRequest.newBuilder().setKill(true).build();
+    static final LabRequest FLIP_BIT = LabRequest.newBuilder().setFlipBit(true).build();
 
     static LabRequest begin(List<InjectedFault> faults, long ttlMs) {
         return LabRequest.newBuilder()

@@ -10,8 +10,10 @@ import io.jofka.node.lab.proto.StartFaults;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Carries out on this node what callers of any node request, and publishes events about it. Every node keeps a record
@@ -25,6 +27,7 @@ final class LocalLab {
     private final EventSink events;
     private final EventSink localEvents;
     private final Runnable healed;
+    private volatile @Nullable BitFlips flips;
 
     /**
      * @param events for the readers of all nodes
@@ -48,6 +51,11 @@ final class LocalLab {
         this.healed = healed;
     }
 
+    /** Called before the node answers requests. */
+    void flipBitsWith(BitFlips logs) {
+        flips = logs;
+    }
+
     /** Handles an order of another node; fails if it cannot be read. */
     CompletableFuture<byte[]> handle(int from, byte[] request) {
         try {
@@ -64,6 +72,8 @@ final class LocalLab {
             case END -> report(end(LabWire.scope(request.getEnd())), "");
             case KILL -> kill();
             case PAUSE_MS -> pause(request.getPauseMs());
+            case FLIP_BIT -> report(0, Objects.requireNonNull(flips).flip());
+            case CHECK_COPY -> Objects.requireNonNull(flips).check(request.getCheckCopy());
             case TELL -> report(0, "");
             case WHAT_NOT_SET -> report(0, "node " + self + " runs a version that does not support this request");
         };

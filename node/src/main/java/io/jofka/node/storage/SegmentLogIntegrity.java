@@ -26,6 +26,10 @@ final class SegmentLogIntegrity implements LogIntegrity {
         this.state = internals.integrity;
     }
 
+    SegmentLog log() {
+        return log;
+    }
+
     @Override
     public long highWatermark() {
         return state.highWatermark();

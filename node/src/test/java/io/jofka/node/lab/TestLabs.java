@@ -3,14 +3,18 @@ package io.jofka.node.lab;
 import io.jofka.node.common.EventSink;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.NoNetwork;
+import io.jofka.node.metadata.BareImage;
+import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.sim.LocalNet;
 import io.jofka.node.sim.SimulatedClock;
 import io.jofka.node.sim.SimulatedContext;
+import io.jofka.node.storage.ReplicaKit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Labs of nodes in one process, whose processes stay unharmed. */
 public final class TestLabs implements AutoCloseable {
@@ -18,7 +22,11 @@ public final class TestLabs implements AutoCloseable {
     final Queue<String> events = new ConcurrentLinkedQueue<>();
     final Queue<String> signals = new ConcurrentLinkedQueue<>();
     final LocalNet network = new LocalNet();
+    volatile Runnable onEvent = () -> {};
     private final Map<Integer, FailureLab> parts = new HashMap<>();
+    final List<TopicImage> topics = new CopyOnWriteArrayList<>();
+    private final Map<Integer, LabService> services = new HashMap<>();
+    private final Map<Integer, ReplicaKit> logs = new HashMap<>();
     private final List<Integer> ids;
     private final String supervisor;
 
@@ -26,16 +34,20 @@ public final class TestLabs implements AutoCloseable {
         this.ids = List.of(ids);
         this.supervisor = supervisor;
         this.ids.forEach(id -> parts.put(id, make(id, network.of(id))));
+        this.ids.forEach(id -> services.put(id, service(parts(id), id, this.ids)));
     }
 
     /** The lab of a node that has no other to talk to, though the others are registered. */
     public static LabService ofOne(int self, List<Integer> members) {
         TestLabs labs = new TestLabs("");
-        return labs.make(self, new NoNetwork()).lab(() -> members);
+        return labs.service(labs.make(self, new NoNetwork()), self, members);
     }
 
     private FailureLab make(int id, Network net) {
-        EventSink published = (type, sentence, _) -> events.add(id + " " + type + " " + sentence);
+        EventSink published = (type, sentence, _) -> {
+            events.add(id + " " + type + " " + sentence);
+            onEvent.run();
+        };
         ProcessFaults process = new ProcessFaults() {
             @Override
             public void kill() {
@@ -57,7 +69,22 @@ public final class TestLabs implements AutoCloseable {
     }
 
     LabService lab(int id) {
-        return parts(id).lab(() -> ids);
+        return java.util.Objects.requireNonNull(services.get(id));
+    }
+
+    private LabService service(FailureLab lab, int id, List<Integer> members) {
+        return lab.lab(() -> members, () -> new Image(topics), logs(id).files());
+    }
+
+    ReplicaKit logs(int id) {
+        return logs.computeIfAbsent(id, _ -> new ReplicaKit());
+    }
+
+    private record Image(List<TopicImage> topics) implements BareImage {
+        @Override
+        public long index() {
+            return 1;
+        }
     }
 
     FailureLab parts(int id) {

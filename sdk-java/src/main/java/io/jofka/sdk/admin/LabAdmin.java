@@ -25,7 +25,7 @@ public final class LabAdmin {
 
     /**
      * Injects a fault into a node, or heals it: {@code isolate}, {@code slow-disk}, {@code heal}, {@code kill}, {@code
-     * pause}, ...
+     * pause}, {@code flip-bit}, ...
      */
     public Lab disturbNode(int node, String verb, FaultSpec fault) {
         return calls.change(Lab.class, "POST", path("/lab/nodes/{}/{}", node, verb), fault);

@@ -167,6 +167,25 @@ class LabIT {
     }
 
     @Test
+    void aFlippedBitIsFoundAndRepairedOnLeadersAndFollowers() {
+        UnderLoad.run(cluster, "flips", _ -> {
+            for (int node = 1; node <= 3; node++) {
+                int damaged = node;
+                int asked = cluster.others(node).getFirst();
+                lab(asked, "flip-bit", damaged, "");
+                Await.until(DEADLINE, "node " + damaged + " has repaired its log", () -> {
+                    JsonNode incident =
+                            api(asked).get("/incidents").orFail().json().at("/items/0");
+                    return incident.path("cause").asText().equals("flip-bit")
+                            && incident.path("node").asInt() == damaged
+                            && incident.has("detectedMs")
+                            && incident.has("repairedMs");
+                });
+            }
+        });
+    }
+
+    @Test
     void processesStandStillAndGoOnDieAndComeBack() {
         UnderLoad.run(cluster, "processes", _ -> {
             int leader = cluster.leader("processes", 0);

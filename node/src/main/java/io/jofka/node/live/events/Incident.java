@@ -18,6 +18,9 @@ public final class Incident {
 
     final boolean wasController;
 
+    /** For a flipped bit, the damaged partition as events name it; otherwise empty. */
+    String partition = "";
+
     /** The cause has ended; the node may still have to catch up. */
     boolean causeEnded;
 
@@ -26,11 +29,12 @@ public final class Incident {
     long controllerMs = NOT_YET;
     long ledMs = NOT_YET;
     long inSyncMs = NOT_YET;
+    long repairedMs = NOT_YET;
 
     /** The incident is closed. */
     boolean closed;
 
-    /** @param cause kill, pause, isolate, link, slow-disk, or silence if the failure lab did not cause it */
+    /** @param cause kill, pause, isolate, link, slow-disk, flip-bit, or silence if the failure lab did not cause it */
     Incident(String cause, int node, long atMs, String sentence, int leaders, boolean wasController) {
         this.cause = cause;
         this.node = node;
@@ -38,6 +42,11 @@ public final class Incident {
         this.sentence = sentence;
         this.leaders = leaders;
         this.wasController = wasController;
+    }
+
+    /** Whether a log was damaged while the node itself continues to work. */
+    boolean isDamage() {
+        return !partition.isEmpty();
     }
 
     /** Unique on this node. */
@@ -58,6 +67,7 @@ public final class Incident {
         time(out, "controllerMs", controllerMs);
         time(out, "ledMs", ledMs);
         time(out, "inSyncMs", inSyncMs);
+        time(out, "repairedMs", repairedMs);
         out.writeBooleanField("done", closed);
         out.writeEndObject();
     }

@@ -24,6 +24,9 @@ public final class Incidents {
     /** A failure that was not detected within this time will not be detected any more. */
     private static final int UNNOTICED_MS = 5_000;
 
+    /** No repair is reported if the log is deleted first, or if its node restarts and forgets the damage. */
+    private static final int UNREPAIRED_MS = 300_000;
+
     /** Causes that leave the node running: detected when the first replica falls behind. */
     private static final Set<String> DISTURBANCES = Set.of("link", "slow-disk");
 
@@ -68,6 +71,18 @@ public final class Incidents {
             }
             case "lab.begun" ->
                 begin(String.valueOf(event.details().get("verb")), node, event, event.sentence(), state);
+            case "lab.flipped" -> {
+                Incident begun = new Incident(
+                        "flip-bit",
+                        node,
+                        event.atMs(),
+                        event.sentence(),
+                        state.health().leaders().getOrDefault(node, 0),
+                        state.controller() == node);
+                begun.partition = String.valueOf(event.details().get("partition"));
+                yield keep(begun);
+            }
+            case "log.damaged", "log.repaired" -> damageChanged(event);
             case "lab.healed", "lab.expired" -> {
                 open(node, String.valueOf(event.details().get("verb")))
                         .ifPresent(incident -> incident.causeEnded = true);
@@ -87,6 +102,28 @@ public final class Incidents {
         };
     }
 
+    private List<Step> damageChanged(Event event) {
+        List<Step> steps = new ArrayList<>();
+        for (Incident incident : incidents) {
+            if (incident.closed
+                    || incident.node != event.node()
+                    || !incident.partition.equals(event.details().get("partition"))) {
+                continue;
+            }
+            long ms = Math.max(0, event.atMs() - incident.atMs);
+            String damage = "Damage on node " + incident.node;
+            if (event.type().equals("log.repaired")) {
+                incident.repairedMs = ms;
+                incident.closed = true;
+                steps.add(step(incident, "repaired", damage + " repaired after " + text(ms), ms));
+            } else if (incident.detectedMs == Incident.NOT_YET) {
+                incident.detectedMs = ms;
+                steps.add(step(incident, "detected", damage + " detected after " + text(ms), ms));
+            }
+        }
+        return steps;
+    }
+
     private List<Step> silent(int node, Event event, ClusterState state) {
         // a node that is cut off itself hears no other node
         if (stopping.contains(node) || isOpen(self)) {
@@ -102,7 +139,8 @@ public final class Incidents {
     }
 
     private boolean isOpen(int node) {
-        return incidents.stream().anyMatch(incident -> incident.node == node && !incident.closed);
+        return incidents.stream()
+                .anyMatch(incident -> incident.node == node && !incident.closed && !incident.isDamage());
     }
 
     private Optional<Incident> open(int node, String cause) {
@@ -118,19 +156,24 @@ public final class Incidents {
         // a process ends or stops a moment after it has announced it
         long afterMs = event.details().get("afterMs") instanceof Number ms ? ms.longValue() : 0;
         int leaders = state.health().leaders().getOrDefault(node, 0);
-        Incident begun =
-                new Incident(cause, node, event.atMs() + afterMs, sentence, leaders, state.controller() == node);
+        return keep(new Incident(cause, node, event.atMs() + afterMs, sentence, leaders, state.controller() == node));
+    }
+
+    private List<Step> keep(Incident begun) {
         incidents.addFirst(begun);
         if (incidents.size() > MAX_KEPT) {
             incidents.removeLast();
         }
-        return List.of(step(begun, "begun", sentence, 0));
+        return List.of(step(begun, "begun", begun.sentence, 0));
     }
 
     private List<Step> detected(int node, long atMs) {
         List<Step> steps = new ArrayList<>();
         for (Incident incident : incidents) {
-            if (incident.node == node && !incident.closed && incident.detectedMs == Incident.NOT_YET) {
+            if (incident.node == node
+                    && !incident.closed
+                    && !incident.isDamage()
+                    && incident.detectedMs == Incident.NOT_YET) {
                 incident.detectedMs = Math.max(0, atMs - incident.atMs);
                 steps.add(step(
                         incident,
@@ -146,7 +189,9 @@ public final class Incidents {
     public List<Step> update(ClusterState state) {
         List<Step> steps = new ArrayList<>();
         for (Incident incident : incidents) {
-            if (!incident.closed) {
+            if (incident.isDamage()) {
+                incident.closed |= state.atMs() - incident.atMs > UNREPAIRED_MS;
+            } else if (!incident.closed) {
                 update(incident, state, steps);
             }
         }

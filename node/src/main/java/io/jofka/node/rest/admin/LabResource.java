@@ -88,6 +88,7 @@ public final class LabResource {
                     case SLOW_DISK -> lab.slowDisk(node, delayMs, ttlSeconds);
                     case HEAL -> lab.heal(node);
                     case RESTART -> lab.restart(node);
+                    case FLIP_BIT -> lab.flipBit(node);
                 });
     }
 

@@ -15,13 +15,14 @@ enum LabVerb {
     KILL,
     PAUSE,
     RESUME,
-    RESTART;
+    RESTART,
+    FLIP_BIT;
 
     Set<String> members() {
         return switch (this) {
             case ISOLATE, PAUSE -> Set.of("ttlSeconds");
             case SLOW_DISK -> Set.of("ttlSeconds", "delayMs");
-            case HEAL, KILL, RESUME, RESTART -> Set.of();
+            case HEAL, KILL, RESUME, RESTART, FLIP_BIT -> Set.of();
         };
     }
 

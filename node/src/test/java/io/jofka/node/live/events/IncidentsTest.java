@@ -59,6 +59,34 @@ class IncidentsTest {
     }
 
     @Test
+    void aFlippedBitIsTimedByTheEventsOfItsReplica() {
+        Map<String, Object> log = Map.of("partition", "t-0");
+        Event flipped = event(0, "lab.flipped", Map.of("node", 2, "partition", "t-0"));
+        assertThat(types(incidents.onEvent(flipped, healthy(0))), contains("incident.begun"));
+        assertThat(incidents.onEvent(event(1, "log.damaged", Map.of("partition", "t-1")), healthy(1)), is(empty()));
+        assertThat(incidents.onEvent(Event.of(3, T, "log.repaired", "", log), healthy(1)), is(empty()));
+        assertThat(types(incidents.onEvent(event(4, "log.damaged", log), healthy(9))), contains("incident.detected"));
+        assertThat(incidents.update(healthy(100)), is(empty()));
+        assertThat(
+                types(incidents.onEvent(event(450, "log.repaired", log), healthy(470))), contains("incident.repaired"));
+        Incident done = incidents.all().getFirst();
+        assertThat(List.of(done.detectedMs, done.repairedMs), contains(4L, 450L));
+        assertThat(incidents.isAllClosed(), is(true));
+    }
+
+    @Test
+    void aFlippedBitThatIsNotRepairedHidesNoFailureAndIsGivenUp() {
+        var _ = incidents.onEvent(event(0, "lab.flipped", Map.of("node", 2, "partition", "t-0")), healthy(0));
+        assertThat(
+                types(incidents.onEvent(event(9, "node.silent", Map.of("node", 2)), healthy(9))),
+                contains("incident.begun", "incident.detected"));
+        var _ = incidents.update(healthy(300_000));
+        assertThat(incidents.isAllClosed(), is(false));
+        var _ = incidents.update(healthy(300_001));
+        assertThat(incidents.isAllClosed(), is(true));
+    }
+
+    @Test
     void theStopwatchOfALeaderThatIsKilledAndStartedAgain() {
         Event killed = event(0, "lab.killed", Map.of("node", 2, "afterMs", 300));
         assertThat(types(incidents.onEvent(killed, healthy(0))), contains("incident.begun"));
