@@ -18,6 +18,7 @@ const screens: [name: string, path: string][] = [
   ['produce', `/topics/${topic}/messages?produce=yes`],
   ['tail', '/topics/demo/messages?from=live'],
   ['partitions', `/topics/${topic}/partitions`],
+  ['partition', `/topics/${topic}/partitions/0`],
   ['readers', '/topics/demo/groups'],
   ['configuration', `/topics/${topic}/configuration`],
   ['settings', `/topics/${topic}/settings`],

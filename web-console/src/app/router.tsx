@@ -62,6 +62,12 @@ const partitions = createRoute({
   component: lazyRouteComponent(() => import('../topics/PartitionsTab'), 'PartitionsTab'),
 });
 
+const partition = createRoute({
+  getParentRoute: () => topic,
+  path: '/partitions/$partition',
+  component: lazyRouteComponent(() => import('../topics/PartitionScreen'), 'PartitionScreen'),
+});
+
 const topicGroups = createRoute({
   getParentRoute: () => topic,
   path: '/groups',
@@ -173,7 +179,7 @@ export const router = createRouter({
     home,
     live,
     topics,
-    topic.addChildren([topicHome, messages, partitions, topicGroups, configuration, settings]),
+    topic.addChildren([topicHome, messages, partitions, partition, topicGroups, configuration, settings]),
     groups,
     group,
     transactions,

@@ -18,6 +18,7 @@ interface FaultDialogProps {
 
 export function FaultDialog({ verb, node, close }: FaultDialogProps) {
   const { name, text, lasts } = verbs.find(({ id }) => id === verb) as (typeof verbs)[number];
+  const title = `${name}${verb === 'flip-bit' ? ' on' : ''} node ${node}`;
   const [seconds, setSeconds] = useState('20');
   const [delay, setDelay] = useState('200');
   const serves = useServing()?.self === node;
@@ -28,11 +29,11 @@ export function FaultDialog({ verb, node, close }: FaultDialogProps) {
   const call: Call<Schema['Lab']> = (fetch) =>
     api.POST('/api/v1/lab/nodes/{node}/{verb}', { params: { path: { node, verb } }, body, fetch });
   return (
-    <Dialog title={`${name} node ${node}`} close={close} submit={() => mutation.mutate(call)}>
+    <Dialog title={title} close={close} submit={() => mutation.mutate(call)}>
       <p>{text}</p>
       <p className="quiet">
         Node {node} leads {plural(leads, 'partition')}{sample?.controller === node && ' and is the active controller'}.
-        {serves && ' It serves this page, which switches to another node if this one stops responding.'}
+        {serves && verb !== 'flip-bit' && ' It serves this page, which switches to another node if this one stops responding.'}
       </p>
       {lasts && (
         <div className="pair">
@@ -53,7 +54,7 @@ export function FaultDialog({ verb, node, close }: FaultDialogProps) {
           Cancel
         </button>
         <button type="submit" className="button primary" disabled={mutation.isPending}>
-          {mutation.isPending ? 'Waiting…' : `${name} node ${node}`}
+          {mutation.isPending ? 'Waiting…' : title}
         </button>
       </footer>
     </Dialog>

@@ -8,6 +8,12 @@ interface Step {
 
 /** Recovery steps of an incident. A new controller is a step only if the old one was lost. */
 export function stepsOf(incident: Schema['Incident']): Step[] {
+  if (incident.cause === 'flip-bit') {
+    return [
+      { name: 'Damage detected', ms: incident.detectedMs },
+      { name: 'Log repaired', ms: incident.repairedMs },
+    ];
+  }
   return [
     { name: 'Failure detected', ms: incident.detectedMs },
     ...(incident.wasController ? [{ name: 'New controller elected', ms: incident.controllerMs }] : []),

@@ -13,6 +13,12 @@ export const verbs = [
   { id: 'resume', name: 'Resume', text: 'Resumes the paused process early.', lasts: false },
   { id: 'isolate', name: 'Isolate', text: 'Drops all messages between this node and the others. Clients can still connect, but the node acknowledges no records that need other replicas.', lasts: true },
   { id: 'slow-disk', name: 'Slow disk', text: 'Delays every write.', lasts: true },
+  {
+    id: 'flip-bit',
+    name: 'Flip a bit',
+    text: 'Changes one bit of a committed batch in a log file of the newest topic with records. The node finds the damage and copies the batch from another replica. It refuses if there is no intact copy.',
+    lasts: false,
+  },
   { id: 'heal', name: 'Heal', text: 'Ends all faults that affect the node.', lasts: false },
 ] as const;
 

@@ -3,6 +3,7 @@ import { EmptyState, Skeleton } from '../ui/AsyncContent';
 import { clock } from '../ui/numbers';
 import type { ClusterEvent } from './feed';
 import { summarizeEvents } from './eventSummary';
+import { LogPlace } from './LogPlace';
 import { toneOf } from './tones';
 
 const MOST = 120;
@@ -24,10 +25,13 @@ export function EventLog({ events, complete }: { events: readonly ClusterEvent[]
       ) : (
         <div className="story" role="log" aria-label="Events, newest first" tabIndex={0}>
           <ol>
-          {newest.map(({ id, at, type, sentence, node }) => (
+          {newest.map(({ id, at, type, sentence, node, details }) => (
             <li key={id} className={toneOf(type)} title={`${type}, reported by node ${node}`}>
               <time dateTime={at}>{clock(at)}</time>
-              <span>{sentence}</span>
+              <span>
+                {sentence}
+                {type.startsWith('log.') && typeof details?.partition === 'string' && <LogPlace id={details.partition} node={node} />}
+              </span>
             </li>
           ))}
           </ol>

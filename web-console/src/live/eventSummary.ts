@@ -4,7 +4,7 @@ import type { ClusterEvent } from './feed';
 const TOGETHER_MS = 1_500;
 
 /** Events that are left out, because the events that follow them say the same. */
-const omitted = new Set(['lab.asked']);
+const omitted = new Set(['lab.asked', 'lab.flipped']);
 
 interface EventSummary {
   id: number;
@@ -12,6 +12,7 @@ interface EventSummary {
   type: string;
   node: number;
   sentence: string;
+  details?: ClusterEvent['details'];
 }
 
 /** Summarizes events. A node failure changes hundreds of partitions, which become one sentence. */

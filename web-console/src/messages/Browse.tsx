@@ -5,6 +5,8 @@ import { Table } from '../ui/Table';
 import type { LogRecord } from './newest';
 import { filtered } from './place';
 import { recordColumns, recordKey } from './recordColumns';
+import type { Unreadable } from './unreadable';
+import { UnreadableNotices } from './UnreadableNotices';
 import { useForward, useNewest } from './useRecords';
 
 interface BrowseProps {
@@ -18,7 +20,7 @@ export function Browse({ wanted, open, produce }: BrowseProps) {
   const forward = useForward(wanted);
   const columns = useMemo(() => recordColumns(open), [open]);
   const searched = filtered(wanted.filters);
-  const table = (records: LogRecord[]) => (
+  const table = (records: LogRecord[], unreadable: Unreadable[] = []) => (
     <Table
       label="Records"
       rows={records}
@@ -26,7 +28,9 @@ export function Browse({ wanted, open, produce }: BrowseProps) {
       rowKey={recordKey}
       open={open}
       empty={
-        searched ? (
+        unreadable.length > 0 ? (
+          <EmptyState title="No readable records here" />
+        ) : searched ? (
           <EmptyState title="No matching records">None of the records searched so far match.</EmptyState>
         ) : (
           <EmptyState
@@ -45,9 +49,10 @@ export function Browse({ wanted, open, produce }: BrowseProps) {
     return (
       <section className="panel fill" aria-label="Newest records">
         <AsyncContent of={newest.query}>
-          {({ records, complete, scanned }) => (
+          {({ records, complete, scanned, unreadable }) => (
             <>
-              {table(records)}
+              <UnreadableNotices topic={wanted.topic} of={unreadable} />
+              {table(records, unreadable)}
               <footer className="bar foot-bar">
                 <span className="quiet" role="status">
                   {searched ? `${grouped(records.length)} of the newest ${grouped(scanned)} match` : `${grouped(records.length)} newest`}
@@ -68,16 +73,18 @@ export function Browse({ wanted, open, produce }: BrowseProps) {
       </section>
     );
   }
+  const unreadable = forward.data?.pages.at(-1)?.unreadable ?? [];
   return (
     <section className="panel fill" aria-label="Records in log order">
       <AsyncContent of={forward}>
         {({ pages }) => (
           <>
-            {table(pages.flatMap(({ records }) => records))}
+            <UnreadableNotices topic={wanted.topic} of={unreadable} />
+            {table(pages.flatMap(({ records }) => records), unreadable)}
             <footer className="bar foot-bar">
               <span className="quiet" role="status">
                 {grouped(pages.reduce((sum, { records }) => sum + records.length, 0))} records
-                {!forward.hasNextPage && ', end of log'}
+                {!forward.hasNextPage && unreadable.length === 0 && ', end of log'}
               </span>
               {forward.hasNextPage && (
                 <button type="button" className="button push" onClick={() => void forward.fetchNextPage()} disabled={forward.isFetching}>

@@ -7,6 +7,7 @@ import { Table } from '../ui/Table';
 import type { LogRecord } from './newest';
 import type { Filters } from './place';
 import { recordColumns, recordKey } from './recordColumns';
+import { UnreadableNotices } from './UnreadableNotices';
 import { useTail } from './useTail';
 
 interface LiveTailProps {
@@ -39,6 +40,7 @@ export function LiveTail({ topic, partition, filters, open }: LiveTailProps) {
         </button>
       </header>
       {tail.note && <div className="notice leader">{tail.note}</div>}
+      <UnreadableNotices topic={topic} of={tail.unreadable} />
       <Table
         label="Live records"
         rows={tail.records}

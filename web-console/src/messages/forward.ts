@@ -1,11 +1,13 @@
 import { api, run } from '../api/client';
 import { type LogRecord, PREVIEW } from './newest';
 import { type Filters, filterQuery, type Place } from './place';
+import { damageOf, type Unreadable } from './unreadable';
 
 interface Slice {
   records: LogRecord[];
   /** Position of the next page. Undefined at the end of the log. */
   next?: string;
+  unreadable?: Unreadable[];
 }
 
 const PAGE = 200;
@@ -27,7 +29,7 @@ export async function readForward(
         fetch,
       }),
     );
-    return { records: page.records, next: page.atEnd ? undefined : page.cursor };
+    return { records: page.records, next: page.atEnd ? undefined : page.cursor, unreadable: page.unavailable };
   }
   const start = next
     ? { offset: next }
@@ -39,6 +41,9 @@ export async function readForward(
       params: { path: { topic, partition }, query: { ...query, ...start } },
       fetch,
     }),
-  );
+  ).catch((error) => damageOf(partition, error));
+  if (Array.isArray(page)) {
+    return { records: [], unreadable: page };
+  }
   return { records: page.records, next: page.nextOffset < page.highWatermark ? String(page.nextOffset) : undefined };
 }

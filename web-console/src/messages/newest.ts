@@ -1,5 +1,6 @@
 import { api, run, type Schema } from '../api/client';
 import { type Filters, filterQuery } from './place';
+import { damageOf, type Unreadable } from './unreadable';
 
 export type LogRecord = Schema['LogRecord'];
 
@@ -15,11 +16,12 @@ interface Newest {
   /** Whether there are no older records. */
   complete: boolean;
   scanned: number;
+  unreadable: Unreadable[];
 }
 
 /** Returns the matches among the last `window` records of each partition, newest first. */
 export async function readNewest(topic: string, partitions: number[], window: number, filters: Filters): Promise<Newest> {
-  const found: Newest = { records: [], complete: true, scanned: 0 };
+  const found: Newest = { records: [], complete: true, scanned: 0, unreadable: [] };
   const waiting = [...partitions];
   const reader = async () => {
     for (let partition = waiting.shift(); partition !== undefined; partition = waiting.shift()) {
@@ -27,6 +29,7 @@ export async function readNewest(topic: string, partitions: number[], window: nu
       found.records.push(...end.records);
       found.complete &&= end.complete;
       found.scanned += end.scanned;
+      found.unreadable.push(...end.unreadable);
     }
   };
   await Promise.all(Array.from({ length: AT_ONCE }, reader));
@@ -47,12 +50,15 @@ async function readEnd(topic: string, partition: number, window: number, filters
         },
         fetch,
       }),
-    );
+    ).catch((error) => damageOf(partition, error));
+    if (Array.isArray(page)) {
+      return { records, complete: false, scanned: first < 0 ? 0 : Number(from) - first, unreadable: page };
+    }
     first = first < 0 ? Math.max(page.logStartOffset, page.highWatermark - window) : first;
     records.push(...page.records);
     // A page also ends at a byte limit. The next one continues with newer records.
     if (page.nextOffset >= page.highWatermark || String(page.nextOffset) === from) {
-      return { records, complete: first <= page.logStartOffset, scanned: page.highWatermark - first };
+      return { records, complete: first <= page.logStartOffset, scanned: page.highWatermark - first, unreadable: [] };
     }
     from = String(page.nextOffset);
   }

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { readForward } from './forward';
 import { readNewest } from './newest';
 import { type Filters, filtered, type Place } from './place';
+import { whileRepairing } from './unreadable';
 
 /** Initial number of newest records to read: in total for all partitions, and per partition with a filter. */
 const FIRST = 120;
@@ -28,6 +29,7 @@ export function useNewest({ topic, place, partitions, partition, filters }: Want
     queryFn: () => readNewest(topic, asked, window, filters),
     enabled: place.kind === 'newest',
     placeholderData: (before) => before,
+    refetchInterval: ({ state }) => whileRepairing(state.data?.unreadable),
   });
   return { query, further: () => setReach(reach * 5), window };
 }
@@ -38,6 +40,7 @@ export function useForward({ topic, place, partition, filters }: Wanted) {
     queryFn: ({ pageParam }) => readForward(topic, place, partition, filters, pageParam),
     initialPageParam: undefined as string | undefined,
     getNextPageParam: (last) => last.next,
+    refetchInterval: ({ state }) => whileRepairing(state.data?.pages.at(-1)?.unreadable),
     enabled: place.kind !== 'newest' && place.kind !== 'live',
   });
 }

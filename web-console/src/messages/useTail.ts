@@ -5,6 +5,7 @@ import { followRecords } from './follow';
 import { type LogRecord, PREVIEW } from './newest';
 import { type Filters, filterQuery } from './place';
 import { Tail } from './tail';
+import { isDamage, type Unreadable } from './unreadable';
 
 /** Refresh interval of the list, independent of the rate of records. */
 const SHOW_MS = 200;
@@ -16,11 +17,12 @@ interface TailState {
   waiting: number;
   state: 'connecting' | 'open' | 'ended';
   note?: string;
+  unreadable: Unreadable[];
 }
 
 /** The live tail of a topic. */
 export function useTail(topic: string, partition: number | undefined, filters: Filters, paused: boolean): TailState {
-  const [shown, setShown] = useState<TailState>({ records: [], seen: 0, waiting: 0, state: 'connecting' });
+  const [shown, setShown] = useState<TailState>({ records: [], seen: 0, waiting: 0, state: 'connecting', unreadable: [] });
   const still = useRef(paused);
   still.current = paused;
   const address = `${root}/api/v1/topics/${topic}/records?${new URLSearchParams({
@@ -31,11 +33,21 @@ export function useTail(topic: string, partition: number | undefined, filters: F
   useEffect(() => {
     const tail = new Tail();
     let note: string | undefined;
+    let unreadable: Unreadable[] = [];
     const source = followRecords(address, (opened) => {
       opened.addEventListener('record', ({ data }: MessageEvent<string>) => {
         const record = JSON.parse(data) as LogRecord;
         if (partition === undefined || record.partition === partition) {
           tail.add(record);
+        }
+        if (unreadable.some((each) => each.partition === record.partition)) {
+          unreadable = unreadable.filter((each) => each.partition !== record.partition);
+        }
+      });
+      opened.addEventListener('unavailable', ({ data }: MessageEvent<string>) => {
+        const found = JSON.parse(data) as Unreadable;
+        if (isDamage(found.problem) && (partition === undefined || found.partition === partition)) {
+          unreadable = [...unreadable.filter((each) => each.partition !== found.partition), found];
         }
       });
       opened.addEventListener('lagged', () => {
@@ -52,7 +64,7 @@ export function useTail(topic: string, partition: number | undefined, filters: F
         const records = still.current ? before.records : tail.newest();
         const waiting = still.current ? before.waiting + tail.seen - before.seen : 0;
         const same = before.seen === tail.seen && before.records === records && before.state === state && before.waiting === waiting;
-        return same ? before : { records, seen: tail.seen, waiting, state, note };
+        return same && before.note === note && before.unreadable === unreadable ? before : { records, seen: tail.seen, waiting, state, note, unreadable };
       });
     }, SHOW_MS);
     return () => {

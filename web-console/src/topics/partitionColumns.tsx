@@ -1,3 +1,4 @@
+import { Link } from '@tanstack/react-router';
 import type { Schema } from '../api/client';
 import type { Column } from '../ui/columns';
 import { bytes, grouped } from '../ui/numbers';
@@ -13,7 +14,18 @@ const records = ({ highWatermark = 0, logStartOffset = 0 }: Partition) => highWa
 /** @param waiting partitions whose readers wait for an open transaction */
 export function partitionColumns(elect: (partition: Partition) => void, waiting: Set<number>): Column<Partition>[] {
   return [
-    { id: 'partition', title: 'Partition', width: '64px', number: true, order: (row) => row.partition, cell: (row) => row.partition },
+    {
+      id: 'partition',
+      title: 'Partition',
+      width: '64px',
+      number: true,
+      order: (row) => row.partition,
+      cell: ({ topic, partition }) => (
+        <Link to="/topics/$topic/partitions/$partition" params={{ topic, partition: String(partition) }} aria-label={`Partition ${partition}`} title="Show the damage in its replicas">
+          {partition}
+        </Link>
+      ),
+    },
     {
       id: 'state',
       title: 'State',

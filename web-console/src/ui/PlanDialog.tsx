@@ -18,7 +18,7 @@ interface PlanDialogProps<T> {
   /** Text that the user must type to confirm a destructive change. */
   confirm?: string;
   close: () => void;
-  done?: () => void;
+  done?: (answer?: T) => void;
   children?: ReactNode;
 }
 
@@ -28,9 +28,9 @@ export function PlanDialog<T>({ title, call, plan, action, confirm, close, done,
   const dry = call(true);
   const command = useCommand(dry);
   const planned = useApiQuery(['plan', command], dry, { everyMs: false, enabled: command !== '' });
-  const mutation = useApiMutation<T | undefined>(() => {
+  const mutation = useApiMutation<T | undefined>((answer) => {
     close();
-    done?.();
+    done?.(answer);
   });
   return (
     <Dialog title={title} close={close} submit={() => mutation.mutate(call(false))} wide>
