@@ -27,14 +27,14 @@ final class DamagedLogRemoval {
         try {
             Optional<String> damage = replaceable ? damage(folder) : Optional.empty();
             if (damage.isEmpty()) {
+                removeSpareSnapshots(folder, events);
                 return folder;
             }
             MetadataFolder lost = config.isVoter() ? folder.with(MetadataFolder.Membership.LOST) : folder;
             Path aside = moveAside(folder);
             String sentence = "The metadata log is damaged (" + damage.get() + "). It was moved to " + aside
                     + " and is fetched again from the controllers.";
-            LOGGER.log(Level.WARNING, sentence);
-            events.publish("metadata.damaged", sentence, Map.of("detail", damage.get()));
+            report(events, sentence, damage.get());
             return lost;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot check the metadata log: " + e.getMessage(), e);
@@ -43,14 +43,63 @@ final class DamagedLogRemoval {
 
     private static Optional<String> damage(MetadataFolder folder) throws IOException {
         Path log = RaftEngine.logDirectory(folder);
-
-        try (ForcedIndexFile mark = ForcedIndexFile.open(folder.directory().resolve(ForcedIndexFile.NAME))) {
-            OptionalLong forced = mark.read();
-            if (Files.exists(log)) {
-                return RaftLogCheck.missingRecords(log, forced);
-            }
+        OptionalLong forced = forcedEnd(folder);
+        if (!Files.exists(log)) {
             return forced.orElse(0) > 0 ? Optional.of("its folder is missing") : Optional.empty();
         }
+        return missingRecords(folder).or(() -> SnapshotFiles.in(log).loss()).or(() -> voteDamage(folder, forced));
+    }
+
+    private static Optional<String> voteDamage(MetadataFolder folder, OptionalLong forced) {
+        Path vote = folder.directory().resolve(VoteFile.NAME);
+        if (!Files.exists(vote)) {
+            return forced.orElse(0) > 0 ? Optional.of("the vote file is missing") : Optional.empty();
+        }
+        try {
+            var _ = ChecksummedProperties.read(vote);
+            return Optional.empty();
+        } catch (UnusableMetadataFolderException | IOException e) {
+            return Optional.of("the vote file is unreadable");
+        }
+    }
+
+    /** Any node can do without damaged snapshots while its log still has their records. */
+    private static void removeSpareSnapshots(MetadataFolder folder, EventSink events) throws IOException {
+        Path log = RaftEngine.logDirectory(folder);
+        if (!Files.exists(log)) {
+            return;
+        }
+        SnapshotFiles snapshots = SnapshotFiles.in(log);
+        if (snapshots.sufficient()
+                && !snapshots.damaged().isEmpty()
+                && missingRecords(folder).isEmpty()) {
+            Path aside = Files.createTempDirectory(folder.directory(), "damaged-");
+            for (Path file : snapshots.damaged()) {
+                Files.move(file, aside.resolve(file.getFileName()));
+                String detail = "the snapshot " + file.getFileName();
+                report(
+                        events,
+                        "The metadata is damaged (" + detail + "). It was moved to " + aside
+                                + "; the log has its records.",
+                        detail);
+            }
+            ChecksummedProperties.forceFolder(log);
+        }
+    }
+
+    private static Optional<String> missingRecords(MetadataFolder folder) throws IOException {
+        return RaftLogCheck.missingRecords(RaftEngine.logDirectory(folder), forcedEnd(folder));
+    }
+
+    private static OptionalLong forcedEnd(MetadataFolder folder) throws IOException {
+        try (ForcedIndexFile mark = ForcedIndexFile.open(folder.directory().resolve(ForcedIndexFile.NAME))) {
+            return mark.read();
+        }
+    }
+
+    private static void report(EventSink events, String sentence, String detail) {
+        LOGGER.log(Level.WARNING, sentence);
+        events.publish("metadata.damaged", sentence, Map.of("detail", detail));
     }
 
     /** The flushed index goes last: until then, a crash leaves the damage to be found again. */

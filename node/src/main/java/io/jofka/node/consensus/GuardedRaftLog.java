@@ -25,8 +25,10 @@ import org.apache.kafka.snapshot.RawSnapshotWriter;
 final class GuardedRaftLog implements RaftLog {
     private final RaftLog log;
     private final Mark mark;
+    private final RaftDamage damage;
 
-    private GuardedRaftLog(RaftLog log, Mark mark) {
+    private GuardedRaftLog(RaftLog log, Mark mark, RaftDamage damage) {
+        this.damage = damage;
         this.log = log;
         this.mark = mark;
     }
@@ -36,8 +38,8 @@ final class GuardedRaftLog implements RaftLog {
      * records that the leader will count as durable. Also truncates a log that ends before the latest snapshot, in case
      * the process was killed before it did.
      */
-    static GuardedRaftLog over(RaftLog log, Mark mark) {
-        GuardedRaftLog guarded = new GuardedRaftLog(log, mark);
+    static GuardedRaftLog over(RaftLog log, Mark mark, RaftDamage damage) {
+        GuardedRaftLog guarded = new GuardedRaftLog(log, mark, damage);
         if (guarded.endsBeforeSnapshot()) {
             guarded.truncateToLatestSnapshot();
         }
@@ -68,6 +70,10 @@ final class GuardedRaftLog implements RaftLog {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the flushed index of the metadata log", e);
         }
+    }
+
+    RaftDamage damage() {
+        return damage;
     }
 
     /** Stops one run of the engine; the log on disk is valid. */
@@ -129,7 +135,7 @@ final class GuardedRaftLog implements RaftLog {
 
     @Override
     public LogFetchInfo read(long startOffset, Isolation isolation, int maxTotalBytes) {
-        return log.read(startOffset, isolation, maxTotalBytes);
+        return damage.read(startOffset, isolation, maxTotalBytes);
     }
 
     @Override
@@ -200,7 +206,7 @@ final class GuardedRaftLog implements RaftLog {
 
     @Override
     public Optional<RawSnapshotWriter> createNewSnapshot(OffsetAndEpoch snapshotId) {
-        return log.createNewSnapshot(snapshotId);
+        return damage.createSnapshot(snapshotId);
     }
 
     @Override
@@ -210,7 +216,7 @@ final class GuardedRaftLog implements RaftLog {
 
     @Override
     public Optional<RawSnapshotReader> readSnapshot(OffsetAndEpoch snapshotId) {
-        return log.readSnapshot(snapshotId);
+        return damage.readSnapshot(snapshotId);
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.server.fault.FaultHandler;
 import org.jspecify.annotations.Nullable;
 
@@ -159,8 +160,15 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
     private RaftEngine open(EngineListener forward, FaultHandler faults) {
         try {
             return new RaftEngine(config, folder, net, clock, elections, forward, faults);
-        } catch (IllegalStateException e) {
-            if (!config.votersMayChange()) {
+        } catch (IllegalStateException | KafkaException e) {
+            Optional<String> snapshot =
+                    SnapshotFiles.in(RaftEngine.logDirectory(folder)).loss();
+            if (snapshot.isPresent()) {
+                throw new UnusableMetadataFolderException(
+                        "The metadata in " + RaftEngine.logDirectory(folder) + " cannot be loaded: " + snapshot.get()
+                                + ". Restore the folder, or start with an empty one if other controllers have the log.");
+            }
+            if (!config.votersMayChange() || e instanceof KafkaException) {
                 throw e;
             }
             LOGGER.log(System.Logger.Level.WARNING, "ignoring the stored vote of this node", e);
@@ -259,6 +267,20 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
     public boolean snapshot(long index, int term, Iterator<byte[]> records) {
         RaftEngine running = engine;
         return running != null && running.replica().snapshot(index, term, records, clock.wallMs());
+    }
+
+    @Override
+    public void scrub() {
+        RaftEngine running = engine;
+        if (running != null) {
+            running.log().latestSnapshotId().ifPresent(running.log()::readSnapshot);
+        }
+    }
+
+    @Override
+    public Optional<String> damage() {
+        RaftEngine running = engine;
+        return running == null ? Optional.empty() : running.log().damage().found();
     }
 
     @Override

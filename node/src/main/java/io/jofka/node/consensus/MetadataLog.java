@@ -2,6 +2,7 @@ package io.jofka.node.consensus;
 
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
@@ -48,6 +49,14 @@ public interface MetadataLog extends AutoCloseable {
      * a newer snapshot exists.
      */
     boolean snapshot(long index, int term, Iterator<byte[]> records);
+
+    /** Checks the latest snapshot, see {@link #damage}. Blocks. */
+    default void scrub() {}
+
+    /** Damage that was found in the files of the running engine, and that the next {@link #snapshot} cures. Cheap. */
+    default Optional<String> damage() {
+        return Optional.empty();
+    }
 
     /** Identity of the metadata folder: after its disk is wiped, a node counts as a different voter (KIP-853). */
     UUID directoryId();

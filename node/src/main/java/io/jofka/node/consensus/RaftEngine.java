@@ -114,7 +114,9 @@ final class RaftEngine implements AutoCloseable {
             if (!report.damage().isEmpty()) {
                 LOGGER.log(System.Logger.Level.WARNING, "truncating torn metadata log tail: {0}", report.damage());
             }
-            return GuardedRaftLog.over(openFiles(config, directory, time, scheduler), mark);
+            RaftLog files = openFiles(config, directory, time, scheduler);
+            return GuardedRaftLog.over(
+                    files, mark, new RaftDamage(files, id -> FileRawSnapshotWriter.create(directory, id), time));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot open the metadata log: " + e.getMessage(), e);
         }
@@ -147,6 +149,10 @@ final class RaftEngine implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    GuardedRaftLog log() {
+        return log;
     }
 
     RaftReplica replica() {

@@ -38,6 +38,10 @@ final class MetadataEvents {
                 Map.of("index", index, "term", term, "tookMs", tookMs));
     }
 
+    void damaged(String sentence, String detail) {
+        events.publish("metadata.damaged", sentence, Map.of("detail", detail));
+    }
+
     void snapshotFailed(long index, String why) {
         events.publish(
                 "raft.snapshot-failed",

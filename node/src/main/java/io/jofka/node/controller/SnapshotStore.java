@@ -36,6 +36,7 @@ final class SnapshotStore implements ImageSnapshots, AutoCloseable {
     private static final int MAX_WAITING = 16;
 
     private static final int IDLE_SECONDS = 10;
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final MetadataLog log;
     private final H2Images images;
@@ -51,6 +52,8 @@ final class SnapshotStore implements ImageSnapshots, AutoCloseable {
     // confined to the loop's thread
     private long bytesSince;
     private long lastNanos;
+    private long scrubNanos;
+    private String reportedDamage = "";
 
     SnapshotStore(
             MetadataLog log, H2Images images, MetadataEvents events, Clock clock, long maxBytes, long intervalMs) {
@@ -61,6 +64,7 @@ final class SnapshotStore implements ImageSnapshots, AutoCloseable {
         this.maxBytes = maxBytes;
         this.intervalNanos = TimeUnit.MILLISECONDS.toNanos(intervalMs);
         this.lastNanos = clock.nanos();
+        this.scrubNanos = lastNanos + intervalNanos;
         this.writer = new ThreadPoolExecutor(
                 1,
                 1,
@@ -137,9 +141,25 @@ final class SnapshotStore implements ImageSnapshots, AutoCloseable {
     @Override
     public void takeIfDue(MetadataImage image) {
         boolean due = bytesSince >= maxBytes || (bytesSince > 0 && clock.nanos() - lastNanos >= intervalNanos);
-        if (due && !busy.get()) {
+        if ((due || isDamaged()) && !busy.get()) {
             take(image, new CompletableFuture<>());
+        } else if (clock.nanos() - scrubNanos >= 0) {
+            scrubNanos = clock.nanos() + intervalNanos;
+            submit(log::scrub);
         }
+    }
+
+    /** Reports new damage, and returns whether to try to cure it now. */
+    private boolean isDamaged() {
+        String damage = log.damage().orElse("");
+        boolean isNew = !damage.equals(reportedDamage);
+        reportedDamage = damage;
+        if (isNew && !damage.isEmpty()) {
+            String sentence = "The metadata is damaged (" + damage + "). A new snapshot replaces it.";
+            LOG.log(System.Logger.Level.WARNING, sentence);
+            events.damaged(sentence, damage);
+        }
+        return !damage.isEmpty() && (isNew || clock.nanos() - lastNanos >= RETRY_NANOS);
     }
 
     /** Completes when both the checkpoint and the H2 image are on disk. */

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -25,6 +26,9 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Several metadata logs with the real engine and real files, over a network in memory. */
 final class KafkaRaftClusterTest {
@@ -209,20 +213,60 @@ final class KafkaRaftClusterTest {
         awaitEverywhere();
     }
 
-    @Test
-    void voterWithADamagedLogFetchesItAgain() throws Exception {
+    @ParameterizedTest
+    @CsvSource({
+        "__cluster_metadata-0/00000000000000000000.log,false",
+        "__cluster_metadata-0/00000000000000000000.log,true",
+        "vote,false",
+        "vote,true"
+    })
+    void voterWithADamagedFileFetchesTheLogAgain(String name, boolean deleted) throws Exception {
         VOTERS.forEach(this::start);
         put("before the damage");
         awaitEverywhere();
         stop(2);
-        Path segment = directory.resolve("n2/__cluster_metadata-0/00000000000000000000.log");
-        byte[] bytes = Files.readAllBytes(segment);
-        bytes[65] ^= 1;
-        Files.write(segment, bytes);
+        Path file = directory.resolve("n2").resolve(name);
+        if (deleted) {
+            Files.delete(file);
+        } else {
+            flip(file, 65);
+        }
         start(2);
         put("after the damage");
         awaitEverywhere();
         awaitVoter(2);
+    }
+
+    private static void flip(Path file, int position) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[position] ^= 1;
+        assertThat(file.toFile().setWritable(true), is(true));
+        Files.write(file, bytes);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {".checkpoint", ".log"})
+    void newNodeGetsANewSnapshotInsteadOfDamagedFiles(String suffix) throws Exception {
+        VOTERS.forEach(this::start);
+        int leader = put("first");
+        int term = log(leader).status().term();
+        long index = log(leader).append(term, List.of(new byte[] {'x'})).get(20, TimeUnit.SECONDS);
+        List<byte[]> state = List.of("first".getBytes(StandardCharsets.UTF_8), new byte[] {'x'});
+        if (suffix.equals(".checkpoint")) {
+            assertThat(log(leader).snapshot(index, term, state.iterator()), is(true));
+        }
+        try (var files = Files.list(directory.resolve("n" + leader + "/__cluster_metadata-0"))) {
+            Path file = files.filter(one -> one.toString().endsWith(suffix))
+                    .sorted()
+                    .toList()
+                    .getLast();
+            flip(file, (int) Files.size(file) - 2);
+        }
+        start(3);
+        await("the damage is found", () -> log(leader).damage().isPresent());
+        assertThat(log(leader).snapshot(index, term, state.iterator()), is(true));
+        recorder(3).awaitRecords(List.of("first", "x"));
+        assertThat(log(leader).damage(), is(Optional.empty()));
     }
 
     @Test

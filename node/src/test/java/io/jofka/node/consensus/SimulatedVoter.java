@@ -269,8 +269,17 @@ final class SimulatedVoter implements SimulatedLinks.Host {
         }
         watermark = 0;
         applied.loaded(-1, 0, Collections.emptyIterator());
-        RaftLog log =
-                quorum.planted != SimulatedQuorum.Planted.NO_GUARD ? GuardedRaftLog.over(opened, disk.forced) : opened;
+        RaftLog log = quorum.planted != SimulatedQuorum.Planted.NO_GUARD
+                ? GuardedRaftLog.over(
+                        opened,
+                        disk.forced,
+                        new RaftDamage(
+                                opened,
+                                id -> {
+                                    throw new AssertionError("the snapshot " + id + " counts as damaged");
+                                },
+                                new EngineTime(clock.get())))
+                : opened;
         var directoryId = RaftEngine.uuid(MetadataFolder.engineDirectoryId(disk.directoryId, disk.membership));
         try {
             engine = new SimulatedEngine(

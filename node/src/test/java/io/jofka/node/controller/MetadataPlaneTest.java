@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The metadata side of a node on the real engine, over its life and over restarts. */
 class MetadataPlaneTest {
@@ -284,6 +287,31 @@ class MetadataPlaneTest {
             List<Path> images = files.toList();
             assertThat(images.size(), is(1));
             return images.getFirst();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100, -1})
+    void theOnlyControllerStartsFromItsLogIfItsSnapshotsAreDamaged(int cutTo) throws Exception {
+        List<String> before;
+        try (Plane node = Plane.start(directory)) {
+            node.create("a", 1, Map.of());
+            node.plane().quorum().snapshot().get(20, TimeUnit.SECONDS);
+            before = node.describe();
+        }
+        try (var files = Files.list(directory.resolve("metadata/__cluster_metadata-0"))) {
+            for (Path file :
+                    files.filter(one -> one.toString().endsWith(".checkpoint")).toList()) {
+                byte[] bytes = Files.readAllBytes(file);
+                bytes[bytes.length / 2] ^= 1;
+                Files.delete(file);
+                Files.write(file, cutTo < 0 ? bytes : Arrays.copyOf(bytes, cutTo));
+            }
+        }
+        for (int start = 0; start < 2; start++) {
+            try (Plane node = Plane.start(directory)) {
+                assertThat(node.describe(), is(before));
+            }
         }
     }
 }
