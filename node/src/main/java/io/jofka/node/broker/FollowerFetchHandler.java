@@ -37,12 +37,16 @@ import java.util.function.LongConsumer;
  * less than is available (see {@link #limit}). Parks its (virtual) thread; thread-safe.
  */
 final class FollowerFetchHandler {
+    private static final System.Logger LOG = System.getLogger(FollowerFetchHandler.class.getName());
     private static final int MAX_POSITIONS = 200_000;
     private static final int MAX_WAIT_MS = 10_000;
     private static final int MAX_BYTES = 32 << 20;
     private static final int HELD_MS = 20;
     private static final int ASK_MS = 1_000;
     private static final long NANOS_PER_MS = 1_000_000L;
+    /** How long a leader that may lack its end waits for an electable replica before it continues with others. */
+    private static final long COMPARISON_NANOS = 30_000 * NANOS_PER_MS;
+
     private static final int BULK_BYTES = 32 << 10;
     private static final long GATHER_NANOS = 3 * NANOS_PER_MS;
 
@@ -128,12 +132,20 @@ final class FollowerFetchHandler {
             if (!(partitions.find(partition(position)) instanceof PartitionLookup.Found.Here(LeaderReplica leader))) {
                 continue;
             }
+            if (mustWait(from, leader)) {
+                continue;
+            }
             ReplicaFetchResult objection = objection(position, leader);
             if (objection != null) {
                 if (position.getKeepsCommitted() && !objection.hasRefused()) {
                     resign(leader, from);
+                } else if (position.getKeepsLongerLog() && objection.hasDiverged() && isElectable(from, leader)) {
+                    handOver(leader, from);
                 }
                 continue;
+            }
+            if (leader.mayLackEnd() && isElectable(from, leader)) {
+                leader.endCompared();
             }
             // earlier versions do not report how far they have compacted, and are not waited for
             long compactedTo = position.hasCompactedTo() ? position.getCompactedTo() : Long.MAX_VALUE;
@@ -154,9 +166,31 @@ final class FollowerFetchHandler {
 
     private void resign(LeaderReplica leader, int follower) {
         String why = "node " + follower + " has committed records that this log has lost";
-        leader.followers().foundMore();
+        leader.followers().foundMore(follower);
         context.storageFailed(leader.partition(), new StorageFailure(StorageFailure.Scope.PARTITION, why));
         leader.fail(Fault.STORAGE_OFFLINE, "The leader resigns: " + why + ".");
+    }
+
+    /** With such a follower, the leader could commit records before it has heard of a longer log. */
+    private boolean mustWait(int follower, LeaderReplica leader) {
+        return leader.mayLackEnd()
+                && clock.nanos() - leader.startNanos() < COMPARISON_NANOS
+                && !isElectable(follower, leader);
+    }
+
+    private boolean isElectable(int follower, LeaderReplica leader) {
+        return images.current()
+                .partition(leader.partition())
+                .filter(image -> image.isElectable(follower))
+                .isPresent();
+    }
+
+    /** Safe even if the follower's further records are not committed, since an electable replica has all that are. */
+    private static void handOver(LeaderReplica leader, int follower) {
+        String why = "node " + follower + " has a longer log";
+        leader.followers().foundMore(follower);
+        LOG.log(System.Logger.Level.INFO, "This node stops leading {0}: {1}", leader.partition(), why);
+        leader.fail(Fault.LEADER_NOT_AVAILABLE, "The leader resigns: " + why + ".");
     }
 
     private static long logStart(ReplicaPosition position) {
@@ -259,8 +293,8 @@ final class FollowerFetchHandler {
         int left = most;
         for (ReplicaPosition position : request.getPositionsList()) {
             ReplicaFetchResult.Builder part = ReplicaFetchResult.newBuilder();
-            if (partitions.find(partition(position)) instanceof PartitionLookup.Found.Here here) {
-                LeaderReplica leader = here.leader();
+            if (partitions.find(partition(position)) instanceof PartitionLookup.Found.Here(LeaderReplica leader)
+                    && !mustWait(from, leader)) {
                 leader.register(waiter);
                 quiet.add(leader);
                 boolean limited = isLimited(from, leader.partition());
@@ -277,7 +311,7 @@ final class FollowerFetchHandler {
                 }
                 everything &= position.getOffset() + sent >= part.getLogEnd();
             } else {
-                part.setRefused("this node does not lead the partition or has not opened it yet");
+                part.setRefused("this node does not lead the partition or is not ready yet");
             }
             int size = part.getBatches().size();
             left = Math.max(0, left - size);
@@ -390,7 +424,10 @@ final class FollowerFetchHandler {
             EpochEnd end = leader.log().endOffsetFor(position.getLastEpoch());
             if (end.epoch() >= 0 && (end.epoch() < position.getLastEpoch() || end.endOffset() < position.getOffset())) {
                 return ReplicaFetchResult.newBuilder()
-                        .setDiverged(Diverged.newBuilder().setEpoch(end.epoch()).setEndOffset(end.endOffset()))
+                        .setDiverged(Diverged.newBuilder()
+                                .setEpoch(end.epoch())
+                                .setEndOffset(end.endOffset())
+                                .setUnconfirmed(!leader.log().integrity().isEndConfirmed()))
                         .build();
             }
         }

@@ -270,12 +270,10 @@ final class FollowerLog {
         incomplete = false;
     }
 
-    /**
-     * Whether the log has unflushed records although the topic promises that acknowledged ones survive a power failure.
-     */
+    /** Whether the log has unflushed records that must survive a power failure once they are acknowledged. */
     synchronized boolean isUnforced() {
         Log now = writable();
-        return now != null && settings.rules().forced() && now.forcedOffset() < now.logEndOffset();
+        return now != null && settings.rules().needFlush(now.forcedOffset(), now.logEndOffset(), ending);
     }
 
     /** Starts to flush appended records if the topic's acknowledgements require it; one flush runs at a time. */

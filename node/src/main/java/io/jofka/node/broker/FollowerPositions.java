@@ -18,7 +18,7 @@ final class FollowerPositions {
 
     private volatile Map<Integer, Seen> followers = Map.of();
 
-    private volatile boolean haveMore;
+    private volatile int longer = -1;
 
     void fetched(int node, long end, long compactedTo, long nowNanos) {
         Seen known = followers.get(node);
@@ -40,13 +40,14 @@ final class FollowerPositions {
         return seen;
     }
 
-    /** Called when a follower has committed records that the leader lacks. */
-    void foundMore() {
-        haveMore = true;
+    /** Called when a follower has records that the leader lacks and that may be committed. */
+    void foundMore(int node) {
+        longer = node;
     }
 
-    boolean haveMore() {
-        return haveMore;
+    /** Whether such a follower can still be elected. */
+    boolean haveMore(PartitionImage partition) {
+        return partition.isElectable(longer);
     }
 
     /** The offset up to which all followers have compacted their logs; 0 while one of them has not fetched. */

@@ -23,6 +23,15 @@ final class FollowerReplica {
     /** Where to fetch next: everything below {@code offset} is stored here. */
     record Position(int leaderEpoch, long offset, int lastEpoch) {}
 
+    /** Records that the replica has refused to truncate for its current leader, which then resigns. */
+    enum Kept {
+        NOTHING,
+        /** They are below the high watermark. */
+        COMMITTED,
+        /** They may be committed: after a crash of all nodes, none knows the last high watermark. */
+        LONGER_LOG
+    }
+
     private final TopicPartition partition;
     private final LeaderOpener opener;
     private final FollowerLog stored;
@@ -36,7 +45,7 @@ final class FollowerReplica {
     private long servedNanos;
     private boolean resting;
     private boolean damaged;
-    private boolean keepsCommitted;
+    private Kept kept = Kept.NOTHING;
 
     FollowerReplica(TopicPartition partition, PartitionImage image, PartitionSettings settings, LeaderOpener opener) {
         this.partition = partition;
@@ -143,12 +152,11 @@ final class FollowerReplica {
     }
 
     private boolean isElectable() {
-        return image.isr().contains(opener.self()) || image.eligible().contains(opener.self());
+        return image.isElectable(opener.self());
     }
 
-    /** Whether this replica has refused to truncate committed records for its current leader. */
-    synchronized boolean keepsCommitted() {
-        return keepsCommitted && isElectable();
+    synchronized Kept kept() {
+        return isElectable() ? kept : Kept.NOTHING;
     }
 
     /** Whether the log is damaged and cannot be truncated until this replica is no longer electable. */
@@ -161,7 +169,7 @@ final class FollowerReplica {
         boolean moved = newImage.leaderEpoch() != image.leaderEpoch();
         if (moved) {
             waiting.leaderChanged();
-            keepsCommitted = false;
+            kept = Kept.NOTHING;
         }
         boolean wakes = moved || (resting && newImage.isMoving());
         if (wakes) {
@@ -261,12 +269,39 @@ final class FollowerReplica {
         return !headers.isEmpty();
     }
 
-    /** Truncates the log to the end of the last leader epoch that it shares with the leader. */
-    synchronized void diverged(Position asked, EpochEnd leaders) {
+    /** Called after {@link #append} with the end of the leader's log. */
+    synchronized void leaderEndsAt(Position asked, long leaderEnd) {
+        Log now = stored.writable();
+        if (now != null && asked.leaderEpoch() == image.leaderEpoch() && now.logEndOffset() >= leaderEnd) {
+            now.integrity().confirmEnd();
+        }
+    }
+
+    /**
+     * Truncates the log to the end of the last leader epoch that it shares with the leader.
+     *
+     * @param unconfirmed whether the leader may have lost the end of its log. Of two replicas that diverge, only the one
+     *     with more records of their last common epoch, or else with the earlier epoch after it, keeps its log
+     */
+    synchronized void diverged(Position asked, EpochEnd leaders, boolean unconfirmed) {
         Log now = current(asked);
-        if (now != null) {
-            EpochEnd own = now.endOffsetFor(leaders.epoch());
-            cut(now, Math.min(leaders.endOffset(), own.epoch() < 0 ? now.logStartOffset() : own.endOffset()));
+        if (now == null) {
+            return;
+        }
+        EpochEnd own = now.endOffsetFor(leaders.epoch());
+        long ownEnd = own.epoch() < 0 ? now.logStartOffset() : own.endOffset();
+        long common = Math.min(leaders.endOffset(), ownEnd);
+        if (!unconfirmed
+                || !isElectable()
+                || common < leaders.endOffset()
+                || common >= now.logEndOffset()
+                || isCommitted(now, common)) {
+            cut(now, common);
+        } else if (own.epoch() == leaders.epoch() || ownEnd >= now.logEndOffset()) {
+            kept = Kept.LONGER_LOG;
+        } else {
+            // the logs diverge earlier, which the next request finds out
+            cut(now, ownEnd);
         }
     }
 
@@ -289,11 +324,8 @@ final class FollowerReplica {
      * resigns when it learns that. A replica that cannot be elected obeys: an operator may have accepted the loss.
      */
     private void cut(Log now, long offset) {
-        keepsCommitted = offset < highWatermark()
-                && now.logStartOffset() < highWatermark()
-                && isElectable()
-                && stored.settings().rules().forced();
-        if (keepsCommitted) {
+        kept = isElectable() && isCommitted(now, offset) ? Kept.COMMITTED : Kept.NOTHING;
+        if (kept == Kept.COMMITTED) {
             return;
         }
         if (offset < now.logEndOffset()) {
@@ -303,6 +335,12 @@ final class FollowerReplica {
             // removes an epoch in which this node led and wrote nothing
             now.truncateTo(offset);
         }
+    }
+
+    private boolean isCommitted(Log now, long offset) {
+        return offset < highWatermark()
+                && now.logStartOffset() < highWatermark()
+                && stored.settings().rules().forced();
     }
 
     /** Stops following and closes the log; blocks until all work on it has ended. */

@@ -89,7 +89,10 @@ final class LeaderOpener {
                     "the log ends at offset " + end + ", but records up to " + knownHighWatermark + " were committed");
         }
         State state = repairedState(partition, log);
-        if (settings.rules().forced() && log.forcedOffset() < end) {
+        List<EndedTransaction> ended =
+                Stream.concat(state.ended().stream(), previous.ended().stream()).toList();
+        boolean hasMarkers = settings.rules().forcedMarkers() && !ended.isEmpty();
+        if ((settings.rules().forced() || hasMarkers) && log.forcedOffset() < end) {
             // records acknowledged before a kill must be readable from the first moment on
             log.force();
         }
@@ -103,12 +106,15 @@ final class LeaderOpener {
                         log.forcedOffset(),
                         Math.max(log.logStartOffset(), knownHighWatermark),
                         previous.undecidedIsr().in(image.leaderEpoch(), image.partitionEpoch()),
-                        Stream.concat(state.ended().stream(), previous.ended().stream())
-                                .toList()),
+                        ended),
                 settings.rules(),
                 state.producers(),
                 LeaderExecutor.committed(image));
-        return new LeaderReplica(partition, log, machine, state.snapshotOffset(), settings, context);
+        LeaderReplica leader = new LeaderReplica(partition, log, machine, state.snapshotOffset(), settings, context);
+        if (image.leaderEpoch() > 0 && !log.integrity().isEndConfirmed()) {
+            leader.compareEndWith(image);
+        }
+        return leader;
     }
 
     /**

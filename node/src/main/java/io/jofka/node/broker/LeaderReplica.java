@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +90,11 @@ public final class LeaderReplica {
     /** Log end offset when this node became leader. */
     private final long inheritedEnd;
 
+    /** See {@link #mayLackEnd}. */
+    private volatile boolean endUncompared;
+
+    private volatile boolean hasInSyncFollowers;
+
     private final Clock clock;
     private final long startNanos;
 
@@ -131,33 +137,67 @@ public final class LeaderReplica {
      * from its followers shortly after its election (KIP-207).
      */
     boolean isSettled(PartitionOffsets at) {
-        return at.highWatermark() >= inheritedEnd;
+        return at.highWatermark() >= inheritedEnd && !awaitsComparison();
+    }
+
+    /** Whether an in-sync follower is about to show whether this log {@linkplain #mayLackEnd lacks its end}. */
+    boolean awaitsComparison() {
+        return hasInSyncFollowers && mayLackEnd();
+    }
+
+    /**
+     * Whether another electable replica may turn out to have records that this log has lost. Readers beyond the end are
+     * then asked to retry.
+     */
+    boolean mayLackEnd() {
+        return endUncompared && offsets.highWatermark() <= inheritedEnd;
+    }
+
+    /** Called before the first use, if the end of the log is unconfirmed. */
+    void compareEndWith(PartitionImage image) {
+        endUncompared = true;
+        reviewElectable(image);
+    }
+
+    private void reviewElectable(PartitionImage image) {
+        hasInSyncFollowers = image.isr().size() > 1;
+        if (!hasInSyncFollowers && image.eligible().isEmpty()) {
+            endUncompared = false;
+        }
+        waiters.wakeAll();
+    }
+
+    /** Called when an electable follower has fetched, and has no further records. */
+    void endCompared() {
+        endUncompared = false;
+        waiters.wakeAll();
     }
 
     /** Waits until this leader {@linkplain #isSettled is settled} or offline, the deadline, or an interrupt. */
     void awaitSettled(long deadlineNanos) {
-        awaitHighWatermark(inheritedEnd, deadlineNanos);
+        await(() -> isSettled(offsets), deadlineNanos);
     }
 
     /** Waits until the high watermark has reached the offset, this leader is offline, the deadline, or an interrupt. */
     void awaitHighWatermark(long offset, long deadlineNanos) {
-        while (isBelow(offset)
+        await(() -> offsets.highWatermark() >= offset, deadlineNanos);
+    }
+
+    private void await(BooleanSupplier condition, long deadlineNanos) {
+        while (offline == null
+                && !condition.getAsBoolean()
                 && deadlineNanos - clock.nanos() > 0
                 && !Thread.currentThread().isInterrupted()) {
             FetchWaiter waiter = new FetchWaiter();
             register(waiter);
             try {
-                if (isBelow(offset)) {
+                if (offline == null && !condition.getAsBoolean()) {
                     waiter.await(deadlineNanos - clock.nanos());
                 }
             } finally {
                 unregister(waiter);
             }
         }
-    }
-
-    private boolean isBelow(long offset) {
-        return offline == null && offsets.highWatermark() < offset;
     }
 
     /** The end of the records that this leader, as the only in-sync replica, acknowledged before it flushed them. */
@@ -268,6 +308,9 @@ public final class LeaderReplica {
     /** Applies a newer leader epoch or newer in-sync replicas while this node remains the leader. */
     void reassign(PartitionImage image) {
         commands.submitAlways(new LeaderCommand.Reassign(image));
+        if (endUncompared) {
+            reviewElectable(image);
+        }
     }
 
     void configure(PartitionSettings newSettings) {

@@ -220,7 +220,8 @@ final class LocalFetchService implements FetchService {
             String detail = EpochFence.detail(position.currentLeaderEpoch(), offsets.leaderEpoch());
             return Optional.of(new FetchOutcome.Refused(fence.get(), detail, offsets));
         }
-        if (isWaitingForFollowers(leader, offsets)) {
+        if (isWaitingForFollowers(leader, offsets)
+                || (leader.mayLackEnd() && position.offset() > leader.inheritedEnd())) {
             return Optional.of(UnsettledLeader.fetchRejected(offsets));
         }
         if (position.lastFetchedEpoch() >= 0) {

@@ -93,10 +93,12 @@ final class LocalOffsetService implements OffsetService {
         return with(
                 partition,
                 currentLeaderEpoch,
-                (leader, offsets) -> new Result.Ok<>(
-                        leaderEpoch > offsets.leaderEpoch()
-                                ? new EpochEnd(-1, -1)
-                                : leader.log().endOffsetFor(leaderEpoch)));
+                (leader, offsets) -> leader.awaitsComparison()
+                        ? UnsettledLeader.lookupRejected()
+                        : new Result.Ok<>(
+                                leaderEpoch > offsets.leaderEpoch()
+                                        ? new EpochEnd(-1, -1)
+                                        : leader.log().endOffsetFor(leaderEpoch)));
     }
 
     @Override

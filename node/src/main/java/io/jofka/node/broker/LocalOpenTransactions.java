@@ -9,7 +9,9 @@ import io.jofka.node.partition.ProducerEntry;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -18,14 +20,30 @@ record LocalOpenTransactions(PartitionLookup partitions, Supplier<List<LeaderRep
         implements OpenTransactions {
     @Override
     public CompletableFuture<List<OpenTransaction>> idleFor(long ms) {
+        return all(LocalOpenTransactions::mayHaveSome, (_, _) -> true)
+                .thenApply(
+                        open -> open.stream().filter(one -> one.idleMs() >= ms).toList());
+    }
+
+    @Override
+    public CompletableFuture<List<OpenTransaction>> inherited() {
+        return all(
+                leader -> mayHaveSome(leader) && leader.offsets().lastStableOffset() < leader.inheritedEnd(),
+                (leader, producer) -> producer.openTransactionStart() < leader.inheritedEnd());
+    }
+
+    private CompletableFuture<List<OpenTransaction>> all(
+            Predicate<LeaderReplica> where, BiPredicate<LeaderReplica, ProducerEntry> which) {
         List<CompletableFuture<List<OpenTransaction>>> asked = leaders.get().stream()
-                .filter(LocalOpenTransactions::mayHaveSome)
-                .map(leader -> open(leader, owner -> owner.machine().producers().entries().stream()))
+                .filter(where)
+                .map(leader -> open(
+                        leader,
+                        owner -> owner.machine().producers().entries().stream()
+                                .filter(producer -> which.test(leader, producer))))
                 .toList();
         return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
                 .thenApply(_ -> asked.stream()
                         .flatMap(found -> found.resultNow().stream())
-                        .filter(one -> one.idleMs() >= ms)
                         .toList());
     }
 

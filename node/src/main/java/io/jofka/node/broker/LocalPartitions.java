@@ -111,7 +111,9 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
         }
         Map<Map<String, String>, PartitionSettings> settings = new HashMap<>();
         Optional<Set<UUID>> changed =
-                first || nodeConfigsChanged(before, after) ? Optional.empty() : after.changedTopics(before);
+                first || nodeConfigsChanged(before, after) || coordinatorsFlush(before) != coordinatorsFlush(after)
+                        ? Optional.empty()
+                        : after.changedTopics(before);
         if (changed.isPresent()) {
             for (UUID id : changed.get()) {
                 after.topic(id)
@@ -131,8 +133,17 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
         }
     }
 
-    private long producerExpiryMs(ClusterImage current) {
-        return configs.nodeNumber(current, OtherBrokerKeys.PRODUCER_EXPIRY, producerExpiryMs);
+    private PartitionSettings settings(ClusterImage current, Map<String, String> topicConfigs) {
+        return PartitionSettings.of(
+                configs.settings(current, topicConfigs),
+                configs.nodeNumber(current, OtherBrokerKeys.PRODUCER_EXPIRY, producerExpiryMs),
+                coordinatorsFlush(current));
+    }
+
+    private boolean coordinatorsFlush(ClusterImage current) {
+        return current.topic(TransactionMarkers.COORDINATOR_TOPIC)
+                .map(topic -> configs.settings(current, topic.configs()).forced())
+                .orElse(true);
     }
 
     private boolean nodeConfigsChanged(ClusterImage before, ClusterImage after) {
@@ -142,8 +153,7 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
     }
 
     private void apply(ClusterImage after, TopicImage topic, Map<Map<String, String>, PartitionSettings> cache) {
-        PartitionSettings settings = cache.computeIfAbsent(
-                topic.configs(), own -> PartitionSettings.of(configs.settings(after, own), producerExpiryMs(after)));
+        PartitionSettings settings = cache.computeIfAbsent(topic.configs(), own -> settings(after, own));
         for (PartitionImage partition : topic.partitions()) {
             settle(new TopicPartition(topic.id(), partition.partition()), partition, settings, PreviousRole.NONE);
         }
@@ -201,7 +211,10 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
         LeaderReplica leader = here == null ? null : here.leader();
         return leader == null
                 ? store.integrity(id).flatMap(LogIntegrity::missingEnd).isPresent()
-                : leader.followers().haveMore();
+                : images.current()
+                        .partition(id)
+                        .filter(leader.followers()::haveMore)
+                        .isPresent();
     }
 
     /** Closes a replica that has failed and reopens its log in the role that the image assigns. */
@@ -233,12 +246,8 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
         if (newest != null && !stopped) {
             newest.topic(id.topicId())
                     .ifPresent(topic -> topic.partition(id.partition())
-                            .ifPresent(partition -> settle(
-                                    id,
-                                    partition,
-                                    PartitionSettings.of(
-                                            configs.settings(newest, topic.configs()), producerExpiryMs(newest)),
-                                    previous)));
+                            .ifPresent(
+                                    partition -> settle(id, partition, settings(newest, topic.configs()), previous)));
         }
     }
 

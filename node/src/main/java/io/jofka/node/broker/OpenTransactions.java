@@ -11,6 +11,9 @@ public interface OpenTransactions {
     /** Those whose producers have written nothing to the partition for this time. */
     CompletableFuture<List<OpenTransaction>> idleFor(long ms);
 
+    /** Those that were already open when this node began to lead their partitions. */
+    CompletableFuture<List<OpenTransaction>> inherited();
+
     /** The open transaction of a producer; empty if it has none, or if this node does not lead the partition. */
     CompletableFuture<Optional<OpenTransaction>> find(TopicPartition partition, long producerId);
 

@@ -19,8 +19,11 @@ public record PartitionSettings(
         LeaderRules rules,
         Optional<Compression> compression,
         int compressionLevel) {
-    /** @param producerExpiryMs {@code producer.id.expiration.ms} of this node */
-    public static PartitionSettings of(TopicSettings topic, long producerExpiryMs) {
+    /**
+     * @param producerExpiryMs {@code producer.id.expiration.ms} of this node
+     * @param forcedMarkers see {@link LeaderRules}
+     */
+    public static PartitionSettings of(TopicSettings topic, long producerExpiryMs, boolean forcedMarkers) {
         LogConfig log = new LogConfig(
                 topic.segmentBytes(),
                 topic.segmentMs(),
@@ -34,7 +37,8 @@ public record PartitionSettings(
                 topic.maxCompactionLagMs(),
                 topic.minCleanableDirtyRatio(),
                 producerExpiryMs);
-        LeaderRules rules = new LeaderRules(topic.forced(), topic.minInsyncReplicas(), topic.logAppendTime());
+        LeaderRules rules =
+                new LeaderRules(topic.forced(), topic.minInsyncReplicas(), topic.logAppendTime(), forcedMarkers);
         Optional<Compression> codec = codec(topic.compressionType());
         return new PartitionSettings(
                 topic, log, rules, codec, codec.map(c -> level(c, topic)).orElse(-1));

@@ -146,7 +146,8 @@ final class ReplicaFetch {
                 .setLastEpoch(at.lastEpoch())
                 .setLogStart(one.replica().logStart())
                 .setDoubtful(one.replica().isDoubtful())
-                .setKeepsCommitted(one.replica().keepsCommitted())
+                .setKeepsCommitted(one.replica().kept() == FollowerReplica.Kept.COMMITTED)
+                .setKeepsLongerLog(one.replica().kept() == FollowerReplica.Kept.LONGER_LOG)
                 .build();
     }
 
@@ -170,7 +171,7 @@ final class ReplicaFetch {
                 if (take(one, part)) {
                     taken.add(one);
                 }
-                refused |= one.replica().keepsCommitted();
+                refused |= one.replica().kept() != FollowerReplica.Kept.NOTHING;
             } catch (BadBatch e) {
                 LOG.log(
                         System.Logger.Level.WARNING,
@@ -217,18 +218,22 @@ final class ReplicaFetch {
             replica.served();
         }
         return switch (part.getOutcomeCase()) {
-            case BATCHES ->
-                replica.append(
+            case BATCHES -> {
+                boolean appended = replica.append(
                         one.position(),
                         ByteStrings.buffer(part.getBatches()),
                         part.getHighWatermark(),
                         part.getLogStart());
+                replica.leaderEndsAt(one.position(), part.getLogEnd());
+                yield appended;
+            }
             case DIVERGED -> {
                 replica.diverged(
                         one.position(),
                         new EpochEnd(
                                 part.getDiverged().getEpoch(),
-                                part.getDiverged().getEndOffset()));
+                                part.getDiverged().getEndOffset()),
+                        part.getDiverged().getUnconfirmed());
                 yield false;
             }
             case OUT_OF_RANGE -> {

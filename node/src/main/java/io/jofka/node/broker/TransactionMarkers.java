@@ -6,6 +6,9 @@ import java.util.concurrent.CompletableFuture;
 /** Ends transactions in partitions, for their coordinator. Futures never fail. Thread-safe. */
 @FunctionalInterface
 public interface TransactionMarkers {
+    /** The topic in which coordinators store their decisions. */
+    String COORDINATOR_TOPIC = "__transaction_state";
+
     /**
      * Writes a marker; this can be repeated until the outcome is {@code Appended}.
      *

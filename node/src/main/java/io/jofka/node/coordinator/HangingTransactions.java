@@ -89,7 +89,7 @@ final class HangingTransactions {
         return new Key(one.partition(), one.producerId(), one.firstOffset());
     }
 
-    private static Participant participant(OpenTransaction one) {
+    static Participant participant(OpenTransaction one) {
         return new Participant(one.producerId(), one.partition());
     }
 

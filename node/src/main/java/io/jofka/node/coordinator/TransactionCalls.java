@@ -15,6 +15,7 @@ import io.jofka.node.shard.BytesOut;
 import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.UnreadableData;
 import io.jofka.node.transaction.Participant;
+import io.jofka.node.transaction.TransactionAnswer.Completed;
 import io.jofka.node.transaction.TransactionAnswer.Found;
 import io.jofka.node.transaction.TransactionAnswer.Listing;
 import io.jofka.node.transaction.TransactionCodec;
@@ -257,6 +258,15 @@ final class TransactionCalls {
         out.number(one.producerId()).partition(one.partition());
     }
 
+    private static Completed completed(BytesIn in) {
+        return new Completed(participant(in), (short) in.integer(), in.flag());
+    }
+
+    private static void writeCompleted(BytesOut out, Completed one) {
+        write(out, one.participant());
+        out.number(one.epoch()).flag(one.commit());
+    }
+
     CompletableFuture<Outcome<Found>> findOpen(
             int coordinator, List<TopicPartition> shards, FindOpen request, int timeoutMs) {
         byte[] bytes = new BytesOut()
@@ -277,7 +287,9 @@ final class TransactionCalls {
     private static Outcome<Found> found(byte[] answer) {
         BytesIn in = new BytesIn(answer);
         return in.flag()
-                ? new Outcome.Done<>(new Found(in.list(TransactionCalls::participant)))
+                ? new Outcome.Done<>(new Found(
+                        in.list(TransactionCalls::participant),
+                        in.hasMore() ? in.list(TransactionCalls::completed) : List.of()))
                 : new Outcome.Refused<>(fault(in, Fault.COORDINATOR_NOT_AVAILABLE), in.text());
     }
 
@@ -287,6 +299,7 @@ final class TransactionCalls {
                 new BytesOut()
                         .flag(true)
                         .list(found.known(), TransactionCalls::write)
+                        .list(found.completed(), TransactionCalls::writeCompleted)
                         .toArray();
             case Outcome.Refused<Found>(Fault fault, String detail) -> refused(fault, detail);
         };

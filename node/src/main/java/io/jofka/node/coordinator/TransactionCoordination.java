@@ -66,6 +66,7 @@ public final class TransactionCoordination implements TransactionalProducers, Au
     private final TransactionRouter router;
     private final TransactionMetrics metrics;
     private final HangingTransactions hanging;
+    private final LostMarkers lostMarkers;
     private final Executor threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("jofka-transactions-", 0).factory());
 
@@ -115,6 +116,7 @@ public final class TransactionCoordination implements TransactionalProducers, Au
                 topicId -> images.current().topic(topicId).map(TopicImage::name).orElse(topicId.toString()),
                 node.events(),
                 settings.maxTimeoutMs() + TimeUnit.MINUTES.toMillis(1));
+        this.lostMarkers = new LostMarkers(broker.openTransactions(), search::find, node.events());
         metrics.watch(shards::census, hanging::count);
         calls.serve(this::admitHere, this::admitHere, leaders, this, search::findHere);
         broker.admitting((partition, producer) -> metrics.timed(metrics.admission, admit(partition, producer)));
@@ -124,6 +126,7 @@ public final class TransactionCoordination implements TransactionalProducers, Au
     public void start() {
         images.onChange(shards);
         hanging.start(threads);
+        lostMarkers.start(threads);
     }
 
     @Override

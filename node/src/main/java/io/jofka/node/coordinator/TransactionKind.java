@@ -2,6 +2,7 @@ package io.jofka.node.coordinator;
 
 import io.jofka.node.broker.OffsetService.Result;
 import io.jofka.node.broker.ProducerIds;
+import io.jofka.node.broker.TransactionMarkers;
 import io.jofka.node.common.Clock;
 import io.jofka.node.shard.Order;
 import io.jofka.node.shard.ShardMachine;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 record TransactionKind(
         TransactionSettings settings, int maxWaiting, MarkerWriter markers, ProducerIds producerIds, Clock clock)
         implements ShardKind<TransactionRequest<?>, TransactionRecord> {
-    static final String TOPIC = "__transaction_state";
+    static final String TOPIC = TransactionMarkers.COORDINATOR_TOPIC;
 
     private static final int PAUSE_MS = 500;
 

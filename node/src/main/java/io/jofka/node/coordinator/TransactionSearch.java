@@ -8,6 +8,7 @@ import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.shard.Outcome;
 import io.jofka.node.transaction.Participant;
+import io.jofka.node.transaction.TransactionAnswer.Completed;
 import io.jofka.node.transaction.TransactionAnswer.Found;
 import io.jofka.node.transaction.TransactionRequest.FindOpen;
 import java.util.ArrayList;
@@ -79,15 +80,19 @@ final class TransactionSearch {
         return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
                 .thenApply(_ -> {
                     List<Participant> known = new ArrayList<>();
+                    List<Completed> completed = new ArrayList<>();
                     for (CompletableFuture<Outcome<Found>> answer : answers) {
                         switch (answer.resultNow()) {
-                            case Outcome.Done<Found>(Found found) -> known.addAll(found.known());
+                            case Outcome.Done<Found>(Found found) -> {
+                                known.addAll(found.known());
+                                completed.addAll(found.completed());
+                            }
                             case Outcome.Refused<Found>(Fault _, String detail) -> {
                                 return new Outcome.Refused<>(Fault.COORDINATOR_NOT_AVAILABLE, detail);
                             }
                         }
                     }
-                    return new Outcome.Done<>(new Found(known));
+                    return new Outcome.Done<>(new Found(known, completed));
                 });
     }
 }

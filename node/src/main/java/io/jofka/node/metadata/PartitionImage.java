@@ -33,4 +33,9 @@ public record PartitionImage(
     public boolean isMoving() {
         return !adding.isEmpty() || !removing.isEmpty();
     }
+
+    /** Whether the replica has all committed records, and may therefore lead. */
+    public boolean isElectable(int node) {
+        return isr.contains(node) || eligible.contains(node);
+    }
 }

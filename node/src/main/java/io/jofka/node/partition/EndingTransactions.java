@@ -7,8 +7,15 @@ import org.jspecify.annotations.Nullable;
 /** Ended transactions whose marker is not below the high watermark yet: until then, their records are not stable. */
 public final class EndingTransactions {
     private @Nullable TreeMap<Long, EndedTransaction> byMarker;
+    private long markersEnd;
+
+    /** The offset after the newest marker that was added. */
+    long markersEnd() {
+        return markersEnd;
+    }
 
     public void add(EndedTransaction ended) {
+        markersEnd = Math.max(markersEnd, ended.lastOffset() + 1);
         TreeMap<Long, EndedTransaction> all = byMarker == null ? new TreeMap<>() : byMarker;
         byMarker = all;
         all.put(ended.lastOffset(), ended);
@@ -26,6 +33,7 @@ public final class EndingTransactions {
 
     /** Forgets the markers that are truncated from the log. */
     public void truncate(long end) {
+        markersEnd = Math.min(markersEnd, end);
         if (byMarker != null) {
             byMarker.tailMap(end).clear();
         }

@@ -437,7 +437,7 @@ public final class LeaderMachine<T> {
 
     /** Starts one flush at a time; the next one covers everything that arrives meanwhile. */
     private void force(boolean asked, List<LeaderEffect<T>> effects) {
-        if ((asked || rules.forced()) && !forcing && forced < end) {
+        if ((asked || rules.needFlush(forced, end, ending)) && !forcing && forced < end) {
             forcing = true;
             effects.add(new LeaderEffect.Force<>(end));
         }
@@ -481,7 +481,8 @@ public final class LeaderMachine<T> {
 
     private void advance() {
         if (replicas.enough(rules.minInsyncReplicas())) {
-            highWatermark = Math.max(highWatermark, replicas.commonEnd(rules.forced() ? forced : end));
+            long own = rules.needFlush(forced, end, ending) ? forced : end;
+            highWatermark = Math.max(highWatermark, replicas.commonEnd(own));
         }
         long unstable = Math.min(producers.firstOpenTransaction(), ending.firstOffset(highWatermark));
         lastStable = Math.max(lastStable, Math.min(highWatermark, Math.max(logStart, unstable)));

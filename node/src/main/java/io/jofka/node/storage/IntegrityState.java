@@ -17,11 +17,12 @@ final class IntegrityState {
      * @param abortedEntries the number of durable entries in the index of aborted transactions; -1 if unknown
      * @param scrubOffset where the scrubber continues; -1 between two passes
      * @param scrubbedMs when the last pass ended, or the log was created
+     * @param endConfirmed see {@link LogIntegrity#isEndConfirmed}; kept only while the process runs
      */
-    record Stored(long highWatermark, int abortedEntries, long scrubOffset, long scrubbedMs) {
+    record Stored(long highWatermark, int abortedEntries, long scrubOffset, long scrubbedMs, boolean endConfirmed) {
         static final int BYTES = 28;
         /** For the checkpoints of earlier versions. */
-        static final Stored UNKNOWN = new Stored(0, -1, -1, 0);
+        static final Stored UNKNOWN = new Stored(0, -1, -1, 0, false);
 
         void write(ByteBuffer out) {
             out.putLong(highWatermark)
@@ -31,7 +32,7 @@ final class IntegrityState {
         }
 
         static Stored read(ByteBuffer in) {
-            return new Stored(in.getLong(), in.getInt(), in.getLong(), in.getLong());
+            return new Stored(in.getLong(), in.getInt(), in.getLong(), in.getLong(), false);
         }
     }
 
@@ -43,6 +44,7 @@ final class IntegrityState {
     private volatile long scrubEnd;
 
     private volatile long scrubbedMs;
+    private volatile boolean endConfirmed;
     /** Spares the logs that never had damage the search for it. */
     private volatile boolean everDamaged;
 
@@ -65,7 +67,8 @@ final class IntegrityState {
                 Math.min(highWatermark(), log.forced().offset()),
                 log.aborted.durableEntries(),
                 scrubOffset,
-                scrubbedMs);
+                scrubbedMs,
+                endConfirmed);
     }
 
     long highWatermark() {
@@ -81,6 +84,14 @@ final class IntegrityState {
 
     void truncated(long endOffset) {
         highWatermark.accumulateAndGet(endOffset, Math::min);
+    }
+
+    boolean isEndConfirmed() {
+        return endConfirmed;
+    }
+
+    void confirmEnd() {
+        endConfirmed = true;
     }
 
     long purgeBelow() {

@@ -13,6 +13,14 @@ public interface LogIntegrity {
     /** Raises the high watermark; only a truncation lowers it. */
     void committed(long highWatermark);
 
+    /**
+     * Whether the log has been compared with another replica since it was read from the disk. Until then it may lack
+     * records without a trace: a shortened file looks like a torn write if they were newer than the checkpoint.
+     */
+    boolean isEndConfirmed();
+
+    void confirmEnd();
+
     /** Below this offset, compaction has left only the newest record of each key. */
     long compactedTo();
 

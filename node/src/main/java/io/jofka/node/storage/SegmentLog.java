@@ -54,6 +54,9 @@ final class SegmentLog implements Log {
                                 state.damagedAt(), state.forced().offset()),
                 state.cleanedTo());
         internals.integrity.restore(state.integrity(), state.endOffset());
+        if (state.integrity().endConfirmed()) {
+            internals.integrity.confirmEnd();
+        }
         if (state.aborted()) {
             internals.aborted.mayBeOnDisk();
         }

@@ -41,6 +41,16 @@ final class SegmentLogIntegrity implements LogIntegrity {
     }
 
     @Override
+    public boolean isEndConfirmed() {
+        return state.isEndConfirmed();
+    }
+
+    @Override
+    public void confirmEnd() {
+        state.confirmEnd();
+    }
+
+    @Override
     public long compactedTo() {
         return internals.compactedTo();
     }

@@ -18,8 +18,18 @@ public sealed interface TransactionAnswer {
 
     record Listing(List<TransactionRecord.Head> heads) implements TransactionAnswer {}
 
-    /** @param known those that belong to a transaction */
-    record Found(List<Participant> known) implements TransactionAnswer {}
+    /**
+     * @param known those that belong to a transaction which is open or being ended
+     * @param completed those that belong to the newest transaction of their producer, if that is complete
+     */
+    record Found(List<Participant> known, List<Completed> completed) implements TransactionAnswer {
+        public Found(List<Participant> known) {
+            this(known, List.of());
+        }
+    }
+
+    /** A transaction whose end has raised the epoch, so that no later one has the {@code epoch} of its records. */
+    record Completed(Participant participant, short epoch, boolean commit) {}
 
     record Noted() implements TransactionAnswer {}
 }

@@ -149,7 +149,7 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
                                 .flatMap(one -> one.head().stream())
                                 .toList())));
             case TransactionRequest.FindOpen(List<Participant> participants) ->
-                replies.add(done(waiting, new TransactionAnswer.Found(known(participants))));
+                replies.add(done(waiting, new TransactionAnswer.Found(known(participants), completed(participants))));
             default -> decideForId(step, waiting, replies);
         }
     }
@@ -166,6 +166,22 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
         return participants.stream()
                 .filter(one -> open.stream().anyMatch(id -> id.isOpenIn(one)))
                 .toList();
+    }
+
+    private List<TransactionAnswer.Completed> completed(List<Participant> participants) {
+        Map<Long, List<Participant>> asked =
+                participants.stream().collect(Collectors.groupingBy(Participant::producerId));
+        List<TransactionAnswer.Completed> found = new ArrayList<>();
+        for (TransactionalId id : ids.values()) {
+            id.head()
+                    .ifPresent(head -> asked.getOrDefault(head.marker().id(), List.of()).stream()
+                            .filter(one -> id.hasCompletedEpoch() && id.includes(one.partition()))
+                            .forEach(one -> found.add(new TransactionAnswer.Completed(
+                                    one,
+                                    (short) (head.marker().epoch() - 1),
+                                    head.state().isCommit()))));
+        }
+        return found;
     }
 
     private void decideForId(TransactionStep step, Waiting<T> waiting, List<Reply<T>> replies) {

@@ -132,6 +132,15 @@ final class TransactionalId {
         return openProducer().equals(Optional.of(one.producerId())) && includes(one.partition());
     }
 
+    /** Whether the newest transaction is complete, and its markers are the last thing that has raised the epoch. */
+    boolean hasCompletedEpoch() {
+        return head.filter(state -> state.state() == TransactionState.COMPLETE_COMMIT
+                        || state.state() == TransactionState.COMPLETE_ABORT)
+                .filter(state -> state.owner().equals(state.marker())
+                        && state.last().map(ProducerEpoch::fencing).equals(Optional.of(state.marker())))
+                .isPresent();
+    }
+
     boolean includesGroup(String group) {
         Group stored = groups.get(group);
         return stored != null && stored.number() == number();

@@ -37,7 +37,7 @@ class BatchValidationTest {
         return validation.validate(
                 batches,
                 new ProduceOptions(Acks.ALL, 1_000, false),
-                PartitionSettings.of(TopicSettings.of(configs), 86_400_000L),
+                PartitionSettings.of(TopicSettings.of(configs), 86_400_000L, true),
                 NOW);
     }
 
@@ -138,10 +138,10 @@ class BatchValidationTest {
     @Test
     void trustedBatchesObeyTheTopicsRulesToo() {
         PartitionSettings compacted =
-                PartitionSettings.of(TopicSettings.of(Map.of("cleanup.policy", "compact")), 86_400_000L);
+                PartitionSettings.of(TopicSettings.of(Map.of("cleanup.policy", "compact")), 86_400_000L, true);
         ByteBuffer noKey = Batches.keyed(NOW, "a", null);
         assertThat(validation.validate(noKey, TRUSTED, compacted, NOW) instanceof Validated.Bad, is(true));
-        PartitionSettings plain = PartitionSettings.of(TopicSettings.of(Map.of()), 86_400_000L);
+        PartitionSettings plain = PartitionSettings.of(TopicSettings.of(Map.of()), 86_400_000L, true);
         assertThat(
                 validation.validate(Batches.of(NOW + 2 * HOUR, "a"), TRUSTED, plain, NOW) instanceof Validated.Bad,
                 is(true));
@@ -234,7 +234,7 @@ class BatchValidationTest {
                 validation.validate(
                                 ByteBuffer.allocate(0),
                                 TRUSTED,
-                                PartitionSettings.of(TopicSettings.of(Map.of()), 86_400_000L),
+                                PartitionSettings.of(TopicSettings.of(Map.of()), 86_400_000L, true),
                                 NOW)
                         instanceof Validated.Bad,
                 is(true));

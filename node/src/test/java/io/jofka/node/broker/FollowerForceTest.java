@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.api.batch.ControlRecord;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicSettings;
@@ -40,7 +41,7 @@ final class FollowerForceTest {
     }
 
     private FollowerReplica follow(Map<String, String> configs) {
-        followers.follow(P, LED_BY_2, PartitionSettings.of(TopicSettings.of(configs), 86_400_000L));
+        followers.follow(P, LED_BY_2, PartitionSettings.of(TopicSettings.of(configs), 86_400_000L, true));
         return Objects.requireNonNull(followers.get(P));
     }
 
@@ -75,7 +76,7 @@ final class FollowerForceTest {
         append(replica, "a", "b");
         replica.stored().checkpoint();
         assertThat(log(replica).latestSnapshot().orElseThrow().offset(), is(2L));
-        replica.diverged(replica.position().orElseThrow(), new EpochEnd(-1, 0));
+        replica.diverged(replica.position().orElseThrow(), new EpochEnd(-1, 0), false);
         assertThat(log(replica).latestSnapshot().isPresent(), is(false));
     }
 
@@ -88,5 +89,16 @@ final class FollowerForceTest {
         Log again = store.open(P, replica.stored().settings().log());
         assertThat(again.logEndOffset(), is(1L));
         again.close();
+    }
+
+    @Test
+    void markerIsForcedEvenWhereThePageCacheIsEnough() {
+        FollowerReplica replica = follow(Map.of("durability", "replicated"));
+        replica.append(replica.position().orElseThrow(), Batches.transactional(7, (short) 0, 0, 1, List.of("a")), 0, 0);
+        assertThat(ReplicaFetch.with(2, followers).startForces(store).isPresent(), is(false));
+        ControlRecord commit = new ControlRecord(ControlRecord.Outcome.COMMIT, 0);
+        replica.append(replica.position().orElseThrow(), commit.toBatch(1, 0, 7, (short) 0, 1), 0, 0);
+        ReplicaFetch.with(2, followers).startForces(store).orElseThrow().join();
+        assertThat(log(replica).forcedOffset(), is(2L));
     }
 }

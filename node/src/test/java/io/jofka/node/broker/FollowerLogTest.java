@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 final class FollowerLogTest {
     private static final PartitionSettings SETTINGS =
-            PartitionSettings.of(TopicSettings.of(Map.of("durability", "replicated")), 86_400_000L);
+            PartitionSettings.of(TopicSettings.of(Map.of("durability", "replicated")), 86_400_000L, true);
 
     private final BrokerKit kit = new BrokerKit();
     private final List<Throwable> bugs = new ArrayList<>();

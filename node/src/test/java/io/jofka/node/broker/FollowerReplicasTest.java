@@ -28,7 +28,8 @@ final class FollowerReplicasTest {
     private static final TopicPartition P = new TopicPartition(new UUID(9, 9), 0);
     private static final PartitionImage LED_BY_2 =
             new PartitionImage(0, List.of(1, 2), List.of(1, 2), List.of(), 2, 2, 2);
-    private static final PartitionSettings SETTINGS = PartitionSettings.of(TopicSettings.of(Map.of()), 86_400_000L);
+    private static final PartitionSettings SETTINGS =
+            PartitionSettings.of(TopicSettings.of(Map.of()), 86_400_000L, true);
 
     private final BrokerKit kit = new BrokerKit();
     private final SimulatedClock clock = new SimulatedClock();

@@ -187,7 +187,7 @@ class HousekeepingTest {
                 followers.follow(
                         partition,
                         new PartitionImage(0, List.of(1, 2), List.of(1, 2), List.of(), 2, 2, 2),
-                        PartitionSettings.of(TopicSettings.of(Map.of()), 86_400_000L));
+                        PartitionSettings.of(TopicSettings.of(Map.of()), 86_400_000L, true));
                 FollowerReplica replica = Objects.requireNonNull(followers.get(partition));
                 replica.append(replica.position().orElseThrow(), Batches.of(1, "a", "b"), 0, 0);
                 replicas.add(replica);
@@ -218,7 +218,7 @@ class HousekeepingTest {
             followers.follow(
                     partition,
                     new PartitionImage(0, List.of(1, 2), List.of(1, 2), List.of(), 2, 2, 2),
-                    PartitionSettings.of(TopicSettings.of(COMPACTED), 86_400_000L));
+                    PartitionSettings.of(TopicSettings.of(COMPACTED), 86_400_000L, true));
             FollowerReplica replica = Objects.requireNonNull(followers.get(partition));
             Housekeeper housekeeper = new Housekeeper(
                     List::of,

@@ -1,27 +1,35 @@
 package io.jofka.node.broker;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.sim.Seeds;
+import io.jofka.node.storage.DamagedRecords;
 import io.jofka.node.storage.Log;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
+import io.jofka.node.storage.LogIntegrity;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * {@link ReplicaSim} with damaged files: segments are flipped, cut and deleted, and folders disappear, while their nodes
- * lead or follow, run or are stopped. One replica of each partition is spared. Clients read only right records, and in
- * the end all replicas are equal and complete.
+ * {@link ReplicaSim} with the damaged files of {@link FileDamage}, in every second seed with transactions, and in every
+ * fourth with compaction too. Clients read only right records, and in the end all replicas are equal and complete.
  */
 class RepairSim {
     private static final long MS = ReplicaWorld.MS;
@@ -38,33 +46,78 @@ class RepairSim {
 
     @Test
     void damageIsRepairedAndNeverSpreads() {
-        Seeds.of(100, 77, 278, 346)
-                .forEach(seed -> run(new ReplicaWorld(seed, ReplicaWorld.Planted.NOTHING, false, true)));
+        Seeds.of(100, 140, 616).forEach(seed -> run(seed, UnaryOperator.identity()));
     }
 
-    private static void run(ReplicaWorld world) {
-        ReplicaClients clients = new ReplicaClients(world, true);
+    /** Each bug is a method of {@link LogIntegrity} that does nothing, or always answers the same. */
+    @ParameterizedTest
+    @CsvSource({"needsRepair,false,damaged", "isEndConfirmed,true,A1", "restoreAborted,,G1a"})
+    void plantedBugIsFound(String method, @Nullable Boolean answer, String violation) {
+        UnaryOperator<Log> planted = log ->
+                replacing(Log.class, log, "integrity", replacing(LogIntegrity.class, log.integrity(), method, answer));
+        AssertionError found = assertThrows(
+                AssertionError.class, () -> LongStream.rangeClosed(1, 300).forEach(seed -> run(seed, planted)));
+        assertThat(found.getMessage(), containsString(violation));
+    }
+
+    private static <T> T replacing(Class<T> type, T real, String name, @Nullable Object answer) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
+                    try {
+                        return method.getName().equals(name) ? answer : method.invoke(real, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw Objects.requireNonNull(e.getCause());
+                    }
+                }));
+    }
+
+    static void run(long seed, UnaryOperator<Log> logs) {
+        ReplicaWorld world = new ReplicaWorld(seed, ReplicaWorld.Planted.NOTHING, false, true);
+        world.logs = logs;
+        Optional<ReplicaTransactions> transactions =
+                seed % 2 == 0 ? Optional.of(new ReplicaTransactions(world)) : Optional.empty();
+        if (seed % 4 == 0) {
+            world.controller.set("cleanup.policy", "compact");
+            world.controller.set("min.cleanable.dirty.ratio", "0");
+        }
+        ReplicaClients clients = new ReplicaClients(world, transactions.isEmpty());
         ReplicaFaults faults = new ReplicaFaults(world);
-        int spared = world.random.nextInt(world.replicas);
+        FileDamage damage = new FileDamage(world);
         for (int round = 0; round < 10; round++) {
             world.runUntil(world.now + 200 * MS);
-            int partition = world.random.nextInt(world.checks.partitions());
-            if (world.controller.image().topic(ReplicaController.TOPIC).isPresent()) {
-                List<Integer> replicas = world.controller.partition(partition).replicas();
-                int victim = (spared + 1 + world.random.nextInt(world.replicas - 1)) % world.replicas;
-                damage(world, partition, node(world, replicas.get(victim)), node(world, replicas.get(spared)));
-            }
+            damage.strike(world.random.nextInt(world.checks.partitions()));
         }
         faults.end();
         clients.end();
-        // the longest pause between two attempts to repair, and a pass of the scrubber
-        for (int second = 0; second < 15; second++) {
+        transactions.ifPresent(ReplicaTransactions::end);
+        Supplier<String> unsettled = () -> world.checks.unsettled()
+                + transactions.map(ReplicaTransactions::unsettled).orElse("")
+                + unrepaired(world);
+        // a pass of the scrubber has to begin and end, and pauses between attempts to repair are up to 10 s
+        for (int second = 0; second < 3 || (second < 30 && !unsettled.get().isEmpty()); second++) {
             world.runUntil(world.now + 1_000 * MS);
             IntStream.range(0, world.checks.partitions()).forEach(partition -> electIfNobodyCanLead(world, partition));
         }
-        assertThat(world.checks.unsettled(), is(""));
+        assertThat(unsettled.get(), is(""));
         world.hasDamage = false;
         world.checks.verifyLogs();
+        transactions.ifPresent(ReplicaTransactions::verify);
+    }
+
+    private static String unrepaired(ReplicaWorld world) {
+        for (int partition = 0; partition < world.checks.partitions(); partition++) {
+            for (ReplicaNode node : world.nodes.values()) {
+                Log log = node.log(partition);
+                try {
+                    if (log != null) {
+                        log.scan(log.logStartOffset(), _ -> true);
+                    }
+                } catch (DamagedRecords e) {
+                    return "node " + node.id + " is still damaged: " + e.getMessage();
+                }
+            }
+        }
+        return "";
     }
 
     /** What an operator does after the last in-sync replica has resigned. */
@@ -89,48 +142,5 @@ class RepairSim {
 
     private static ReplicaNode node(ReplicaWorld world, int id) {
         return Objects.requireNonNull(world.nodes.get(id));
-    }
-
-    /** Damages records that the spared replica has too. */
-    private static void damage(ReplicaWorld world, int partition, ReplicaNode victim, ReplicaNode spared) {
-        Log log = victim.log(partition);
-        Log copy = spared.log(partition);
-        if (log == null || copy == null || !victim.isServing() || !spared.isServing()) {
-            return;
-        }
-        List<Log.SegmentInfo> segments = log.segments();
-        Log.SegmentInfo segment = segments.get(world.random.nextInt(segments.size()));
-        Path folder = Path.of("/data/log", ReplicaController.id(partition).toString());
-        Path file = folder.resolve("%020d.log".formatted(segment.baseOffset()));
-        long safe = Math.min(copy.integrity().highWatermark(), log.integrity().highWatermark());
-        if (segment.sizeBytes() == 0
-                || segment.endOffset() > safe
-                || !victim.disk().exists(file)
-                || victim.disk().size(file) < segment.sizeBytes()) {
-            return;
-        }
-        var _ = log.force();
-        Objects.requireNonNull(victim.broker()).checkpoint();
-        boolean crashes = world.random.nextBoolean();
-        if (crashes) {
-            victim.kill();
-            world.after((20 + world.random.nextInt(300)) * MS, victim::restart);
-        }
-        // a replica that loses its end needs another one that can lead
-        boolean mayLoseEnd = world.controller.mayLose(victim.id) && spared.logEnd(partition) >= log.logEndOffset();
-        int kind = !crashes || mayLoseEnd || !segment.active() ? world.random.nextInt(4) : 0;
-        try {
-            switch (kind) {
-                case 1 -> victim.disk().cutFile(file, world.random.nextLong(segment.sizeBytes()));
-                case 2 -> victim.disk().deleteIfExists(file);
-                default ->
-                    victim.disk().flipBit(file, world.random.nextLong(segment.sizeBytes()), world.random.nextInt(8));
-            }
-            if (kind == 3 && crashes && mayLoseEnd) {
-                victim.disk().deleteTree(folder);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

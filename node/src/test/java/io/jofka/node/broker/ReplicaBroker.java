@@ -93,7 +93,7 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
                 this);
         directory =
                 LogDirectory.open(identity, Path.of("/data/log"), "cluster", node.disk(), StorageConfig.simulated());
-        store = new ReplicaStore(new DirectoryStore(directory), this::forceSoon);
+        store = new ReplicaStore(new DirectoryStore(directory), this::forceSoon, log -> world.logs.apply(log));
         context = new BrokerContext(
                 identity,
                 BrokerKit.withHighWatermarkWait(HIGH_WATERMARK_WAIT_MS),

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +39,7 @@ final class ReplicaChecks {
         final TreeMap<Long, String> values = new TreeMap<>();
         /** All offsets below are committed. */
         long committed;
-        /** The highest last stable offset of any leader. */
+        /** The highest last stable offset of any settled leader. */
         long stable;
         /** Records below may be deleted. */
         long start;
@@ -48,6 +49,8 @@ final class ReplicaChecks {
         final Map<Integer, PartitionOffsets> served = new HashMap<>();
 
         final Map<Integer, Long> ends = new HashMap<>();
+        /** Nodes that have lost committed records without a trace, until they have them again. */
+        final Set<Integer> shortened = new HashSet<>();
         /** When each node last began to lead. */
         final Map<Integer, Long> ledSinceNanos = new HashMap<>();
     }
@@ -81,6 +84,15 @@ final class ReplicaChecks {
         }
     }
 
+    /** Called when the end of a stopped node's log is cut off so that recovery cannot notice it. */
+    void shortened(int partition, int node) {
+        partitions[partition].shortened.add(node);
+    }
+
+    boolean isShortened(int partition) {
+        return !partitions[partition].shortened.isEmpty();
+    }
+
     private static AssertionError violation(String message) {
         return new AssertionError(message);
     }
@@ -103,6 +115,9 @@ final class ReplicaChecks {
                 }
             }
             long end = node.logEnd(p);
+            if (end >= history.committed && world.hasDamage && current == null && node.hasConfirmedEnd(p)) {
+                history.shortened.remove(id);
+            }
             Long endBefore = history.ends.put(id, end);
             if (end >= 0 && (endBefore == null || end < endBefore)) {
                 checkElectable(p, id);
@@ -114,7 +129,10 @@ final class ReplicaChecks {
             int p, History history, ReplicaNode node, @Nullable PartitionOffsets before, PartitionOffsets current) {
         int epoch = current.leaderEpoch();
         hash = hash * 1_000_003 + node.id * 31L + current.highWatermark() * 7 + current.logEndOffset();
-        history.stable = Math.max(history.stable, current.lastStableOffset());
+        if (node.isSettled(p)) {
+            // before, no lookup is answered, and markers in its producer snapshot may not be committed
+            history.stable = Math.max(history.stable, current.lastStableOffset());
+        }
         if (before == null) {
             history.ledSinceNanos.put(node.id, world.now);
         }
@@ -124,7 +142,7 @@ final class ReplicaChecks {
                 throw violation(
                         "A6 nodes " + other + " and " + node.id + " lead partition " + p + " in epoch " + epoch);
             }
-            if (epoch == world.controller.partition(p).leaderEpoch()) {
+            if (epoch == world.controller.partition(p).leaderEpoch() && !history.shortened.contains(node.id)) {
                 // a node that learns too late that it was the leader acknowledges nothing
                 checkValues(p, history, node);
                 if (current.logStartOffset() < history.deleted) {
@@ -175,7 +193,7 @@ final class ReplicaChecks {
         ReplicaNode node = world.nodes.get(id);
         if (node != null && (state.isr().contains(id) || state.eligible().contains(id))) {
             long end = node.logEnd(p);
-            if (end >= 0 && end < partitions[p].committed) {
+            if (end >= 0 && end < partitions[p].committed && !partitions[p].shortened.contains(id)) {
                 throw violation("A1 node " + id + " is electable for partition " + p + " but ends at " + end
                         + ", below the committed offset " + partitions[p].committed + ": " + state);
             }
@@ -252,7 +270,12 @@ final class ReplicaChecks {
     /** A leader that was replaced without knowing it cannot help reporting old offsets. */
     private boolean wentBack(int partition, PartitionOffsets offsets) {
         History history = partitions[partition];
-        return offsets.leaderEpoch() == world.controller.partition(partition).leaderEpoch()
+        PartitionImage state = world.controller.partition(partition);
+        // without an in-sync follower, a leader that has lost its end serves what it has
+        boolean mayLackEnd =
+                history.shortened.contains(state.leader()) && state.isr().size() == 1;
+        return offsets.leaderEpoch() == state.leaderEpoch()
+                && !mayLackEnd
                 && (offsets.highWatermark() < history.committed || offsets.lastStableOffset() < history.stable);
     }
 

@@ -204,7 +204,7 @@ abstract class ReplicaController {
                 setting.getValue().get(world.random.nextInt(setting.getValue().size())));
     }
 
-    private void set(String key, String value) {
+    final void set(String key, String value) {
         ConfigOp op = new ConfigOp(ConfigOp.Kind.SET, key, value);
         order(new AlterConfigs(List.of(new ConfigChange(true, "t", List.of(op), Optional.empty()))), _ -> {});
     }
@@ -226,6 +226,11 @@ abstract class ReplicaController {
             }
         }
         world.after(REPEAT, this::continueWithoutLostNode);
+    }
+
+    /** Whether no replica can commit records alone. */
+    final boolean hasTwoRequiredReplicas() {
+        return "2".equals(image.topic(TOPIC).orElseThrow().configs().get("min.insync.replicas"));
     }
 
     final boolean isGone(int id) {

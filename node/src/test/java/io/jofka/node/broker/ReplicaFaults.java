@@ -70,7 +70,9 @@ final class ReplicaFaults {
         nodes.forEach(ReplicaNode::resume);
         nodes.forEach(ReplicaNode::restart);
         nodes.forEach(node -> world.controller.drain(node.id, false));
-        world.controller.continueWithoutLostNode();
+        if (!world.hasDamage) {
+            world.controller.continueWithoutLostNode();
+        }
     }
 
     private void next() {

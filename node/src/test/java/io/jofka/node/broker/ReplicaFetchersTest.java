@@ -32,7 +32,7 @@ final class ReplicaFetchersTest {
     private static final UUID TOPIC = new UUID(9, 9);
     private static final int PARTITIONS = 150;
     private static final PartitionSettings SETTINGS =
-            PartitionSettings.of(TopicSettings.of(Map.of("durability", "replicated")), 86_400_000L);
+            PartitionSettings.of(TopicSettings.of(Map.of("durability", "replicated")), 86_400_000L, true);
 
     private final BrokerKit kit = new BrokerKit();
     private final SimulatedClock clock = new SimulatedClock();

@@ -309,6 +309,16 @@ final class ReplicaNode implements Clock {
         return log == null ? -1 : log.logEndOffset();
     }
 
+    boolean isSettled(int partition) {
+        LeaderReplica leader = broker == null ? null : broker.leader(partition);
+        return leader != null && leader.isSettled(leader.offsets());
+    }
+
+    boolean hasConfirmedEnd(int partition) {
+        Log log = log(partition);
+        return log != null && log.integrity().isEndConfirmed();
+    }
+
     /** Called when the node is in sync in a partition. */
     void joinedIsr() {
         if (refilling) {

@@ -18,9 +18,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 
 /** A store whose flushes run when the simulation decides. */
-record ReplicaStore(LogStore inner, FlushQueue forces) implements LogStore {
+record ReplicaStore(LogStore inner, FlushQueue forces, UnaryOperator<Log> logs) implements LogStore {
+    ReplicaStore(LogStore inner, FlushQueue forces) {
+        this(inner, forces, UnaryOperator.identity());
+    }
+
     @Override
     public CompletableFuture<Long> forceSoon(Log log) {
         return forces.forceSoon(log);
@@ -33,7 +38,7 @@ record ReplicaStore(LogStore inner, FlushQueue forces) implements LogStore {
 
     @Override
     public Log open(TopicPartition partition, LogConfig config) {
-        return inner.open(partition, config);
+        return logs.apply(inner.open(partition, config));
     }
 
     @Override

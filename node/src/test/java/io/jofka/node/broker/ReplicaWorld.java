@@ -4,6 +4,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.TransactionAdmission.Answer;
 import io.jofka.node.broker.TransactionAdmission.Producer;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.storage.Log;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** Time, network and nodes of a simulated cluster. Single-threaded; all randomness comes from the seed. */
 final class ReplicaWorld {
@@ -122,6 +124,8 @@ final class ReplicaWorld {
     /** Whether files are damaged, so that brokers scrub and repair. */
     boolean hasDamage;
 
+    /** Wraps the logs that brokers open, in order to plant a bug. */
+    UnaryOperator<Log> logs = UnaryOperator.identity();
     /** Whether compaction may remove a value although no later one has its key. */
     Predicate<String> removable = _ -> false;
 

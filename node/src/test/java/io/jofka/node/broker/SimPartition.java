@@ -97,7 +97,7 @@ final class SimPartition implements LeaderReplica.Context {
             configs.put("retention.bytes", "4096");
         }
         return PartitionSettings.of(
-                TopicSettings.of(configs), BrokerConfig.defaults().producerExpiryMs());
+                TopicSettings.of(configs), BrokerConfig.defaults().producerExpiryMs(), true);
     }
 
     boolean hasRetention() {

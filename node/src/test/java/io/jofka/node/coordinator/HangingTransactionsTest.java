@@ -14,6 +14,7 @@ import io.jofka.node.broker.TransactionMarkers.Marker;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.shard.Outcome;
 import io.jofka.node.transaction.Participant;
+import io.jofka.node.transaction.TransactionAnswer;
 import io.jofka.node.transaction.TransactionAnswer.Found;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,28 +33,35 @@ class HangingTransactionsTest {
     private final List<String> events = new ArrayList<>();
     private Outcome<Found> known = new Outcome.Done<>(new Found(List.of()));
 
+    private final OpenTransactions partitions = new OpenTransactions() {
+        @Override
+        public CompletableFuture<List<OpenTransaction>> inherited() {
+            return idleFor(0);
+        }
+
+        @Override
+        public CompletableFuture<List<OpenTransaction>> idleFor(long ms) {
+            return CompletableFuture.completedFuture(
+                    open.stream().filter(one -> one.idleMs() >= ms).toList());
+        }
+
+        @Override
+        public CompletableFuture<Optional<OpenTransaction>> find(TopicPartition where, long producerId) {
+            return CompletableFuture.completedFuture(
+                    open.stream().filter(one -> one.producerId() == producerId).findFirst());
+        }
+
+        @Override
+        public CompletableFuture<ProduceOutcome> end(OpenTransaction seen, Marker marker, int timeoutMs) {
+            written.add(marker);
+            open.remove(seen);
+            return CompletableFuture.completedFuture(new ProduceOutcome.Appended(9, 9, -1, 0, false));
+        }
+    };
+    private final LostMarkers lost = new LostMarkers(
+            partitions, (_, _) -> CompletableFuture.completedFuture(known), (type, _, _) -> events.add(type));
     private final HangingTransactions hanging = new HangingTransactions(
-            new OpenTransactions() {
-                @Override
-                public CompletableFuture<List<OpenTransaction>> idleFor(long ms) {
-                    return CompletableFuture.completedFuture(
-                            open.stream().filter(one -> one.idleMs() >= ms).toList());
-                }
-
-                @Override
-                public CompletableFuture<Optional<OpenTransaction>> find(TopicPartition where, long producerId) {
-                    return CompletableFuture.completedFuture(open.stream()
-                            .filter(one -> one.producerId() == producerId)
-                            .findFirst());
-                }
-
-                @Override
-                public CompletableFuture<ProduceOutcome> end(OpenTransaction seen, Marker marker, int timeoutMs) {
-                    written.add(marker);
-                    open.remove(seen);
-                    return CompletableFuture.completedFuture(new ProduceOutcome.Appended(9, 9, -1, 0, false));
-                }
-            },
+            partitions,
             (_, _) -> CompletableFuture.completedFuture(known),
             _ -> "orders",
             (type, sentence, details) -> events.add(type + " " + details.get("firstOffset") + ": " + sentence),
@@ -121,5 +129,31 @@ class HangingTransactionsTest {
                 equalTo(List.of(new Marker(PRODUCER, (short) 2, -1, false, 4))));
         assertThat("again", abort(2, 4), instanceOf(ProduceOutcome.Appended.class));
         assertThat(written.size(), is(1));
+    }
+
+    private void complete(int epoch) {
+        known = new Outcome.Done<>(new Found(
+                List.of(),
+                List.of(new TransactionAnswer.Completed(new Participant(PRODUCER, partition), (short) epoch, true))));
+    }
+
+    @Test
+    void lostMarkerIsWrittenAgainOnceTheCoordinatorAnswers() {
+        begin(0);
+        known = new Outcome.Refused<>(Fault.COORDINATOR_NOT_AVAILABLE, "away");
+        lost.look().join();
+        assertThat(written, empty());
+        complete(2);
+        lost.look().join();
+        assertThat(written, contains(new Marker(PRODUCER, (short) 3, -1, true, 4)));
+        assertThat(events, contains("log.repaired"));
+    }
+
+    @Test
+    void outcomeOfAnotherTransactionIsNotApplied() {
+        begin(0);
+        complete(3);
+        lost.look().join();
+        assertThat(written, empty());
     }
 }

@@ -257,4 +257,21 @@ class LeaderTransactionTest {
         leader.append("more", Headers.plain(1), Ack.ALL);
         assertThat(leader.machine.lastStableOffset(), is(3L));
     }
+
+    @Test
+    void markerCountsOnlyOnceItIsFlushedIfItsCoordinatorFlushes() {
+        Leader flushing = new Leader(new LeaderRules(false, 1, false, true));
+        flushing.append("a", Headers.transactional(1, 0, 0, 1), Ack.ALL);
+        flushing.admit(1);
+        assertThat(flushing.done("a").baseOffset(), is(0L));
+        assertThat(flushing.forces, is(0));
+        flushing.mark("commit", 1, 0, Outcome.COMMIT);
+        assertThat(flushing.order, contains("a"));
+        assertThat(flushing.forces, is(1));
+        flushing.forcedTo(2);
+        flushing.append("b", Headers.transactional(1, 0, 1, 1), Ack.ALL);
+        flushing.admit(2);
+        assertThat(flushing.order, contains("a", "commit", "b"));
+        assertThat(flushing.forces, is(1));
+    }
 }

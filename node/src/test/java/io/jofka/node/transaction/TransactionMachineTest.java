@@ -73,10 +73,19 @@ class TransactionMachineTest {
         assertThat(coordinator.ask(find), equalTo(done()));
         coordinator.ask(Transactions.add(first, 0));
         assertThat(coordinator.ask(find), equalTo(done(member)));
-        coordinator.owner(Transactions.end(first, false, true));
+        ProducerEpoch second = coordinator.owner(Transactions.end(first, true, true));
         assertThat(coordinator.ask(find), equalTo(done(member)));
         coordinator.writeMarkers();
-        assertThat(coordinator.ask(find), equalTo(done()));
+        assertThat(
+                coordinator.ask(find),
+                equalTo(new Outcome.Done<>(new TransactionAnswer.Found(
+                        List.of(), List.of(new TransactionAnswer.Completed(member, first.epoch(), true))))));
+        ProducerEpoch third = coordinator.owner(Transactions.end(second, false, true));
+        assertThat("an empty abort says nothing about the partition", coordinator.ask(find), equalTo(done()));
+        coordinator.ask(Transactions.add(third, 0));
+        coordinator.owner(Transactions.end(third, true, false));
+        coordinator.writeMarkers();
+        assertThat("several transactions may share this epoch", coordinator.ask(find), equalTo(done()));
     }
 
     private static Outcome<?> done(Participant... known) {
