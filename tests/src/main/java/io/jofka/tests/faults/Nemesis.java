@@ -33,7 +33,9 @@ final class Nemesis {
 
     private final TopicPolicies policies;
     private final List<String> problems = new ArrayList<>();
+    private final FileDamage files;
     private boolean otherSettings;
+    private boolean hasDamage;
 
     /**
      * @param disks disks of the cluster's nodes; if empty, there are no disk faults, and power failures lose no data
@@ -43,6 +45,7 @@ final class Nemesis {
         this.disks = disks;
         this.topic = topic;
         this.policies = new TopicPolicies(cluster, topic);
+        this.files = new FileDamage(cluster, topic);
     }
 
     /** Describes the faults so far. */
@@ -57,6 +60,7 @@ final class Nemesis {
 
     void carryOut(Plan plan) {
         SplittableRandom random = new SplittableRandom(plan.seed());
+        files.prepare();
         for (Episode episode : plan.episodes()) {
             carryOut(episode, random);
         }
@@ -119,6 +123,13 @@ final class Nemesis {
             case WRITES_FAIL -> breakDisk(node, Trouble.FAILING_WRITES);
             case FORCES_FAIL -> breakDisk(node, Trouble.FAILING_FORCES);
             case INTERRUPTS -> trouble(node, Trouble.INTERRUPTED);
+            case DAMAGE, DAMAGE_STOPPED -> {
+                return step.kind() + " "
+                        + damage(
+                                step.kind() == Plan.Kind.DAMAGE_STOPPED,
+                                random.nextBoolean() ? List.of(node) : List.of(node, other),
+                                random);
+            }
             case SETTINGS -> {
                 otherSettings = true;
                 Map<String, String> settings = TopicPolicies.draw(random);
@@ -130,6 +141,19 @@ final class Nemesis {
                     case CUT, CUT_ONE_WAY, DELAY, LOSE -> "-" + other;
                     default -> "";
                 };
+    }
+
+    /** Only the first node loses metadata: the other controllers need a majority without it. */
+    private List<String> damage(boolean stopped, List<Integer> nodes, SplittableRandom random) {
+        hasDamage = true;
+        if (stopped) {
+            nodes.forEach(random.nextBoolean() ? this::kill : this::stop);
+        }
+        List<String> words = new ArrayList<>();
+        for (int node : nodes) {
+            words.addAll(files.strike(node, stopped && node == nodes.getFirst(), random));
+        }
+        return words;
     }
 
     private List<Integer> reachable() {
@@ -201,6 +225,11 @@ final class Nemesis {
         down.clear();
         dark.clear();
         broken.clear();
+        if (hasDamage) {
+            hasDamage = false;
+            cluster.awaitInSync(topic, REPLICAS);
+            files.awaitRepair();
+        }
         if (otherSettings) {
             otherSettings = false;
             policies.restore(FaultRun.CONFIGS);

@@ -67,7 +67,11 @@ record Plan(long seed, List<Episode> episodes) {
         /** A signal interrupts every other write and flush. */
         INTERRUPTS,
         /** The topic gets other configurations, which are restored at the end of the episode. */
-        SETTINGS;
+        SETTINGS,
+        /** Files of one or two running nodes are changed, shortened or deleted. */
+        DAMAGE,
+        /** The same after SIGKILL or SIGTERM. The nodes are restarted at the end of the episode. */
+        DAMAGE_STOPPED;
 
         /** Whether the fault requires nodes with intercepted disk calls. */
         boolean needsDisks() {
@@ -79,7 +83,7 @@ record Plan(long seed, List<Episode> episodes) {
 
         /** Whether the fault deletes the data of a node. It is then the only one of its episode. */
         boolean takesDataAway() {
-            return this == WIPE;
+            return this == WIPE || this == DAMAGE || this == DAMAGE_STOPPED;
         }
     }
 

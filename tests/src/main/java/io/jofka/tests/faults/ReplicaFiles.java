@@ -31,13 +31,7 @@ final class ReplicaFiles {
 
     /** Waits until all replicas have the same batches. Returns the remaining differences, if any. */
     static List<String> differences(TestCluster cluster, String topic, int partitions) {
-        String id = cluster.node(cluster.ids().getFirst())
-                .api()
-                .get("/topics/" + topic)
-                .orFail()
-                .json()
-                .get("id")
-                .asText();
+        String id = topicId(cluster, topic);
         List<String> found = new ArrayList<>();
         for (int partition = 0; partition < partitions; partition++) {
             String folder = id + "-" + partition;
@@ -46,6 +40,16 @@ final class ReplicaFiles {
             }
         }
         return found;
+    }
+
+    static String topicId(TestCluster cluster, String topic) {
+        return cluster.node(cluster.ids().getFirst())
+                .api()
+                .get("/topics/" + topic)
+                .orFail()
+                .json()
+                .get("id")
+                .asText();
     }
 
     private static long distinct(TestCluster cluster, String folder) {
