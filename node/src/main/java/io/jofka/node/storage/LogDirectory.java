@@ -82,7 +82,7 @@ public final class LogDirectory implements AutoCloseable {
         try {
             createDurably(disk, root);
             lock = disk.lock(root.resolve("lock"));
-            DirectoryMeta meta = DirectoryMeta.claim(disk, root, clusterId, node.random());
+            DirectoryMeta meta = DirectoryMeta.claim(disk, root, clusterId, node);
             DirectoryInventory inventory = DirectoryInventory.take(disk, root);
             FlushPool pool = new FlushPool(config.forceThreads(), "log");
             LogContext context = new LogContext(node, root, disk, config, pool::later);

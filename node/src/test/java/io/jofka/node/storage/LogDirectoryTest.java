@@ -19,7 +19,9 @@ import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.Test;
 
 class LogDirectoryTest {
     private static final Path META = LogKit.ROOT.resolve("meta");
+    private static final Path META_COPY = LogKit.ROOT.resolve("meta.copy");
     private final LogKit kit = new LogKit();
 
     private static LogDirectory open(Disk disk, String clusterId, StorageConfig config) {
@@ -117,10 +120,41 @@ class LogDirectoryTest {
     }
 
     @Test
-    void directoryWithADamagedMetaFileIsRefused() {
+    void directoryWithTwoDamagedMetaFilesIsRefused() {
         kit.open().close();
         kit.disk.flipBit(META, 20, 3);
+        kit.disk.flipBit(META_COPY, 20, 3);
         assertRefused("cluster", containsString("meta is damaged"));
+    }
+
+    @Test
+    void eachMetaFileIsRestoredFromTheOther() throws IOException {
+        LogDirectory first = kit.open();
+        first.close();
+        for (Path file : List.of(META, META_COPY)) {
+            kit.disk.flipBit(file, 20, 3);
+            assertRefused("other", containsString("belongs to cluster cluster"));
+            kit.open().close();
+            kit.disk.deleteIfExists(file);
+            try (LogDirectory again = kit.open()) {
+                assertThat(again.directoryId(), is(first.directoryId()));
+            }
+        }
+        assertThat(kit.events, equalTo(Collections.nCopies(4, "log.repaired")));
+    }
+
+    @Test
+    void directoryOfAnEarlierVersionGetsTheCopyOnceThereIsSpace() throws IOException {
+        kit.disk.createDirectories(LogKit.ROOT);
+        writeMeta(1);
+        kit.disk.lock(LogKit.ROOT.resolve("lock")).close();
+        kit.disk.limitFreeBytes(0);
+        kit.open().close();
+        kit.disk.limitFreeBytes(1 << 20);
+        kit.open().close();
+        assertThat(kit.events, equalTo(List.of()));
+        kit.disk.deleteIfExists(META);
+        assertThat(kit.open().directoryId(), is(new UUID(1, 2)));
     }
 
     @Test
@@ -129,6 +163,7 @@ class LogDirectoryTest {
             append(LogKit.log(ours, SMALL), 0, 1, "whose");
         }
         kit.disk.deleteIfExists(META);
+        kit.disk.deleteIfExists(META_COPY);
         assertRefused("cluster", containsString("contains logs but no file 'meta'"));
     }
 
