@@ -109,13 +109,18 @@ final class AbortedIndex {
         return onDisk;
     }
 
-    /** Adds a transaction. Adding the same one again, after a crash, has no effect. */
-    synchronized void add(AbortedTransaction transaction) {
+    /**
+     * Adds a transaction. A replay may add older ones: those that are known, or have been removed because they are below
+     * the log start offset, have no effect.
+     */
+    synchronized void add(AbortedTransaction transaction, long startOffset) {
         List<AbortedTransaction> all = load();
-        for (int i = all.size() - 1; i >= 0 && all.get(i).lastOffset() >= transaction.lastOffset(); i--) {
-            if (all.get(i).equals(transaction)) {
-                return;
+        int at = firstEndingAtOrAfter(all, transaction.lastOffset());
+        if (at < all.size()) {
+            if (all.get(at).lastOffset() != transaction.lastOffset() && transaction.lastOffset() >= startOffset) {
+                insert(at, transaction);
             }
+            return;
         }
         ByteBuffer entry = encode(transaction).flip();
         nameUnforced |= all.isEmpty();
@@ -127,6 +132,18 @@ final class AbortedIndex {
         all.add(transaction);
         onDisk = true;
         unforced = true;
+    }
+
+    @GuardedBy("this")
+    private void insert(int at, AbortedTransaction transaction) {
+        List<AbortedTransaction> more = new ArrayList<>(load());
+        more.add(at, transaction);
+        try {
+            rewrite(more);
+        } catch (IOException failure) {
+            throw paths.writeFailed("write the aborted-transaction index", failure);
+        }
+        nameUnforced = true;
     }
 
     /** Returns the transactions that overlap {@code [fromOffset, endOffset)}. */

@@ -9,15 +9,14 @@ import static io.jofka.api.batch.BatchFields.LEADER_EPOCH;
 import static io.jofka.api.batch.BatchFields.MAGIC;
 
 import io.jofka.api.batch.BatchFields;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the bytes of a segment. The CRC of a batch does not cover its length, base offset and leader epoch: a wrong
- * length fails the CRC, the offsets must fit between those of the neighboring batches, and the epoch must be the one
- * in the log's epoch table. Not thread-safe.
+ * length fails the CRC, the offsets must agree with the {@link OffsetChecksums} and fit between those of the neighboring
+ * batches, and the epoch must be the one in the log's epoch table. Not thread-safe.
  */
 final class BatchCheck {
     /** So many consecutive headers are no coincidence. */
@@ -26,20 +25,23 @@ final class BatchCheck {
     private final LogInternals log;
     private final Segment segment;
     private final SegmentExtent extent;
-    private final OpenFile file;
+    private final SegmentReader reader;
+    private final OffsetChecksums checksums;
     private final ByteBuffer window;
     private final int readBytes;
     private final ByteBuffer header = ByteBuffer.allocate(HEADER_SIZE);
     private final CRC32C crc = new CRC32C();
     private int windowStart;
     private int windowEnd;
+    private OffsetChecksums.@Nullable Span matched;
 
     /** @param readBytes how much of the window to fill at a time */
-    BatchCheck(SegmentReader reader, ByteBuffer window, int readBytes) {
+    BatchCheck(SegmentReader reader, OffsetChecksums checksums, ByteBuffer window, int readBytes) {
         this.log = reader.log();
         this.segment = reader.segment();
         this.extent = reader.extent();
-        this.file = reader.file();
+        this.reader = reader;
+        this.checksums = checksums;
         this.window = window;
         this.readBytes = Math.min(readBytes, window.capacity());
     }
@@ -57,10 +59,15 @@ final class BatchCheck {
     /**
      * What is wrong with the batch at the position; null if nothing is.
      *
-     * @param expected the offset after the previous batch; offsets may be missing after it
+     * @param expected the offset after the previous batch
      */
     @Nullable
     String flaw(int position, long expected) {
+        return flaw(position, expected, checksums.isComplete());
+    }
+
+    /** @param continues whether the batch must start at the expected offset unless a checksum covers it */
+    private @Nullable String flaw(int position, long expected, boolean continues) {
         if (!load(position, HEADER_SIZE)) {
             return missingBytes();
         }
@@ -72,6 +79,10 @@ final class BatchCheck {
         long base = header.getLong(BASE_OFFSET);
         long last = base + header.getInt(LAST_OFFSET_DELTA);
         if (base < expected || last < base || last >= extent.endOffset()) {
+            return "the offsets of a batch are wrong";
+        }
+        OffsetChecksums.Span span = isMatched(position) ? matched : checksums.at(position);
+        if (span == null ? continues && base > expected : !matches(span)) {
             return "the offsets of a batch are wrong";
         }
         int epoch = log.epochs().epochAt(last);
@@ -90,9 +101,28 @@ final class BatchCheck {
         if ((int) crc.getValue() != header.getInt(BatchFields.CRC)) {
             return "the CRC of a batch is wrong";
         }
-        boolean overlapsNext =
-                base > expected && end < extent.sizeBytes() && load(end, HEADER_SIZE) && overlaps(end, expected, last);
+        boolean overlapsNext = span == null
+                && base > expected
+                && end < extent.sizeBytes()
+                && load(end, HEADER_SIZE)
+                && overlaps(end, expected, last);
         return overlapsNext ? "the offsets of a batch are wrong" : null;
+    }
+
+    private boolean isMatched(int position) {
+        return matched != null && matched.from() <= position && position < matched.to();
+    }
+
+    /** Leaves the window where it is: the span may start before it, or end after it. */
+    private boolean matches(OffsetChecksums.Span span) {
+        if (span.equals(matched)) {
+            return true;
+        }
+        ByteBuffer bytes = loaded(span.from(), span.from() + span.headerBytes());
+        int found = OffsetChecksums.Span.checksumOf(
+                bytes == null ? reader.bytes(span.from(), span.headerBytes()) : bytes, segment.baseOffset());
+        matched = found == span.checksum() ? span : null;
+        return matched != null;
     }
 
     /** A base offset that has risen looks like a gap, but the next batch then starts within or before this one. */
@@ -102,7 +132,7 @@ final class BatchCheck {
     }
 
     private String missingBytes() {
-        return file.isMissing() ? "the file is missing" : "the file is too short";
+        return reader.file().isMissing() ? "the file is missing" : "the file is too short";
     }
 
     /** The damaged bytes that start at a position with this flaw and end at the next valid batch. */
@@ -110,12 +140,27 @@ final class BatchCheck {
         for (int at = position + 1; load(at, HEADER_SIZE); at++) {
             if (window.get(at - windowStart + MAGIC) == CURRENT_MAGIC
                     && window.getLong(at - windowStart) > expected
-                    && flaw(at, expected) == null
+                    && flaw(at, expected, false) == null
+                    && isContinued(at)
                     && isOutermost(at)) {
                 return new SegmentDamage.Bytes(position, at, expected, header.getLong(BASE_OFFSET), flaw);
             }
         }
         return new SegmentDamage.Bytes(position, extent.sizeBytes(), expected, extent.endOffset(), flaw);
+    }
+
+    /** After damage, only what follows the batch that was just checked can show that its offsets have changed too. */
+    private boolean isContinued(int position) {
+        int end = position + BatchFields.sizeAt(header, 0);
+        long next = header.getLong(BASE_OFFSET) + header.getInt(LAST_OFFSET_DELTA) + 1;
+        if (!checksums.isComplete() || isMatched(position) || checksums.at(end) != null) {
+            return true;
+        }
+        return end == extent.sizeBytes()
+                ? next == extent.endOffset()
+                : !load(end, HEADER_SIZE)
+                        || window.get(end - windowStart + MAGIC) != CURRENT_MAGIC
+                        || window.getLong(end - windowStart) == next;
     }
 
     /**
@@ -159,12 +204,8 @@ final class BatchCheck {
             return false;
         }
         window.clear().limit(Math.min(Math.clamp(wanted, readBytes, window.capacity()), extent.sizeBytes() - position));
-        try {
-            windowStart = position;
-            windowEnd = position + file.file().read(window, position);
-        } catch (IOException failure) {
-            throw segment.unread(DirectoryHealth.unreadable(segment + " at position " + position, failure));
-        }
+        windowStart = position;
+        windowEnd = position + reader.read(window, position);
         window.clear();
         return position <= windowEnd - count;
     }

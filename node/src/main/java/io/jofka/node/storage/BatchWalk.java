@@ -45,10 +45,15 @@ final class BatchWalk implements AutoCloseable {
     private long nextOffset;
 
     private BatchWalk(SegmentReader reader, Start start, @Nullable BufferPool pool, int readBytes) {
+        this(reader, reader.index().checksums(), start, pool, readBytes);
+    }
+
+    private BatchWalk(
+            SegmentReader reader, OffsetChecksums checksums, Start start, @Nullable BufferPool pool, int readBytes) {
         this.reader = reader;
         this.pool = pool;
         this.window = pool == null ? ByteBuffer.allocate(readBytes) : pool.take();
-        this.check = new BatchCheck(reader, window, readBytes);
+        this.check = new BatchCheck(reader, checksums, window, readBytes);
         this.header = check.header();
         this.neededFrom = reader.log().startOffset();
         this.position = start.position();
@@ -63,6 +68,18 @@ final class BatchWalk implements AutoCloseable {
     /** Creates a walk for a large part of the segment. */
     static BatchWalk scan(SegmentReader reader, Start start) {
         return new BatchWalk(reader, start, reader.log().context.scans(), Integer.MAX_VALUE);
+    }
+
+    /** Creates a walk of the whole segment, from which its index is built. */
+    static BatchWalk withoutIndex(SegmentReader reader) {
+        OffsetChecksums none = new OffsetChecksums();
+        none.incomplete();
+        return new BatchWalk(
+                reader,
+                none,
+                Start.first(reader.segment()),
+                reader.log().context.scans(),
+                Integer.MAX_VALUE);
     }
 
     /** Creates a walk that reads this many bytes at once into the heap, for {@link #kept}. */

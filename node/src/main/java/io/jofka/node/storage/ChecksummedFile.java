@@ -79,7 +79,7 @@ final class ChecksummedFile {
         disk.forceDirectory(Objects.requireNonNull(path.getParent()));
     }
 
-    private static Path temporary(Path path) {
+    static Path temporary(Path path) {
         return path.resolveSibling(path.getFileName() + LogPaths.TEMPORARY);
     }
 

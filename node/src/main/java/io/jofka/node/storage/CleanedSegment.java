@@ -31,11 +31,29 @@ final class CleanedSegment implements AutoCloseable {
 
     void add(ByteBuffer batch) throws IOException {
         BatchHeader header = BatchHeader.read(batch, batch.position());
-        if (size - index.lastPosition() >= intervalBytes) {
-            index.add((int) (header.baseOffset() - baseOffset), size, maxTimestampMs);
+        index.batch(
+                header.baseOffset() - baseOffset,
+                header.nextOffset() - header.baseOffset(),
+                size,
+                batch.remaining(),
+                maxTimestampMs,
+                intervalBytes);
+        write(batch, header.maxTimestampMs());
+    }
+
+    /** Copies damaged bytes as they are, and zeros for those that the file has lost. */
+    void keep(SegmentReader reader, int from, int to) throws IOException {
+        for (long at = from; at < to; at += BUFFER_BYTES) {
+            write(
+                    reader.bytes((int) at, (int) Math.min(to - at, BUFFER_BYTES))
+                            .clear(),
+                    reader.extent().maxTimestampMs());
         }
+    }
+
+    private void write(ByteBuffer batch, long timestampMs) throws IOException {
         size = Math.addExact(size, batch.remaining());
-        maxTimestampMs = Math.max(maxTimestampMs, header.maxTimestampMs());
+        maxTimestampMs = Math.max(maxTimestampMs, timestampMs);
         if (batch.remaining() > buffer.remaining()) {
             flush();
         }

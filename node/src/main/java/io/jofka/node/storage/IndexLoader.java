@@ -10,11 +10,23 @@ final class IndexLoader {
     private IndexLoader() {}
 
     static SparseIndex load(SegmentReader reader) {
+        SparseIndex index = readOrBuild(reader);
+        if (reader.segment().sizeBytes() != reader.extent().sizeBytes()) {
+            // the segment has grown and was closed since the reader was created
+            index.checksums().incomplete();
+        }
+        return index;
+    }
+
+    private static SparseIndex readOrBuild(SegmentReader reader) {
         Segment segment = reader.segment();
         int intervalBytes = reader.log().config().indexIntervalBytes();
         SegmentExtent extent = reader.extent();
-        if (extent.sizeBytes() <= intervalBytes) {
-            return new SparseIndex();
+        boolean hasEntries = extent.sizeBytes() > intervalBytes;
+        if (!hasEntries && !reader.log().config().compact() && reader.log().compactedTo() == 0) {
+            SparseIndex index = new SparseIndex();
+            index.checksums().incomplete();
+            return index;
         }
         try {
             Optional<SegmentSeal> seal = SegmentSeal.read(segment.paths(), segment.baseOffset(), extent.sizeBytes());
@@ -24,7 +36,7 @@ final class IndexLoader {
         } catch (IOException failure) {
             LOG.log(System.Logger.Level.WARNING, "cannot read the index of " + segment + ", rebuilding it", failure);
         }
-        segment.paths().context().metrics().indexesRebuilt.increment();
+        segment.paths().context().metrics().indexesRebuilt.add(hasEntries ? 1 : 0);
         return build(reader, intervalBytes);
     }
 
@@ -33,15 +45,28 @@ final class IndexLoader {
         Segment segment = reader.segment();
         SparseIndex index = new SparseIndex();
         long maxTimestamp = -1;
-        try (BatchWalk walk =
-                BatchWalk.scan(reader, BatchWalk.Start.first(segment)).ignoringDamage()) {
+        try (BatchWalk walk = BatchWalk.withoutIndex(reader).ignoringDamage()) {
             while (walk.next()) {
-                if (walk.position() - index.lastPosition() >= intervalBytes) {
-                    index.add((int) (walk.baseOffset() - segment.baseOffset()), walk.position(), maxTimestamp);
-                }
+                long base = walk.baseOffset();
+                stopAtDamage(segment, index);
+                index.batch(
+                        base - segment.baseOffset(),
+                        walk.nextOffset() - base,
+                        walk.position(),
+                        walk.end() - walk.position(),
+                        maxTimestamp,
+                        intervalBytes);
                 maxTimestamp = Math.max(maxTimestamp, walk.maxTimestampMs());
             }
         }
+        stopAtDamage(segment, index);
         return index;
+    }
+
+    /** Damaged batches are no gap, and would never match a checksum. */
+    private static void stopAtDamage(Segment segment, SparseIndex index) {
+        if (!segment.damage.ranges().isEmpty()) {
+            index.checksums().incomplete();
+        }
     }
 }

@@ -317,9 +317,13 @@ final class LogAppender {
             int position = piece.position;
             for (int i = piece.from; i < piece.to; i++) {
                 BatchHeader header = headers.get(i);
-                if (position - index.lastPosition() >= config.indexIntervalBytes()) {
-                    index.add((int) (header.baseOffset() - segment.baseOffset()), position, maxTimestamp);
-                }
+                index.batch(
+                        header.baseOffset() - segment.baseOffset(),
+                        header.nextOffset() - header.baseOffset(),
+                        position,
+                        header.sizeBytes(),
+                        maxTimestamp,
+                        config.indexIntervalBytes());
                 position += header.sizeBytes();
                 maxTimestamp = Math.max(maxTimestamp, header.maxTimestampMs());
                 epochs = epochs.with(header.leaderEpoch(), header.baseOffset());

@@ -39,7 +39,7 @@ final class LogCloser {
     private void sealActive() {
         Segment active = log.active();
         SparseIndex index = active.loadedIndex();
-        if (index == null || index.count() == 0) {
+        if (index == null || (index.count() == 0 && index.checksums().isEmpty())) {
             return;
         }
         SegmentSealer.write(log, active);

@@ -278,7 +278,7 @@ final class LogCompaction {
         return swapped ? before - cleaned.sizeBytes() : 0;
     }
 
-    /** Returns true when a batch was removed or rewritten. */
+    /** Returns true when a batch was removed or rewritten, or if only the new file has checksums of all its gaps. */
     private boolean copy(Segment segment, CleanedSegment cleaned, BatchCleaner cleaner) throws IOException {
         boolean[] changed = new boolean[1];
         each(segment, true, walk -> {
@@ -290,7 +290,11 @@ final class LogCompaction {
             }
             return true;
         });
-        return changed[0];
+        SparseIndex index = segment.loadedIndex();
+        return changed[0]
+                || (index != null
+                        && !index.checksums().isComplete()
+                        && !cleaned.index().checksums().isEmpty());
     }
 
     /** Compares by identity on purpose: the cleaner returns the same buffer when it keeps the whole batch. */

@@ -21,6 +21,7 @@ record LogPaths(LogContext context, TopicPartition partition) {
     static final String TEMPORARY = ".tmp";
     static final String START = "start";
     static final String TRUNCATED = "truncated";
+    static final String ACCEPTED = "accepted";
     static final String ABORTED = "aborted";
 
     /** Suffix of a log directory that is being deleted, and of the empty file that a segment deleted on a full disk leaves. */

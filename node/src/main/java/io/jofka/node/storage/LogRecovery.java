@@ -78,7 +78,7 @@ final class LogRecovery {
         OptionalLong startMarker =
                 names.contains(LogPaths.START) ? OffsetMarkers.read(paths, LogPaths.START) : OptionalLong.empty();
         truncated = names.contains(LogPaths.TRUNCATED);
-        long trustedTo = cut.orElse(Long.MAX_VALUE);
+        long trustedTo = cut.orElse(truncated ? 0 : Long.MAX_VALUE);
         known = state == null ? 0 : Math.min(state.forced().offset(), trustedTo);
         checkpointed = known;
         recorded = new RecordedSegments(paths, names, state, checkpointed);
@@ -119,7 +119,19 @@ final class LogRecovery {
             forced = LogInternals.Forced.before(
                     Math.min(known, end), segments.getLast().baseOffset());
         }
+        if (names.contains(LogPaths.ACCEPTED)) {
+            requireEnd(OffsetMarkers.read(paths, LogPaths.ACCEPTED).orElse(0));
+        }
         return build(names, start, trustedTo);
+    }
+
+    /** The acceptance of a loss was interrupted. The offsets below this one must not be used again. */
+    private void requireEnd(long accepted) {
+        long end = segments.getLast().endOffset();
+        if (end < accepted) {
+            known = Math.max(known, accepted);
+            damage(damagedAt < 0 ? end : damagedAt, "flushed records up to offset " + known + " are missing");
+        }
     }
 
     /** Adds the segments before the first file that were not deleted on purpose; if there are any, returns the start. */
@@ -195,17 +207,16 @@ final class LogRecovery {
             if (base != expected && !segments.isEmpty() && !joins(bases, i, base, expected)) {
                 return;
             }
-            long next = i + 1 < bases.size() ? bases.get(i + 1) : -1;
+            // the last file is a closed segment if it ends below the flushed offset, because later ones are missing
+            long next = last(bases, i) ? known - 1 : bases.get(i + 1);
             try (DiskFile file = disk.open(paths.log(base), false)) {
                 long size = file.sizeBytes();
                 if (size > Integer.MAX_VALUE) {
                     damage(base, "segment " + base + " has " + size + " bytes");
                     return;
                 }
-                if (next < 0 || !trusted(base, next, (int) size)) {
-                    if (!scan(bases, i, file, (int) size)) {
-                        return;
-                    }
+                if (!trusted(base, next, (int) size) && !scan(bases, i, file, (int) size)) {
+                    return;
                 }
             }
             expected = segments.getLast().endOffset();
@@ -220,14 +231,16 @@ final class LogRecovery {
      */
     private boolean joins(List<Long> bases, int i, long base, long expected) throws IOException {
         Segment before = segments.getLast();
-        List<RecordedSegments.Entry> lost = base <= known ? recorded.between(expected, base) : List.of();
-        if (!lost.isEmpty()) {
-            lost.forEach(entry -> add(entry, 0));
-            return true;
-        }
-        if (base > expected && base <= known && mayHaveGaps(base - expected) && !recorded.isShortened(before)) {
+        boolean gap = base > expected
+                && recorded.between(expected, base).isEmpty()
+                && mayHaveGaps(base - expected)
+                && !recorded.isShortened(before);
+        long end = gap ? Math.max(expected, recorded.endOf(before, base)) : expected;
+        List<RecordedSegments.Entry> lost = recorded.between(end, base);
+        if (base <= known && (end == base || !lost.isEmpty())) {
             SegmentExtent extent = before.extent();
-            before.extend(new SegmentExtent(extent.sizeBytes(), base, extent.maxTimestampMs()));
+            before.extend(new SegmentExtent(extent.sizeBytes(), end, extent.maxTimestampMs()));
+            lost.forEach(entry -> add(entry, 0));
             return true;
         }
         if (base < expected || expected < known) {
@@ -272,8 +285,8 @@ final class LogRecovery {
      * Whether the segment can only have grown since the checkpoint, so that positions in it are still valid. Compaction
      * rewrites closed segments, which have a seal; truncation can make such a segment the active one and removes its seal.
      */
-    private boolean isUnchangedBefore(List<Long> bases, int i) throws IOException {
-        return last(bases, i) && !truncated && !disk.exists(paths.index(bases.get(i)));
+    private boolean isUnchangedBefore(List<Long> bases, int i, LogInternals.Forced point) throws IOException {
+        return last(bases, i) && !truncated && !recorded.isSealedAfter(point);
     }
 
     /** Reads a segment; returns false if the log ends in it. */
@@ -282,8 +295,8 @@ final class LogRecovery {
         LogInternals.Forced point = state == null ? null : state.forced();
         boolean resumes = point != null
                 && recorded.isInCheckpoint(base)
-                && isUnchangedBefore(bases, i)
                 && point.segmentBase() == base
+                && isUnchangedBefore(bases, i, point)
                 && point.offset() == known
                 && checkpointed == known
                 && point.position() <= size
@@ -320,8 +333,8 @@ final class LogRecovery {
                     knownPosition = scan.position();
                     knownTimestamp = maxTimestamp;
                 }
-                if (index != null && scan.position() - index.lastPosition() >= config.indexIntervalBytes()) {
-                    index.add((int) (scan.batchBaseOffset() - base), scan.position(), maxTimestamp);
+                if (index != null) {
+                    scan.addTo(index, maxTimestamp, config.indexIntervalBytes());
                 }
                 maxTimestamp = Math.max(maxTimestamp, scan.batchMaxTimestampMs());
                 found = found.with(scan.batchEpoch(), scan.batchBaseOffset());
@@ -454,14 +467,17 @@ final class LogRecovery {
             OffsetMarkers.write(paths, LogPaths.TRUNCATED, end);
             log.restoreTruncationMarker(end);
         }
+        log.snapshots.found(
+                ProducerSnapshots.recover(paths, names, state, Math.min(trustedTo, end), end, damagedAt >= 0));
+        if (!log.snapshots.keepCheckpointed(state, start)) {
+            log.aborted.expect(Integer.MAX_VALUE);
+        }
         if (names.contains(LogPaths.ABORTED)) {
             log.aborted.foundAfterCrash();
             if (damagedAt < 0) {
                 log.aborted.cutTo(end);
             }
         }
-        log.snapshots.found(
-                ProducerSnapshots.recover(paths, names, state, Math.min(trustedTo, end), end, damagedAt >= 0));
         return new SegmentLog(log, new RecoveryReport(false, cutBytes, damagedAt, rebuiltIndexes, detail));
     }
 }

@@ -2,7 +2,7 @@ package io.jofka.node.storage;
 
 import java.io.IOException;
 
-/** Reads segments only in order to find their damage. */
+/** Reads segments in order to find their damage, and writes lost seals again. */
 final class LogScrub {
     private LogScrub() {}
 
@@ -38,6 +38,9 @@ final class LogScrub {
                 }
             }
         }
+        if (next == segment.endOffset() && segment != log.active()) {
+            restoreSeal(log, segment);
+        }
         log.context.metrics().scrubbedBytes.add(read);
         if (next >= Math.min(log.endOffset(), log.integrity.scrubEnd())) {
             log.integrity.scrubbed();
@@ -45,6 +48,18 @@ final class LogScrub {
             log.integrity.scrubFrom(next);
         }
         return read;
+    }
+
+    /** Without its seal, later damage to a segment is harder to notice and to repair. */
+    private static void restoreSeal(LogInternals log, Segment segment) {
+        try {
+            if (SegmentSeal.read(log.paths, segment.baseOffset(), segment.sizeBytes())
+                    .isEmpty()) {
+                SegmentSealer.seal(log, segment);
+            }
+        } catch (IOException failure) {
+            throw DirectoryHealth.unreadable("the index of " + segment, failure);
+        }
     }
 
     /** A file that is deleted while it is open stays readable, until it is closed. */

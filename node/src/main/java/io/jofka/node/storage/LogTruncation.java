@@ -93,10 +93,12 @@ final class LogTruncation {
         Segment[] all = log.segments();
         int at = LogInternals.floor(all, offset);
         Segment last = all[at];
-        try (SegmentReader reader = last.sizeBytes() > 0 ? new SegmentReader(log, last) : null) {
+        // the file of a segment without records has bytes if its first batch is damaged
+        try (SegmentReader reader = last.exists ? new SegmentReader(log, last) : null) {
             SparseIndex index = reader == null ? new SparseIndex() : reader.index(true);
-            SegmentExtent extent =
-                    reader == null ? new SegmentExtent(0, last.baseOffset(), -1) : extentAt(reader, index, offset);
+            SegmentExtent extent = reader == null || last.sizeBytes() == 0
+                    ? new SegmentExtent(0, last.baseOffset(), -1)
+                    : extentAt(reader, index, offset);
             long end = extent.endOffset();
             if (end <= log.startOffset()) {
                 restart(end);
@@ -105,7 +107,7 @@ final class LogTruncation {
             writeMarker(end);
 
             Segment shorter = new Segment(log.paths, last.baseOffset(), extent, last.createdMs());
-            shorter.setIndex(index.until(extent.sizeBytes()));
+            shorter.setIndex(reader == null ? index : index.until(extent, reader));
             shorter.exists = last.exists
                     && (reader == null
                             || extent.sizeBytes() > 0

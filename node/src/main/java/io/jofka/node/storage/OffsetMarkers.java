@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 
 /**
- * The two durable markers that a log may have next to its segments, each with one offset: {@code start}, the log start
- * offset, and {@code truncated}, the lowest offset the log was truncated to since the last checkpoint, above which that
- * checkpoint is not trusted.
+ * The durable markers that a log may have next to its segments, each with one offset: {@code start}, the log start
+ * offset; {@code truncated}, the lowest offset the log was truncated to since the last checkpoint, above which that
+ * checkpoint is not trusted; and {@code accepted}, the end of lost records while their placeholder is being written.
  */
 final class OffsetMarkers {
     private static final int KIND = 0x4a464e4f;
@@ -26,6 +26,17 @@ final class OffsetMarkers {
                     ByteBuffer.allocate(8).putLong(offset).flip());
         } catch (IOException failure) {
             throw paths.writeFailed("write the marker '" + name + "'", failure);
+        }
+    }
+
+    static void remove(LogPaths paths, String name) {
+        try {
+            if (paths.context().disk().exists(paths.file(name))) {
+                paths.context().disk().deleteIfExists(paths.file(name));
+                paths.context().disk().forceDirectory(paths.directory());
+            }
+        } catch (IOException failure) {
+            throw paths.writeFailed("remove the marker '" + name + "'", failure);
         }
     }
 

@@ -44,6 +44,26 @@ final class ProducerSnapshots {
         stored = List.copyOf(sorted.subList(Math.max(0, sorted.size() - KEPT), sorted.size()));
     }
 
+    /**
+     * After a crash. A replay restores only the aborted transactions after its snapshot, and the checkpoint counts only
+     * those before the snapshots that it lists. Later snapshots are therefore deleted if one of those can be used.
+     *
+     * @return false if a later one remains, so that the index of aborted transactions has to be checked
+     */
+    synchronized boolean keepCheckpointed(@Nullable LogState state, long startOffset) {
+        List<Long> listed = state == null
+                ? List.of()
+                : state.snapshots().stream().map(Stored::offset).toList();
+        List<Stored> later =
+                stored.stream().filter(one -> !listed.contains(one.offset)).toList();
+        if (stored.stream().noneMatch(one -> one.offset >= startOffset && listed.contains(one.offset))) {
+            return later.isEmpty();
+        }
+        later.forEach(this::delete);
+        stored = stored.stream().filter(one -> listed.contains(one.offset)).toList();
+        return true;
+    }
+
     synchronized void write(StateSnapshot snapshot) {
         byte[] bytes = snapshot.bytes();
         boolean inline = bytes.length <= paths.context().config().inlineSnapshotBytes();

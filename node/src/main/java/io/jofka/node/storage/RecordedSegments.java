@@ -91,6 +91,19 @@ final class RecordedSegments {
         return found;
     }
 
+    /**
+     * Where a compacted segment without a seal ends: as in the checkpoint if it is unchanged, or else at the next segment
+     * that has left a seal or a file.
+     */
+    long endOf(Segment segment, long nextFile) {
+        Long next = sealed().higher(segment.baseOffset());
+        return remembered(segment.baseOffset(), nextFile)
+                .map(Entry::extent)
+                .filter(extent -> extent.sizeBytes() == segment.sizeBytes())
+                .map(SegmentExtent::endOffset)
+                .orElse(next == null ? nextFile : Math.min(next, nextFile));
+    }
+
     /** The segments with offsets from {@code start} on that are missing before the first file. */
     List<Entry> before(long first, long start) throws IOException {
         long deleted = names.stream()
@@ -107,6 +120,16 @@ final class RecordedSegments {
             }
         }
         return List.of();
+    }
+
+    /** Whether the segment of this point has a seal, other than that of a clean stop at or before the point. */
+    boolean isSealedAfter(LogInternals.Forced point) throws IOException {
+        return sealed().contains(point.segmentBase())
+                && seal(point.segmentBase())
+                        .map(Entry::extent)
+                        .filter(extent -> extent.endOffset() < point.offset()
+                                || (extent.endOffset() == point.offset() && extent.sizeBytes() == point.position()))
+                        .isEmpty();
     }
 
     /** Whether a segment was larger once. */

@@ -222,6 +222,11 @@ final class SegmentLog implements Log {
 
     @Override
     public void truncateTo(long offset) {
+        if (internals.damage() != null || offset < internals.endOffset()) {
+            internals.requireWritable();
+            // these offsets get the records of another replica
+            OffsetMarkers.remove(internals.paths, LogPaths.ACCEPTED);
+        }
         new LogTruncation(internals).truncateTo(offset);
     }
 
@@ -251,7 +256,7 @@ final class SegmentLog implements Log {
     @Override
     public void addAborted(AbortedTransaction transaction) {
         internals.requireWritable();
-        internals.aborted.add(transaction);
+        internals.aborted.add(transaction, internals.startOffset());
         internals.markChanged();
     }
 

@@ -97,22 +97,36 @@ final class SegmentLogIntegrity implements LogIntegrity {
     @Override
     public void acceptMissingEnd() {
         missingEnd().ifPresent(range -> {
-            int epoch = Math.max(0, log.latestEpoch());
-            List<Log.AbortedTransaction> aborted = log.abortedIn(range.fromOffset(), range.fromOffset() + 1).stream()
-                    .filter(one -> one.firstOffset() < range.fromOffset())
-                    .toList();
-            log.truncateTo(range.fromOffset());
-            for (Log.AbortedTransaction one : aborted) {
-                append(LostRecords.abortMarker(one, epoch));
-                log.addAborted(one);
+            internals.requireWritable();
+            // after a crash, recovery reports the end as missing again
+            OffsetMarkers.write(internals.paths, LogPaths.ACCEPTED, range.toOffset());
+            try {
+                replaceEnd(range);
+            } catch (StorageFailure failure) {
+                internals.restore(
+                        new LogInternals.Damage(log.logEndOffset(), range.toOffset()), internals.compactedTo());
+                throw failure;
             }
-            if (log.logEndOffset() < range.toOffset()) {
-                // readers have seen these offsets, so other records must not get them
-                append(LostRecords.placeholder(range.toOffset() - 1, epoch));
-            }
-            var _ = log.force();
+            OffsetMarkers.remove(internals.paths, LogPaths.ACCEPTED);
             state.report("log.loss-accepted", "An operator accepted the loss of", range);
         });
+    }
+
+    private void replaceEnd(DamagedRange range) {
+        int epoch = Math.max(0, log.latestEpoch());
+        List<Log.AbortedTransaction> aborted = log.abortedIn(range.fromOffset(), range.fromOffset() + 1).stream()
+                .filter(one -> one.firstOffset() < range.fromOffset())
+                .toList();
+        new LogTruncation(internals).truncateTo(range.fromOffset());
+        for (Log.AbortedTransaction one : aborted) {
+            append(LostRecords.abortMarker(one, epoch));
+            log.addAborted(one);
+        }
+        if (log.logEndOffset() < range.toOffset()) {
+            // readers have seen these offsets, so other records must not get them
+            append(LostRecords.placeholder(range.toOffset() - 1, epoch));
+        }
+        var _ = log.force();
     }
 
     private void append(ByteBuffer batch) {

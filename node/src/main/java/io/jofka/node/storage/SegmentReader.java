@@ -1,5 +1,8 @@
 package io.jofka.node.storage;
 
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
 /**
  * The file and index of a segment, for readers that hold no lock of the log. Every method throws {@link RetiredSegment}
  * if the segment was deleted, truncated or replaced in the meantime. Not thread-safe; must be closed.
@@ -52,10 +55,30 @@ final class SegmentReader implements AutoCloseable {
         return index;
     }
 
+    SparseIndex index() {
+        return index(segment == log.active());
+    }
+
     /** The start of a walk that reaches the offset. */
     BatchWalk.Start before(long offset) {
-        SparseIndex index = index(segment == log.active());
+        SparseIndex index = index();
         return BatchWalk.Start.at(segment, index, index.floorOffset(offset - segment.baseOffset()));
+    }
+
+    /** Reads unchecked bytes, as many as the file has. */
+    int read(ByteBuffer target, int position) {
+        try {
+            return file.file().read(target, position);
+        } catch (IOException failure) {
+            throw segment.unread(DirectoryHealth.unreadable(segment + " at position " + position, failure));
+        }
+    }
+
+    /** Like {@link #read}, into a new buffer. */
+    ByteBuffer bytes(int position, int count) {
+        ByteBuffer bytes = ByteBuffer.allocate(count);
+        var _ = read(bytes, position);
+        return bytes.flip();
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class SegmentRepair implements RangeCopy.Target {
     private final LogInternals log;
-    private final Segment segment;
     private final BooleanSupplier stopping;
     private final RangeCopy copy;
     private final int truncations;
@@ -29,6 +29,10 @@ final class SegmentRepair implements RangeCopy.Target {
     /** The aborted transactions whose markers belong into the rest of the range that is being copied. */
     private final Deque<Log.AbortedTransaction> markers = new ArrayDeque<>();
 
+    /** Damaged ranges with some of these offsets stay as they are. */
+    private List<SegmentDamage.Offsets> kept = List.of();
+
+    private Segment segment;
     private boolean acceptsLoss;
 
     SegmentRepair(LogInternals log, Segment segment, List<LogIntegrity.Source> sources, BooleanSupplier stopping) {
@@ -51,6 +55,7 @@ final class SegmentRepair implements RangeCopy.Target {
             if (unavailable.isEmpty() && rewrite()) {
                 reportRepair();
             } else {
+                repairOtherRanges();
                 reportFailure();
             }
             return unavailable.stream().map(this::range).toList();
@@ -58,6 +63,37 @@ final class SegmentRepair implements RangeCopy.Target {
             return log.integrity.ranges(segment);
         } catch (IOException failure) {
             throw log.paths.writeFailed("repair the log", failure);
+        }
+    }
+
+    /** Not with checksums of offsets: batches that fail one would pass for valid in the new file. */
+    private void repairOtherRanges() throws IOException {
+        kept = List.copyOf(unavailable);
+        acceptsLoss = false;
+        List<DamagedRange> others = log.integrity.ranges(segment).stream()
+                .filter(range -> !isKept(range.fromOffset(), range.toOffset()))
+                .toList();
+        if (kept.isEmpty() || others.isEmpty() || hasOffsetChecksums()) {
+            return;
+        }
+        if (rewrite()) {
+            others.forEach(range -> log.integrity.report("log.repaired", "A log has been repaired at", range));
+            SegmentDamage before = segment.damage;
+            Segment[] all = log.segments();
+            segment = all[LogInternals.floor(all, segment.baseOffset())];
+            segment.damage.notRepaired(before.unavailable(), before.isLost());
+            LogScrub.inspect(log, segment);
+        }
+        unavailable.sort(Comparator.comparingLong(SegmentDamage.Offsets::from));
+    }
+
+    private boolean isKept(long from, long to) {
+        return kept.stream().anyMatch(offsets -> offsets.from() < to && from < offsets.to());
+    }
+
+    private boolean hasOffsetChecksums() {
+        try (SegmentReader reader = new SegmentReader(log, segment)) {
+            return !reader.index().checksums().isEmpty();
         }
     }
 
@@ -108,7 +144,12 @@ final class SegmentRepair implements RangeCopy.Target {
                 }
                 more = walk.next();
                 if (walk.position() > position) {
-                    copyRange(new SegmentDamage.Offsets(offset, more ? walk.baseOffset() : walk.nextOffset()));
+                    long end = more ? walk.baseOffset() : walk.nextOffset();
+                    if (!isKept(offset, end)) {
+                        copyRange(new SegmentDamage.Offsets(offset, end));
+                    } else if (output != null) {
+                        output.keep(reader, position, walk.position());
+                    }
                 }
                 if (more && output != null) {
                     write(walk.load());

@@ -41,14 +41,22 @@ record SegmentSeal(
 
     private ByteBuffer content() {
         int entries = index.count();
-        ByteBuffer content =
-                ByteBuffer.allocate(8 + 8 + 4 + 8 + epochs.sizeBytes() + 4 + entries * SparseIndex.ENTRY_BYTES);
+        ByteBuffer content = ByteBuffer.allocate(8
+                + 8
+                + 4
+                + 8
+                + epochs.sizeBytes()
+                + 4
+                + entries * SparseIndex.ENTRY_BYTES
+                + index.checksums().sizeBytes());
         content.putLong(baseOffset).putLong(endOffset).putInt(sizeBytes).putLong(maxTimestampMs);
         epochs.write(content);
         content.putInt(entries);
         for (int i = 0; i < entries; i++) {
             content.putInt(index.relativeOffset(i)).putInt(index.position(i)).putLong(index.maxTimestampBefore(i));
         }
+        // last, where earlier versions do not read
+        index.checksums().write(content);
         return content.flip();
     }
 
@@ -59,8 +67,16 @@ record SegmentSeal(
 
     /** Reads the latest seal of a segment, whatever the current size of its file. */
     static Optional<SegmentSeal> readAny(LogPaths paths, long baseOffset) throws IOException {
-        Optional<ByteBuffer> content =
-                ChecksummedFile.read(paths.context().disk(), paths.index(baseOffset), KIND, VERSION);
+        return readFile(paths, baseOffset, paths.index(baseOffset));
+    }
+
+    /** Reads what {@link #prepare} has written. */
+    static Optional<SegmentSeal> readPrepared(LogPaths paths, long baseOffset) throws IOException {
+        return readFile(paths, baseOffset, ChecksummedFile.temporary(paths.index(baseOffset)));
+    }
+
+    private static Optional<SegmentSeal> readFile(LogPaths paths, long baseOffset, Path file) throws IOException {
+        Optional<ByteBuffer> content = ChecksummedFile.read(paths.context().disk(), file, KIND, VERSION);
         if (content.isEmpty()) {
             return Optional.empty();
         }
@@ -79,6 +95,7 @@ record SegmentSeal(
         for (int i = 0; i < entries; i++) {
             index.add(in.getInt(), in.getInt(), in.getLong());
         }
+        index.checksums().read(in);
         return Optional.of(new SegmentSeal(base, end, size, maxTimestamp, epochs, index));
     }
 

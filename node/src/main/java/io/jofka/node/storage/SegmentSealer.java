@@ -30,7 +30,7 @@ final class SegmentSealer {
     static void write(LogInternals log, Segment segment) {
         SparseIndex index;
         try (SegmentReader reader = new SegmentReader(log, segment)) {
-            index = reader.index(segment == log.active());
+            index = reader.index();
         }
         SegmentExtent extent = segment.extent();
         SegmentSeal seal = new SegmentSeal(

@@ -20,12 +20,34 @@ final class SparseIndex {
     private long[] timestamps = NO_LONGS;
     private volatile int count;
 
+    private final OffsetChecksums checksums;
+
+    SparseIndex() {
+        this(new OffsetChecksums());
+    }
+
+    private SparseIndex(OffsetChecksums checksums) {
+        this.checksums = checksums;
+    }
+
+    OffsetChecksums checksums() {
+        return checksums;
+    }
+
     int count() {
         return count;
     }
 
     int memoryBytes() {
-        return 80 + offsets.length * ENTRY_BYTES;
+        return 112 + offsets.length * ENTRY_BYTES + checksums.sizeBytes();
+    }
+
+    /** Notes the next batch of the segment; it gets an entry if the last one is at least the interval before it. */
+    void batch(long relativeOffset, long offsets, int position, int sizeBytes, long maxTimestampBefore, int interval) {
+        if (position - lastPosition() >= interval) {
+            add((int) relativeOffset, position, maxTimestampBefore);
+        }
+        checksums.add(relativeOffset, relativeOffset + offsets, position, sizeBytes);
     }
 
     void add(int relativeOffset, int position, long maxTimestampBefore) {
@@ -64,7 +86,7 @@ final class SparseIndex {
     }
 
     /** Position of the last indexed batch, 0 if there is none. */
-    int lastPosition() {
+    private int lastPosition() {
         int entries = count;
         return entries == 0 ? 0 : positions[entries - 1];
     }
@@ -114,10 +136,10 @@ final class SparseIndex {
         return high;
     }
 
-    /** The entries of batches that start before {@code position}. */
-    SparseIndex until(int position) {
-        int kept = floorPosition(position - 1L) + 1;
-        SparseIndex copy = new SparseIndex();
+    /** The index that remains when the reader's segment is truncated to the extent. */
+    SparseIndex until(SegmentExtent extent, SegmentReader reader) {
+        int kept = floorPosition(extent.sizeBytes() - 1L) + 1;
+        SparseIndex copy = new SparseIndex(checksums.until(extent, reader));
         copy.offsets = Arrays.copyOf(offsets, kept);
         copy.positions = Arrays.copyOf(positions, kept);
         copy.timestamps = Arrays.copyOf(timestamps, kept);

@@ -3,7 +3,9 @@ package io.jofka.node.storage;
 import io.jofka.node.common.Disk;
 import io.jofka.node.common.DiskFile;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Completes or reverts a compaction that was interrupted by a crash. A {@code .cleaned} file is incomplete and is
@@ -29,31 +31,35 @@ final class SwapRecovery {
     /** Finishes the compaction and returns the file names in the log's directory afterwards. */
     List<String> finish() throws IOException {
         List<String> names = disk.list(paths.directory());
-        boolean changed = false;
+        List<SegmentSeal> swaps = new ArrayList<>();
+        for (String name : names) {
+            if (name.endsWith(LogPaths.SWAP) && name.length() == 41 + LogPaths.SWAP.length()) {
+                long base = LogPaths.offsetOf(name.substring(0, 21), "-");
+                long end = LogPaths.offsetOf(name.substring(21), LogPaths.SWAP);
+                if (base >= 0 && end > base) {
+                    Optional<SegmentSeal> prepared =
+                            SegmentSeal.readPrepared(paths, base).filter(seal -> seal.endOffset() == end);
+                    swaps.add(prepared.isPresent() ? prepared.get() : sealOf(name, base, end));
+                }
+            }
+        }
+        boolean changed = !swaps.isEmpty();
         for (String name : names) {
             if (name.endsWith(LogPaths.CLEANED) || name.endsWith(LogPaths.TEMPORARY)) {
                 disk.deleteIfExists(paths.file(name));
                 changed = true;
             }
         }
-        for (String name : names) {
-            if (name.endsWith(LogPaths.SWAP) && name.length() == 41 + LogPaths.SWAP.length()) {
-                long base = LogPaths.offsetOf(name.substring(0, 21), "-");
-                long end = LogPaths.offsetOf(name.substring(21), LogPaths.SWAP);
-                if (base >= 0 && end > base) {
-                    SegmentSeal seal = sealOf(name, base, end);
-                    removeOld(paths, seal, names);
-                    // the disk may be full until the old segments are removed
-                    seal.prepare(paths);
-                    putInPlace(paths, name, seal);
-                    changed = true;
-                }
-            }
+        for (SegmentSeal seal : swaps) {
+            removeOld(paths, seal, names);
+            // the disk may be full until the old segments are removed
+            seal.prepare(paths);
+            putInPlace(paths, swapName(seal.baseOffset(), seal.endOffset()), seal);
         }
         return changed ? disk.list(paths.directory()) : names;
     }
 
-    /** Builds the seal of a swap file. The file was flushed before it got its name, so any invalid bytes are damage. */
+    /** Builds the seal of a swap file. The file was flushed before it got its name, so invalid bytes are damage, which a read finds. */
     private SegmentSeal sealOf(String name, long base, long end) throws IOException {
         SparseIndex index = new SparseIndex();
         EpochTable epochs = EpochTable.EMPTY;
@@ -62,15 +68,12 @@ final class SwapRecovery {
             int size = Math.toIntExact(file.sizeBytes());
             try (TailScan scan = TailScan.of(paths.context(), file, new TailScan.Bounds(base, size, end))) {
                 while (scan.next()) {
-                    if (scan.position() - index.lastPosition() >= indexIntervalBytes) {
-                        index.add((int) (scan.batchBaseOffset() - base), scan.position(), maxTimestamp);
-                    }
+                    scan.addTo(index, maxTimestamp, indexIntervalBytes);
                     maxTimestamp = Math.max(maxTimestamp, scan.batchMaxTimestampMs());
                     epochs = epochs.with(scan.batchEpoch(), scan.batchBaseOffset());
                 }
                 if (scan.position() != size) {
-                    throw DirectoryHealth.damaged("the compacted segment " + name + " of " + paths.partition()
-                            + " is damaged at position " + scan.position());
+                    index.checksums().incomplete();
                 }
             }
             return new SegmentSeal(base, end, size, maxTimestamp, epochs, index);

@@ -167,6 +167,12 @@ final class TailScan implements AutoCloseable {
         return position + batchSize;
     }
 
+    /** Adds the current batch to the index of the segment. */
+    void addTo(SparseIndex index, long maxTimestampBefore, int intervalBytes) {
+        long base = batchBaseOffset();
+        index.batch(base - baseOffset, nextOffset - base, position, batchSize, maxTimestampBefore, intervalBytes);
+    }
+
     long batchBaseOffset() {
         return buffer.getLong((int) (position - windowStart));
     }

@@ -1,44 +1,35 @@
 package io.jofka.node.storage;
 
 import static org.hamcrest.MatcherAssert.assertThat;
-import static org.hamcrest.Matchers.empty;
-import static org.hamcrest.Matchers.greaterThan;
+import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.is;
-import static org.hamcrest.Matchers.lessThanOrEqualTo;
 
-import io.jofka.api.batch.BatchReader;
-import io.jofka.api.batch.BatchSequence;
-import io.jofka.api.batch.InflationLimits;
-import io.jofka.node.common.DiskFile;
+import io.jofka.api.batch.BatchFields;
 import io.jofka.node.sim.Seeds;
-import io.jofka.node.sim.SimulatedDisk;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Optional;
-import java.util.SplittableRandom;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Three replicas of a log whose files are flipped, zeroed, cut and deleted while they run or are stopped. Readers get
- * the right records or an error, and the replicas repair each other. In every fourth history, one batch is destroyed
- * on all replicas: exactly its offsets are reported and, once that is accepted, left out.
+ * Three replicas of a log, compacted or not and with or without transactions. Files of every kind are flipped, zeroed,
+ * cut and deleted while they run, after a clean stop and after a kill. No reader gets a changed or aborted record, misses
+ * one or gets a deleted key back, and the replicas repair each other until they are equal. In every fourth history, one
+ * batch is destroyed on all replicas: exactly its offsets are reported and, once that is accepted, left out.
  */
 class DamageSim {
-    private static final LogConfig CONFIG = new LogConfig(
-            2048, Long.MAX_VALUE, 256, -1, -1, true, false, 86_400_000, 0, Long.MAX_VALUE, 0.5, 86_400_000);
-
     /** Referenced here, since the logging framework holds loggers only weakly. */
     private static final Logger QUIET = Logger.getLogger("io.jofka.node.storage");
 
@@ -54,257 +45,103 @@ class DamageSim {
 
     @Test
     void replicasRepairEachOther() {
-        Seeds.of(300).forEach(seed -> {
-            try {
-                new History(seed).run(seed % 4 == 0);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+        Seeds seeds = Seeds.of(300, 436, 592, 900, 977, 1342);
+        Set<String> damaged = new TreeSet<>();
+        seeds.forEach(seed -> {
+            DamageHistory history = new DamageHistory(seed, UnaryOperator.identity());
+            history.run();
+            history.trace.stream()
+                    .map(line -> line.split(" ", 3))
+                    .filter(words -> words.length == 3)
+                    .forEach(words -> damaged.add(words[1]));
         });
-    }
-
-    /** A batch in a file. */
-    private record Place(Path file, long segmentBase, int position, int size, long offset, long endOffset) {}
-
-    private static final class Replica {
-        final LogKit kit = new LogKit();
-        LogDirectory directory = kit.open();
-        Log log = LogKit.log(directory, CONFIG);
-
-        void open() {
-            directory = kit.open();
-            log = LogKit.log(directory, CONFIG);
-        }
-
-        List<Place> places() {
-            List<Place> places = new ArrayList<>();
-            for (Log.SegmentInfo segment : log.segments()) {
-                int[] position = {0};
-                log.scan(segment.baseOffset(), header -> {
-                    boolean inside = header.baseOffset() < segment.endOffset();
-                    if (inside) {
-                        places.add(new Place(
-                                LogKit.segment(segment.baseOffset()),
-                                segment.baseOffset(),
-                                position[0],
-                                header.sizeBytes(),
-                                header.baseOffset(),
-                                header.nextOffset()));
-                        position[0] += header.sizeBytes();
-                    }
-                    return inside;
-                });
-            }
-            return places;
+        if (seeds.isComplete()) {
+            List.of(
+                            ".log",
+                            ".index",
+                            ".snapshot",
+                            ".cleaned",
+                            ".swap",
+                            ".index.tmp",
+                            "aborted",
+                            "start",
+                            "truncated",
+                            "checkpoint",
+                            "clean",
+                            "meta",
+                            "meta.copy")
+                    .forEach(kind -> assertThat(damaged, hasItem(kind)));
         }
     }
 
-    private static final class History {
-        private final SplittableRandom random;
-        private final List<Replica> replicas = List.of(new Replica(), new Replica(), new Replica());
-        private final NavigableMap<Long, String> written = new TreeMap<>();
-        private long end;
-        private int epoch;
+    /** A fault in one method of {@link LogIntegrity}, and the invariant that it breaks. */
+    enum Bug {
+        COPY_HAS_A_WRONG_BASE_OFFSET("copy", "changed record"),
+        COPY_LACKS_ITS_FIRST_BATCH("copy", "skipped record"),
+        ABORTED_INDEX_IS_NOT_RESTORED("restoreAborted", "aborted record"),
+        TOMBSTONES_DO_NOT_WAIT_FOR_OTHER_REPLICAS("purgeOnlyBelow", "deleted key is back"),
+        REPAIR_DOES_NOTHING("repair", "replicas differ"),
+        COPY_OVERSTATES_THE_DAMAGE("copy", "another range is reported");
 
-        History(long seed) {
-            this.random = new SplittableRandom(seed);
+        private final String method;
+        private final String finding;
+
+        Bug(String method, String finding) {
+            this.method = method;
+            this.finding = finding;
         }
 
-        void run(boolean losesRecords) throws IOException {
-            for (int round = 0; round < 4; round++) {
-                append(10 + random.nextInt(30));
-                // each batch stays intact on the replica that is spared in its part of the log
-                long border = random.nextLong(end);
-                int spared = random.nextInt(3);
-                for (int i = 0; i < 3; i++) {
-                    damage(replicas.get(i), i == spared ? border : 0, i == (spared + 1) % 3 ? border : end);
-                }
-                append(random.nextInt(5));
-                replicas.forEach(this::readWhatIsReadable);
-                heal();
-            }
-            if (losesRecords) {
-                loseOneBatch();
-            }
-            for (Replica replica : replicas) {
-                replica.kit.disk.kill();
-                replica.open();
-                assertThat(readWhatIsReadable(replica), is(written));
-            }
+        LogIntegrity plant(LogIntegrity real) {
+            return (LogIntegrity) Proxy.newProxyInstance(
+                    LogIntegrity.class.getClassLoader(),
+                    new Class<?>[] {LogIntegrity.class},
+                    (_, called, arguments) -> {
+                        try {
+                            return called.getName().equals(method)
+                                    ? instead(real, arguments)
+                                    : called.invoke(real, arguments);
+                        } catch (InvocationTargetException e) {
+                            throw e.getCause();
+                        }
+                    });
         }
 
-        private void append(int batches) {
-            for (int i = 0; i < batches; i++) {
-                epoch += random.nextInt(10) == 0 ? 1 : 0;
-                String[] values = new String[1 + random.nextInt(3)];
-                for (int k = 0; k < values.length; k++) {
-                    values[k] = (end + k) + "x".repeat(random.nextInt(120));
-                    written.put(end + k, values[k]);
-                }
-                replicas.forEach(replica -> LogKit.append(replica.log, LogKit.batch(end, epoch, 1, values)));
-                end += values.length;
-            }
-            replicas.forEach(replica -> replica.log.force());
+        private @Nullable Object instead(LogIntegrity real, Object[] arguments) {
+            return switch (this) {
+                case ABORTED_INDEX_IS_NOT_RESTORED, TOMBSTONES_DO_NOT_WAIT_FOR_OTHER_REPLICAS -> null;
+                case REPAIR_DOES_NOTHING -> List.of();
+                default -> spoiled(real.copy((Long) arguments[0]));
+            };
         }
 
-        /** Damages one or two files, only within the offsets. */
-        private void damage(Replica replica, long from, long to) throws IOException {
-            List<Place> all = replica.places();
-            int stop = random.nextInt(3);
-            replica.directory.checkpoint();
-            if (stop == 1) {
-                replica.directory.close();
-            } else if (stop == 2) {
-                replica.kit.disk.kill();
+        private LogIntegrity.Copy spoiled(LogIntegrity.Copy copy) {
+            ByteBuffer batches = copy.batches();
+            if (!batches.hasRemaining()) {
+                long later = this == COPY_OVERSTATES_THE_DAMAGE ? Long.MAX_VALUE : copy.availableFrom();
+                return new LogIntegrity.Copy(batches, later, copy.logStartOffset(), 0, List.of());
             }
-            long active = all.getLast().segmentBase();
-            // recovery treats damage at the very end as a missing end, which replication repairs
-            List<Place> allowed = all.stream()
-                    .filter(place -> place.offset() >= from
-                            && place.endOffset() <= to
-                            && (stop != 2 || place.segmentBase() != active))
-                    .toList();
-            long previous = -1;
-            for (int i = 0; i < 2 && !allowed.isEmpty(); i++) {
-                Place place = allowed.get(random.nextInt(allowed.size()));
-                List<Place> segment = all.stream()
-                        .filter(other -> other.segmentBase() == place.segmentBase())
-                        .toList();
-                if (place.segmentBase() != previous) {
-                    damage(
-                            replica.kit.disk,
-                            place,
-                            allowed.contains(segment.getFirst()),
-                            allowed.contains(segment.getLast()));
-                }
-                previous = place.segmentBase();
+            int size = BatchFields.sizeAt(batches, 0);
+            if (this == COPY_LACKS_ITS_FIRST_BATCH && size < batches.limit()) {
+                batches.position(size);
+            } else if (this == COPY_HAS_A_WRONG_BASE_OFFSET && batches.getLong(0) > copy.availableFrom()) {
+                batches.putLong(0, copy.availableFrom());
             }
-            if (stop != 0) {
-                replica.open();
-                assertThat(replica.log.recovery().detail(), replica.log.logEndOffset(), is(end));
-            }
+            return copy;
         }
+    }
 
-        private void damage(SimulatedDisk disk, Place place, boolean mayLoseStart, boolean mayLoseEnd)
-                throws IOException {
-            int kind = random.nextInt(5);
-            if (kind == 0 && mayLoseStart && mayLoseEnd) {
-                disk.deleteIfExists(place.file());
-            } else if (kind == 1 && mayLoseEnd) {
-                disk.cutFile(
-                        place.file(), place.position() + (random.nextBoolean() ? 0 : random.nextInt(place.size())));
-            } else if (kind == 2) {
-                int from = random.nextInt(place.size());
-                try (DiskFile file = disk.open(place.file(), false)) {
-                    file.write(new ByteBuffer[] {ByteBuffer.allocate(place.size() - from)}, place.position() + from);
-                }
-            } else {
-                flip(disk, place);
-            }
-            if (random.nextInt(4) == 0) {
-                disk.deleteIfExists(LogKit.index(place.segmentBase()));
-            }
-        }
+    @ParameterizedTest
+    @EnumSource
+    void plantedBugIsFound(Bug bug) {
+        assertThat(LongStream.rangeClosed(1, 1000).anyMatch(seed -> finds(seed, bug)), is(true));
+    }
 
-        /** The fields outside of the CRC are hit often. */
-        private void flip(SimulatedDisk disk, Place place) {
-            disk.flipBit(
-                    place.file(),
-                    place.position() + random.nextInt(random.nextBoolean() ? 27 : place.size()),
-                    random.nextInt(8));
-        }
-
-        /** Every record is either returned unchanged or within a range that is reported as damaged. */
-        private Map<Long, String> readWhatIsReadable(Replica replica) {
-            Map<Long, String> found = new TreeMap<>();
-            long offset = 0;
-            while (offset < end) {
-                int maxBytes = 1 + random.nextInt(1500);
-                try (LogSlice slice = random.nextBoolean()
-                        ? replica.log.read(offset, maxBytes, end, true)
-                        : replica.log.load(offset, maxBytes, end, Integer.MAX_VALUE)) {
-                    Map<Long, String> part = new TreeMap<>();
-                    for (BatchReader batch : BatchSequence.of(slice.toBuffer(), InflationLimits.defaults())) {
-                        batch.forEach(record -> part.put(record.offset(), LogKit.text(record.value())));
-                    }
-                    assertThat(slice.nextOffset(), greaterThan(offset));
-                    assertThat(part, is(written.subMap(offset, slice.nextOffset())));
-                    found.putAll(part);
-                    offset = slice.nextOffset();
-                } catch (DamagedRecords damaged) {
-                    assertThat(damaged.range().fromOffset(), lessThanOrEqualTo(offset));
-                    assertThat(damaged.range().toOffset(), greaterThan(offset));
-                    offset = damaged.range().toOffset();
-                }
-            }
-            return found;
-        }
-
-        private void scrub(Replica replica) {
-            replica.log.integrity().startScrub();
-            while (replica.log.integrity().isScrubbing()) {
-                var _ = replica.log.integrity().scrub(1 + random.nextInt(3000));
-            }
-        }
-
-        private List<DamagedRange> repair(Replica replica, boolean acceptLoss) {
-            List<LogIntegrity.Source> others = replicas.stream()
-                    .filter(other -> !other.equals(replica))
-                    .<LogIntegrity.Source>map(
-                            other -> offset -> Optional.of(other.log.integrity().copy(offset)))
-                    .toList();
-            return replica.log.integrity().repair(others, acceptLoss, () -> false);
-        }
-
-        private void heal() {
-            replicas.forEach(this::scrub);
-            for (Replica replica : replicas) {
-                if (random.nextInt(3) == 0) {
-                    repairUntilKilled(replica);
-                }
-                assertThat(repair(replica, false), is(empty()));
-                assertThat(replica.log.integrity().needsRepair(), is(false));
-                assertThat(readWhatIsReadable(replica), is(written));
-            }
-        }
-
-        private void repairUntilKilled(Replica replica) {
-            boolean endIsIntact = replica.log.integrity().damage().stream()
-                    .allMatch(range ->
-                            range.toOffset() <= replica.log.segments().getLast().baseOffset());
-            if (!endIsIntact
-                    || !replica.kit.disk.exists(
-                            LogKit.segment(replica.log.segments().getLast().baseOffset()))) {
-                return;
-            }
-            replica.directory.checkpoint();
-            replica.kit.disk.dieAt(1 + random.nextInt(15));
-            try {
-                var _ = repair(replica, false);
-            } catch (StorageFailure killed) {
-                assertThat(killed.getMessage(), replica.kit.disk.isDark(), is(true));
-            }
-            replica.kit.disk.kill();
-            replica.open();
-            scrub(replica);
-        }
-
-        private void loseOneBatch() {
-            List<Place> places = replicas.getFirst().places();
-            int batch = random.nextInt(places.size());
-            replicas.forEach(replica -> flip(replica.kit.disk, replica.places().get(batch)));
-            replicas.forEach(this::scrub);
-            Place lost = places.get(batch);
-            for (boolean accepts : new boolean[] {false, false, true}) {
-                assertThat(
-                        repair(replicas.getFirst(), accepts).stream()
-                                .map(range -> List.of(range.fromOffset(), range.toOffset(), range.lost()))
-                                .toList(),
-                        is(List.of(List.of(lost.offset(), lost.endOffset(), true))));
-            }
-            assertThat(Collections.frequency(replicas.getFirst().kit.events, "log.lost"), is(1));
-            written.subMap(lost.offset(), lost.endOffset()).clear();
-            heal();
+    private static boolean finds(long seed, Bug bug) {
+        try {
+            new DamageHistory(seed, bug::plant).run();
+            return false;
+        } catch (AssertionError found) {
+            return String.valueOf(found.getMessage()).startsWith(bug.finding);
         }
     }
 }

@@ -121,6 +121,69 @@ class LogIntegrityTest {
         assertThat(outcomeAt(recovered, 1), is(Optional.of(ControlRecord.Outcome.ABORT)));
     }
 
+    @Test
+    void offsetsOfAMissingEndAreNotUsedAgainAfterACrashDuringItsAcceptance() {
+        for (int step = 1; step < 30; step++) {
+            LogKit crashing = new LogKit();
+            LogDirectory before = crashing.open();
+            Log log = LogKit.log(before, LogKit.SMALL);
+            LogKit.append(log, 0, 1, "kept");
+            LogKit.append(log, 0, 1, "lost", "too");
+            var _ = log.force();
+            before.checkpoint();
+            crashing.disk.kill();
+            crashing.disk.cutFile(LogKit.segment(0), log.sizeBytes() - 1);
+            LogIntegrity damaged = LogKit.log(crashing.open(), LogKit.SMALL).integrity();
+            crashing.disk.dieAt(step);
+            try {
+                damaged.acceptMissingEnd();
+            } catch (StorageFailure killed) {
+                assertThat(crashing.disk.isDark(), is(true));
+            }
+            crashing.disk.crash(step);
+            Log again = LogKit.log(crashing.open(), LogKit.SMALL);
+            again.integrity().acceptMissingEnd();
+            assertThat("at step " + step, again.logEndOffset(), is(3L));
+        }
+    }
+
+    @Test
+    void rangeWithACopyIsRepairedAlthoughAnotherOneOfItsSegmentIsLost() {
+        Log log = LogKit.log(directory, LogKit.SMALL);
+        LogKit otherKit = new LogKit();
+        Log other = LogKit.log(otherKit.open(), LogKit.SMALL);
+        for (int i = 0; i < 4; i++) {
+            LogKit.append(log, 0, 1, "value" + i);
+            LogKit.append(other, 0, 1, "value" + i);
+        }
+        List.of(kit, otherKit).forEach(each -> each.disk.flipBit(LogKit.segment(0), 70, 0));
+        kit.disk.flipBit(LogKit.segment(0), log.sizeBytes() / 2 + 70, 0);
+        scrub(log);
+        assertThat(log.integrity().repair(from(other), false, () -> false), hasSize(1));
+        assertThat(LogKit.values(log, 1, 4, 1 << 20), is(List.of("value1", "value2", "value3")));
+        assertThat(log.integrity().damage().stream().map(DamagedRange::lost).toList(), is(List.of(true)));
+
+        // the damaged bytes are still in their place, so the operator can put a good file back
+        directory.close();
+        kit.disk.flipBit(LogKit.segment(0), 70, 0);
+        assertThat(LogKit.values(LogKit.log(kit.open(), LogKit.SMALL)), hasSize(4));
+    }
+
+    @Test
+    void replayOfOlderTransactionsKeepsTheIndexInOrder() {
+        Log log = LogKit.log(directory, LogKit.SMALL);
+        LogKit.append(log, 0, 1, "0", "1", "2", "3", "4", "5");
+        log.advanceStart(2);
+        for (long first : new long[] {4, 0, 2, 4}) {
+            log.addAborted(new Log.AbortedTransaction(7, first, first + 1, first + 2));
+        }
+        assertThat(
+                log.abortedIn(0, 6).stream()
+                        .map(Log.AbortedTransaction::firstOffset)
+                        .toList(),
+                is(List.of(2L, 4L)));
+    }
+
     private static Optional<ControlRecord.Outcome> outcomeAt(Log log, long offset) {
         return ControlRecord.parse(LogKit.records(log, offset, offset + 1, 1).getFirst())
                 .map(ControlRecord::outcome);
