@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.UUID;
@@ -113,6 +114,10 @@ final class RaftEngine implements AutoCloseable {
             RaftLogCheck.Report report = RaftLogCheck.check(directory, mark.read());
             if (!report.damage().isEmpty()) {
                 LOGGER.log(System.Logger.Level.WARNING, "truncating torn metadata log tail: {0}", report.damage());
+            }
+            // they have no checksums, and the engine writes them again when it reads the log
+            for (String derived : List.of("leader-epoch-checkpoint", "partition.metadata")) {
+                Files.deleteIfExists(directory.resolve(derived));
             }
             RaftLog files = openFiles(config, directory, time, scheduler);
             return GuardedRaftLog.over(

@@ -22,6 +22,8 @@ import org.apache.kafka.snapshot.Snapshots;
 final class RaftLogCheck {
     private static final int OVERHEAD = 12;
     private static final int MIN_BATCH = 61;
+    private static final int TERM_AT = 12;
+    private static final int CONTROL_FLAG = 0x20;
     private static final int CRC_AT = 17;
     private static final int CRC_FROM = 21;
     private static final int LAST_OFFSET_DELTA_AT = 23;
@@ -88,8 +90,9 @@ final class RaftLogCheck {
                     .toList();
         }
         long end = -1;
+        Terms terms = new Terms();
         for (Path segment : segments) {
-            Report report = readSegment(segment, end);
+            Report report = readSegment(segment, end, terms);
             end = report.validEnd();
             if (!report.damage().isEmpty()) {
                 return report;
@@ -98,7 +101,7 @@ final class RaftLogCheck {
         return new Report(end, "");
     }
 
-    private static Report readSegment(Path segment, long from) throws IOException {
+    private static Report readSegment(Path segment, long from, Terms terms) throws IOException {
         long end = from;
         try (FileChannel file = FileChannel.open(segment, StandardOpenOption.READ)) {
             long size = file.size();
@@ -112,7 +115,9 @@ final class RaftLogCheck {
                 ByteBuffer batch = ByteBuffer.allocate(bytes);
                 readFully(file, batch, position);
                 long lastIndex = lastIndex(batch);
-                if (lastIndex < 0 || (end >= 0 && batch.getLong(0) != end)) {
+                if (lastIndex < 0
+                        || batch.getLong(0) != (end >= 0 ? end : firstIndex(segment))
+                        || !terms.continuesWith(batch)) {
                     return damaged(segment, position, end);
                 }
                 end = lastIndex + 1;
@@ -120,6 +125,22 @@ final class RaftLogCheck {
             }
         }
         return new Report(end, "");
+    }
+
+    static long firstIndex(Path segment) {
+        return Long.parseLong(segment.getFileName().toString().replace(".log", ""));
+    }
+
+    /** The CRC does not cover the term of a batch. Terms rise, and each begins with a control batch. */
+    private static final class Terms {
+        private int current = -1;
+
+        boolean continuesWith(ByteBuffer batch) {
+            int before = current;
+            current = batch.getInt(TERM_AT);
+            boolean control = (batch.getShort(CRC_FROM) & CONTROL_FLAG) != 0;
+            return current == before || (current > before && (control || before < 0));
+        }
     }
 
     /** Index of the last record; -1 if the CRC does not match. */

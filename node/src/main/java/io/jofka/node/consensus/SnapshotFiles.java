@@ -26,9 +26,7 @@ record SnapshotFiles(List<Path> damaged, boolean sufficient, long logStart) {
             Optional<Path> first = files.stream()
                     .filter(file -> file.toString().endsWith(".log"))
                     .findFirst();
-            long start = first.map(
-                            file -> Long.parseLong(file.getFileName().toString().replace(".log", "")))
-                    .orElse(0L);
+            long start = first.map(RaftLogCheck::firstIndex).orElse(0L);
             // the first leader copies the voters from the first snapshot into the log
             boolean sufficient = start == 0 && first.isPresent() && Files.size(first.get()) > 0;
             List<Path> damaged = new ArrayList<>();

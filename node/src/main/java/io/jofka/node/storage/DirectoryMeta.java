@@ -24,7 +24,7 @@ record DirectoryMeta(int format, UUID directoryId, String clusterId, boolean cop
     private static final int KIND = 0x4a464d45;
     private static final int VERSION = 1;
     private static final int FORMAT = 1;
-    private static final String FILE = "meta";
+    static final String FILE = "meta";
     private static final String COPY = "meta.copy";
 
     /**

@@ -39,7 +39,7 @@ final class FileCache {
 
     /** @param background runs work that is not urgent; must never drop it */
     FileCache(Disk disk, DirectoryHealth health, LogMetrics metrics, int limit, Consumer<Runnable> background) {
-        this.disk = new DescriptorReclaimingDisk(disk, this::spare);
+        this.disk = new RetryingDisk(disk, this::spare);
         this.background = background;
         this.health = health;
         this.metrics = metrics;

@@ -149,7 +149,7 @@ final class FileDamage {
                 victim.disk(),
                 file,
                 !crashes || mayLoseEnd || !segment.active() ? any(List.of(Kind.values())) : Kind.FLIP);
-        if (crashes && mayLoseEnd && world.random.nextInt(4) == 0) {
+        if (mayLoseEnd && world.random.nextInt(4) == 0) {
             victim.disk().deleteTree(folder(partition));
         }
     }

@@ -17,6 +17,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class KafkaRaftMetadataLogTest {
     @TempDir
@@ -183,5 +185,32 @@ final class KafkaRaftMetadataLogTest {
         write(1);
         Files.delete(directory.resolve("metadata/vote"));
         assertThat(refusal(1), containsString("could vote twice"));
+    }
+
+    @Test
+    void filesThatTheEngineDerivesFromItsLogMayBeDamaged() throws Exception {
+        write(3);
+        write(0);
+        try (Stream<Path> files = Files.list(newestLog().getParent())) {
+            for (Path file : files.filter(one -> !one.toString().matches(".*[.](log|checkpoint)"))
+                    .toList()) {
+                Files.writeString(file, "0\n9\n1 x");
+            }
+        }
+        try (MetadataLog log = open(1)) {
+            Recorder recorder = new Recorder();
+            log.start(recorder);
+            recorder.awaitRecords(expected(3));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {7, 14})
+    void changedIndexOrTermOfABatchIsRefused(int position) throws Exception {
+        write(3);
+        byte[] whole = Files.readAllBytes(newestLog());
+        whole[position] ^= 1;
+        Files.write(newestLog(), whole);
+        assertThat(refusal(1), containsString("at byte"));
     }
 }

@@ -5,20 +5,25 @@ import io.jofka.node.common.DiskFile;
 import io.jofka.node.common.TooManyOpenFilesException;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A disk that closes cached segment files when an operation fails because the process has no file descriptors left. As
+ * A disk that repeats an operation after it has removed the cause of its failure: it closes cached segment files if the
+ * process has no file descriptors left, and creates the folder of an open log again if that has been deleted. As
  * thread-safe as the underlying disk.
  */
-final class DescriptorReclaimingDisk implements Disk {
+final class RetryingDisk implements Disk {
+    private static final System.Logger LOG = System.getLogger(RetryingDisk.class.getName());
+
     private final Disk inner;
     private final BooleanSupplier spare;
 
     /** @param spare closes some files; returns false if there are none to close */
-    DescriptorReclaimingDisk(Disk inner, BooleanSupplier spare) {
+    RetryingDisk(Disk inner, BooleanSupplier spare) {
         this.inner = inner;
         this.spare = spare;
     }
@@ -55,7 +60,29 @@ final class DescriptorReclaimingDisk implements Disk {
 
     @Override
     public DiskFile open(Path file, boolean create) throws IOException {
-        return sparing(() -> inner.open(file, create));
+        return create
+                ? inFolder(file.getParent(), () -> inner.open(file, true))
+                : sparing(() -> inner.open(file, false));
+    }
+
+    /** The missing files of such a folder are damage like any other. Without {@code meta}, the disk may be unmounted. */
+    private <T> T inFolder(@Nullable Path folder, Operation<T> operation) throws IOException {
+        try {
+            return sparing(operation);
+        } catch (NoSuchFileException absent) {
+            Path root = folder == null ? null : folder.getParent();
+            if (folder == null
+                    || root == null
+                    || DirectoryInventory.partitionOf(folder.getFileName().toString())
+                            .isEmpty()
+                    || !inner.exists(root.resolve(DirectoryMeta.FILE))) {
+                throw absent;
+            }
+            LOG.log(System.Logger.Level.WARNING, "The folder {0} has disappeared and is created again", folder);
+            inner.createDirectories(folder);
+            sparingly(() -> inner.forceDirectory(root));
+            return sparing(operation);
+        }
     }
 
     @Override
@@ -65,7 +92,7 @@ final class DescriptorReclaimingDisk implements Disk {
 
     @Override
     public List<String> list(Path directory) throws IOException {
-        return sparing(() -> inner.list(directory));
+        return inFolder(directory, () -> inner.list(directory));
     }
 
     @Override
@@ -90,7 +117,10 @@ final class DescriptorReclaimingDisk implements Disk {
 
     @Override
     public void forceDirectory(Path directory) throws IOException {
-        sparingly(() -> inner.forceDirectory(directory));
+        inFolder(directory, () -> {
+            inner.forceDirectory(directory);
+            return true;
+        });
     }
 
     @Override
