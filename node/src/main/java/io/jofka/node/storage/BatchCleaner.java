@@ -43,6 +43,12 @@ final class BatchCleaner {
     /** Producers with a record kept since their last marker. */
     private final Set<Long> withRecords = new HashSet<>();
 
+    /**
+     * Producers with aborted records removed since their last marker, which a repair can have copied. The marker stays
+     * for this pass: its transaction would leave the index before the records leave the log.
+     */
+    private final Set<Long> withAborted = new HashSet<>();
+
     private final Set<Long> removedMarkers = new HashSet<>();
 
     /**
@@ -99,13 +105,14 @@ final class BatchCleaner {
 
     private @Nullable ByteBuffer cleanMarker(ByteBuffer batch, BatchHeader header) {
         boolean needed = withRecords.remove(header.producerId());
+        boolean hidesRecords = withAborted.remove(header.producerId());
         if (needed || header.recordCount() == 0) {
             return needed || isNewest(header) ? batch : null;
         }
         if (!header.hasDeleteHorizon()) {
             return rewrite(batch, header, Set.of(), true);
         }
-        if (nowMs <= header.baseTimestampMs() || header.baseOffset() >= purgeBelow) {
+        if (hidesRecords || nowMs <= header.baseTimestampMs() || header.baseOffset() >= purgeBelow) {
             return batch;
         }
         removedMarkers.add(header.baseOffset());
@@ -128,6 +135,9 @@ final class BatchCleaner {
                     tombstoneStays |= tombstone;
                 }
             }
+        }
+        if (isAborted && header.recordCount() > 0) {
+            withAborted.add(header.producerId());
         }
         boolean nothing = isAborted || dropped.size() == header.recordCount();
         if (nothing) {

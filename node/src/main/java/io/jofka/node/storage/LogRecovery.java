@@ -266,7 +266,8 @@ final class LogRecovery {
         Segment segment = new Segment(
                 paths, entry.baseOffset(), entry.extent(), context.clock().wallMs());
         add(segment);
-        epochs = epochs.with(entry.epochs());
+        // the seal of a swap file may have been built from a changed epoch
+        epochs = segment.endOffset() > checkpointed ? epochs.with(entry.epochs()) : epochs;
         if (fileSize < segment.sizeBytes()) {
             incomplete.add(segment);
         }

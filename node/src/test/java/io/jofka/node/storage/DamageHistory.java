@@ -129,6 +129,7 @@ final class DamageHistory {
         Stop stop = Stop.values()[random.nextInt(mayLoseEnd ? 5 : 3)];
         trace.add("replica " + replicas.indexOf(replica) + ": " + stop + " at " + replica.log.segments());
         long endBefore = written.end;
+        int segmentsBefore = replica.log.segments().size();
         stop(replica, stop);
         FileDamage files = files(replica);
         List<Place> places = files.places();
@@ -139,7 +140,10 @@ final class DamageHistory {
         List<Log.SegmentInfo> segments = replica.log.segments();
         Predicate<Place> isLast =
                 place -> place.segmentBase() == places.getLast().segmentBase();
+        // only its seal records a first segment that was closed after the checkpoint
+        boolean keepsFirst = unaided && stop == Stop.KILL_AFTER_TRUNCATION && segmentsBefore == 1;
         Predicate<Place> allowed = place -> isWithin(place, segments, from, to)
+                && !keepsFirst
                 && (mayLoseEnd || stop == Stop.NONE || !(unaided || (killed && isLast.test(place))));
         List<Place> left = new ArrayList<>(places.stream().filter(allowed).toList());
         for (int count = kinds.size(); count < 2 && !left.isEmpty(); count++) {
@@ -170,9 +174,11 @@ final class DamageHistory {
             Path file = files.choose(files.otherFiles());
             String kind = FileDamage.kind(file);
             boolean isMeta = kind.startsWith("meta");
-            boolean spared = isMeta
-                    ? replica.metaIsDamaged
-                    : !mayLoseEnd && RECOVERY.contains(kind) && kinds.stream().anyMatch(RECOVERY::contains);
+            // in the middle of a swap, these two are the only record of the segments that have been removed
+            boolean isPair = Set.copyOf(List.of(kind, kinds.isEmpty() ? kind : kinds.getFirst()))
+                    .equals(Set.of("checkpoint", LogPaths.SWAP));
+            boolean isSecond = RECOVERY.contains(kind) && kinds.stream().anyMatch(RECOVERY::contains);
+            boolean spared = isMeta ? replica.metaIsDamaged : isPair || (isSecond && !mayLoseEnd);
             if (!spared) {
                 replica.metaIsDamaged |= isMeta;
                 files.anywhere(file, mayLoseMarker || !kind.equals(LogPaths.TRUNCATED));

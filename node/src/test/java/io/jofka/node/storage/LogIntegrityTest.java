@@ -318,6 +318,65 @@ class LogIntegrityTest {
     }
 
     @Test
+    void missingSegmentAfterACompactedOneWithoutASealIsNoGap() throws IOException {
+        Log log = withDeletedKey(directory);
+        for (int i = 0; i < 3; i++) {
+            compact(log, 100);
+        }
+        for (int i = 0; i < 120; i++) {
+            LogKit.append(log, LogKit.keyed(log.logEndOffset(), 1, "key" + i, "x"));
+        }
+        var _ = log.force();
+        directory.checkpoint();
+        kit.disk.kill();
+        // only the newest record of the key "other" is left, so the first segment ends with a gap
+        kit.disk.deleteIfExists(LogKit.index(0));
+        long missing = log.segments().get(1).baseOffset();
+        kit.disk.deleteIfExists(LogKit.segment(missing));
+        assertThat(
+                LogKit.log(kit.open(), COMPACTED)
+                        .integrity()
+                        .damage()
+                        .getFirst()
+                        .fromOffset(),
+                is(missing));
+    }
+
+    @Test
+    void sealOfTheLastFileIsUsedWhenTheActiveSegmentIsMissing() throws IOException {
+        Log log = LogKit.log(directory, LogKit.SMALL);
+        while (log.segments().size() < 2) {
+            LogKit.append(log, 0, 1, "value");
+        }
+        var _ = log.force();
+        directory.checkpoint();
+        kit.disk.kill();
+        long active = log.segments().getLast().baseOffset();
+        kit.disk.deleteIfExists(LogKit.segment(active));
+        kit.disk.flipBit(LogKit.segment(0), kit.disk.size(LogKit.segment(0)) / active * (active - 1) + 6, 0);
+        assertThat(LogKit.log(kit.open(), LogKit.SMALL).recovery().damagedAt(), is(active));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void abortedTransactionsThatTheCheckpointDoesNotCountAreFoundAgain(boolean listsASnapshot) throws IOException {
+        Log log = LogKit.log(directory, LogKit.SMALL);
+        transaction(log, ControlRecord.Outcome.COMMIT);
+        if (listsASnapshot) {
+            log.writeSnapshot(new Log.StateSnapshot(log.force(), new byte[2000]));
+        }
+        directory.checkpoint();
+        transaction(log, ControlRecord.Outcome.ABORT);
+        log.writeSnapshot(new Log.StateSnapshot(log.force(), new byte[2000]));
+        kit.disk.kill();
+        kit.disk.deleteIfExists(LogKit.file(LogPaths.ABORTED));
+        Log recovered = LogKit.log(kit.open(), LogKit.SMALL);
+        recovered.integrity().restoreAborted();
+        assertThat(recovered.latestSnapshot().orElseThrow().offset(), is(listsASnapshot ? 2L : 4L));
+        assertThat(recovered.abortedIn(0, 4), hasSize(listsASnapshot ? 0 : 1));
+    }
+
+    @Test
     void scrubberContinuesAfterARestart() {
         Log log = LogKit.log(directory, LogKit.SMALL);
         for (int i = 0; i < 200; i++) {
