@@ -104,10 +104,19 @@ final class FailedReplicas implements AutoCloseable {
             one.askNanos = now + ASK_AGAIN_NANOS;
             resign(id);
         }
-        if (now - one.reopenNanos >= 0) {
+        if (now - one.reopenNanos >= 0 || mayBeTruncated(id)) {
             one.waits = false;
             partitions.reopen(id);
         }
+    }
+
+    /** A damaged follower waits only until it can no longer be elected. */
+    private boolean mayBeTruncated(TopicPartition id) {
+        return images.current()
+                        .partition(id)
+                        .filter(image -> image.leader() >= 0 && !image.isElectable(self))
+                        .isPresent()
+                && partitions.isDamaged(id);
     }
 
     private void resign(TopicPartition id) {

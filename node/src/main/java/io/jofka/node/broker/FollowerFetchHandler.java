@@ -301,7 +301,7 @@ final class FollowerFetchHandler {
                 boolean held = limited && throttle.available(clock.nanos()) == 0;
                 Room room =
                         held ? Room.NONE : new Room(Math.min(left, request.getMaxPartitionBytes()), left, left == most);
-                long sent = guarded(position, leader, room, part);
+                long sent = guarded(from, position, leader, room, part);
                 if (sent > 0) {
                     traffic.replicated(
                             leader.partition(), from, sent, part.getBatches().size());
@@ -340,7 +340,8 @@ final class FollowerFetchHandler {
     /**
      * Returns the number of records in the part. A fault affects only this partition: the rest of the response is sent.
      */
-    private long guarded(ReplicaPosition position, LeaderReplica leader, Room room, ReplicaFetchResult.Builder part) {
+    private long guarded(
+            int from, ReplicaPosition position, LeaderReplica leader, Room room, ReplicaFetchResult.Builder part) {
         try {
             if (position.hasCompactedTo()) {
                 long followers = images.current()
@@ -352,7 +353,7 @@ final class FollowerFetchHandler {
             return one(position, leader, room, part);
         } catch (DamagedRecords e) {
             // no refusal: the follower would pause between the fetches of all its partitions
-            damaged(leader, e);
+            damaged(leader, from, e);
             return 0;
         } catch (StorageFailure e) {
             context.storageFailed(leader.partition(), e);
@@ -366,14 +367,11 @@ final class FollowerFetchHandler {
     }
 
     /** Records that were damaged before any follower got them were not committed: a follower can lead without them. */
-    private void damaged(LeaderReplica leader, DamagedRecords damage) {
-        boolean others = images.current()
-                .partition(leader.partition())
-                .filter(image -> image.isr().size() > 1)
-                .isPresent();
-        if (others
-                && damage.range().lost()
-                && damage.range().fromOffset() >= leader.offsets().highWatermark()) {
+    private void damaged(LeaderReplica leader, int follower, DamagedRecords damage) {
+        if (damage.range().lost()
+                && damage.range().toOffset() > leader.offsets().highWatermark()
+                && isElectable(follower, leader)) {
+            leader.followers().foundMore(follower);
             context.storageFailed(leader.partition(), damage);
             leader.fail(Fault.STORAGE_OFFLINE, "The leader resigns: " + damage.getMessage());
         }

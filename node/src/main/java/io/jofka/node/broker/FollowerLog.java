@@ -181,8 +181,8 @@ final class FollowerLog {
         try {
             return opener.repairedState(partition, opened);
         } catch (DamagedRecords e) {
-            long offset = e.range().fromOffset();
-            if (offset < opened.integrity().highWatermark()) {
+            long offset = Math.max(e.range().fromOffset(), opened.integrity().highWatermark());
+            if (e.range().toOffset() <= offset) {
                 throw e;
             }
             damaged.accept(offset);

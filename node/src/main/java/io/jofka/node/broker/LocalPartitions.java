@@ -210,11 +210,17 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
         LedPartition here = leaders.get(id);
         LeaderReplica leader = here == null ? null : here.leader();
         return leader == null
-                ? store.integrity(id).flatMap(LogIntegrity::missingEnd).isPresent()
+                ? store.integrity(id).filter(LocalPartitions::lacksEnd).isPresent()
                 : images.current()
                         .partition(id)
                         .filter(leader.followers()::haveMore)
                         .isPresent();
+    }
+
+    /** Damaged records that were not committed may have no copy, and need none. */
+    private static boolean lacksEnd(LogIntegrity log) {
+        return log.missingEnd().isPresent()
+                || log.damage().stream().anyMatch(range -> range.lost() && range.toOffset() > log.highWatermark());
     }
 
     /** Closes a replica that has failed and reopens its log in the role that the image assigns. */

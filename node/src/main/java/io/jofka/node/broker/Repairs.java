@@ -88,7 +88,7 @@ final class Repairs implements LeaderOpener.Repair {
             long offset = missingEnd.get().fromOffset();
             if (copies.sources(partition, false).stream()
                     .anyMatch(other -> other.copy(offset)
-                            .filter(copy -> copy.batches().hasRemaining())
+                            .filter(copy -> copy.availableFrom() != Long.MAX_VALUE)
                             .isPresent())) {
                 longerElsewhere.add(partition);
             }

@@ -137,7 +137,11 @@ final class LogAppender {
 
     /** Loads the index of the active segment. Returns false if its file has lost its end. */
     private boolean prepare(Segment active) {
-        if (active.sizeBytes() == 0 || (active.verified && active.loadedIndex() != null)) {
+        if (active.sizeBytes() == 0) {
+            forgetIfDeleted(active);
+            return true;
+        }
+        if (active.verified && active.loadedIndex() != null) {
             return true;
         }
         try (SegmentReader reader = new SegmentReader(log, active)) {
@@ -150,6 +154,18 @@ final class LogAppender {
         }
         LogScrub.inspect(log, active);
         return false;
+    }
+
+    /** The file of an empty segment is simply created again. */
+    private void forgetIfDeleted(Segment empty) {
+        try {
+            if (empty.exists && !log.context.disk().exists(empty.path())) {
+                log.context.files().forget(empty, false);
+                empty.exists = false;
+            }
+        } catch (IOException failure) {
+            throw DirectoryHealth.unreadable(empty.toString(), failure);
+        }
     }
 
     private static SparseIndex indexOf(Segment segment) {

@@ -81,7 +81,8 @@ public interface LogIntegrity {
 
     /**
      * @param batches the first one contains or follows the requested offset; empty if the replica lacks that offset
-     * @param availableFrom if there are no batches, the next offset that the replica may have
+     * @param availableFrom if there are no batches, the next offset that the replica may have; {@code Long.MAX_VALUE}
+     *     if its log ends before
      * @param aborted the aborted transactions among the batches
      */
     record Copy(

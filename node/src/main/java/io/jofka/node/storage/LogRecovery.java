@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * seal, are known to be durable and are not read. The rest is read, and every CRC is checked:
  *
  * <ul>
- *   <li>a closed segment that is missing or shorter than recorded stays in the log, with a {@link DamagedRange};
+ *   <li>a closed segment that is missing or shorter than recorded stays in the log, with a {@link DamagedRange}, and so
+ *       does damage between valid batches if {@link TailScan#passDamage} can pass it;
  *   <li>other invalid bytes below the known durable offset, or a log that ends below it, are damage: nothing is removed, but
  *     for readers the log ends there, and it accepts no records until it is truncated (docs/log-files.md);
  *   <li>invalid bytes above it without valid batches after them are a torn tail, which is truncated;
@@ -32,7 +33,7 @@ final class LogRecovery {
 
     private final List<Segment> segments = new ArrayList<>();
     private EpochTable epochs = EpochTable.EMPTY;
-    /** Segments whose files are missing or shorter than recorded. */
+    /** Segments whose files are missing, shorter than recorded, or damaged between valid batches. */
     private final List<Segment> incomplete = new ArrayList<>();
 
     private RecordedSegments recorded;
@@ -97,7 +98,7 @@ final class LogRecovery {
             epochs = EpochTable.EMPTY;
         }
         known = recorded.durableTo(bases);
-        if (!bases.isEmpty() && bases.getFirst() <= known) {
+        if (!bases.isEmpty()) {
             long recordedStart =
                     truncated || state == null ? startMarker.orElse(0) : Math.max(start, state.startOffset());
             start = addMissingBefore(bases.getFirst(), recordedStart).orElse(start);
@@ -143,7 +144,14 @@ final class LogRecovery {
         if (state != null && lost.getFirst().baseOffset() < checkpointed) {
             epochs = state.epochs().before(checkpointed);
         }
-        lost.forEach(entry -> add(entry, 0));
+        if (first > checkpointed
+                && lost.getLast().epochs().isEmpty()
+                && TailScan.firstEpoch(paths, first).orElse(-1) != epochs.latest()) {
+            // copies could not be checked against the leader epochs of these offsets
+            damage(start, "the segments before offset " + first + " are missing");
+        } else {
+            lost.forEach(entry -> add(entry, 0));
+        }
         return OptionalLong.of(start);
     }
 
@@ -329,7 +337,7 @@ final class LogRecovery {
                 new TailScan.Bounds(base, size, last(bases, i) ? Long.MAX_VALUE : bases.get(i + 1)),
                 new TailScan.Start(
                         from, fromOffset, found.before(fromOffset + 1).latest()))) {
-            while (scan.next()) {
+            while (scan.next() || scan.passDamage(known, checkpointed)) {
                 if (knownPosition < 0 && scan.batchBaseOffset() >= known) {
                     knownPosition = scan.position();
                     knownTimestamp = maxTimestamp;
@@ -355,7 +363,9 @@ final class LogRecovery {
                     base,
                     new SegmentExtent(end, scan.nextOffset(), maxTimestamp),
                     context.clock().wallMs());
-            if (index != null) {
+            if (scan.hasPassedDamage()) {
+                incomplete.add(segment);
+            } else if (index != null) {
                 segment.setIndex(index);
                 // the index of the active segment exists only in memory
                 rebuiltIndexes += last(bases, i) ? 0 : 1;
@@ -396,7 +406,9 @@ final class LogRecovery {
         }
         int good = scan.findNext();
         boolean followed = good >= 0
-                || (!last(bases, i) && scan.headersReach(bases.get(i + 1)) && startsWithBatch(bases.get(i + 1)));
+                || (!last(bases, i)
+                        && scan.headersReach(bases.get(i + 1))
+                        && TailScan.firstEpoch(paths, bases.get(i + 1)).isPresent());
         if (followed && !scan.hasUnwrittenSector(good >= 0 ? good : size)) {
             damage(offset, "no valid batch at " + place + ", but valid batches after it");
             return;
@@ -418,15 +430,6 @@ final class LogRecovery {
 
     private static boolean last(List<Long> bases, int i) {
         return i + 1 == bases.size();
-    }
-
-    private boolean startsWithBatch(long base) throws IOException {
-        try (DiskFile file = disk.open(paths.log(base), false)) {
-            int size = (int) Math.min(file.sizeBytes(), Integer.MAX_VALUE);
-            try (TailScan scan = TailScan.of(context, file, new TailScan.Bounds(base, size, Long.MAX_VALUE))) {
-                return scan.next();
-            }
-        }
     }
 
     private void cutFrom(List<Long> bases, int first, String why) throws IOException {

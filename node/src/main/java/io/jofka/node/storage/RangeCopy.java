@@ -128,7 +128,7 @@ final class RangeCopy {
         return header.isTransactional()
                 && !header.isControl()
                 && (log.config().compact() || log.compactedTo() > 0)
-                && copy.aborted().stream().anyMatch(hides)
+                && copy.aborted().stream().anyMatch(hides.and(aborted -> aborted.lastOffset() < log.endOffset()))
                 && log.aborted.overlapping(header.baseOffset(), header.nextOffset()).stream()
                         .noneMatch(hides);
     }

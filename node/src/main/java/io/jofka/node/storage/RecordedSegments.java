@@ -104,7 +104,10 @@ final class RecordedSegments {
                 .orElse(next == null ? nextFile : Math.min(next, nextFile));
     }
 
-    /** The segments with offsets from {@code start} on that are missing before the first file. */
+    /**
+     * The segments with offsets from {@code start} on that are missing before the first file. If only the checkpoint
+     * tells of one, and not where it ended, one entry stands for all of them.
+     */
     List<Entry> before(long first, long start) throws IOException {
         long deleted = names.stream()
                 .mapToLong(name -> LogPaths.offsetOf(name, LogPaths.DELETED))
@@ -119,7 +122,17 @@ final class RecordedSegments {
                 return missing;
             }
         }
-        return List.of();
+        return checkpoint.subMap(deleted, false, first, false).entrySet().stream()
+                .filter(one -> Math.min(one.getValue().endOffset(), checkpointed) > Math.max(start, one.getKey()))
+                .limit(1)
+                .map(one -> new Entry(
+                        one.getKey(),
+                        new SegmentExtent(
+                                one.getValue().sizeBytes(),
+                                first,
+                                one.getValue().maxTimestampMs()),
+                        EpochTable.EMPTY))
+                .toList();
     }
 
     /** Whether the segment of this point has a seal, other than that of a clean stop at or before the point. */

@@ -4,6 +4,7 @@ import io.jofka.api.batch.BatchFields;
 import io.jofka.node.common.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.OptionalInt;
 import java.util.zip.CRC32C;
 
 /**
@@ -34,6 +35,7 @@ final class TailScan implements AutoCloseable {
     private int gapPosition = -1;
 
     private long gapOffset = -1;
+    private boolean passedDamage;
 
     /**
      * What a segment file may hold.
@@ -63,6 +65,16 @@ final class TailScan implements AutoCloseable {
         this.position = start.position();
         this.nextOffset = start.offset();
         this.epoch = start.epoch();
+    }
+
+    /** The leader epoch of a segment's first batch; empty if that is not valid. */
+    static OptionalInt firstEpoch(LogPaths paths, long base) throws IOException {
+        try (DiskFile file = paths.context().disk().open(paths.log(base), false)) {
+            int size = (int) Math.min(file.sizeBytes(), Integer.MAX_VALUE);
+            try (TailScan scan = of(paths.context(), file, new Bounds(base, size, Long.MAX_VALUE))) {
+                return scan.next() ? OptionalInt.of(scan.batchEpoch()) : OptionalInt.empty();
+            }
+        }
     }
 
     /** Reads the segment from its start. */
@@ -212,6 +224,46 @@ final class TailScan implements AutoCloseable {
     }
 
     /**
+     * After {@link #next} returned false: moves past the next valid batch if the bytes before it are damage that can be
+     * repaired in place. That requires known leader epochs, and headers that lead from there to the end of the file, since
+     * a record's value can contain a valid batch.
+     *
+     * @param flushedTo below this offset, invalid bytes are not a torn write
+     * @param epochsTo below this offset, the leader epochs are known
+     */
+    boolean passDamage(long flushedTo, long epochsTo) throws IOException {
+        if (position == fileSize || misplaced() >= 0) {
+            return false;
+        }
+        int good = findNext();
+        if (good < 0 && nextOffset < limit && limit <= epochsTo) {
+            // the damage reaches the end of a closed segment
+            passedDamage = true;
+            position = fileSize;
+            nextOffset = limit;
+        }
+        if (good < 0
+                || (nextOffset >= flushedTo && hasUnwrittenSector(good))
+                || endOfHeaders(good) < 0
+                || !load(good)) {
+            return false;
+        }
+        int window = (int) (good - windowStart);
+        long base = buffer.getLong(window);
+        if (base > epochsTo && buffer.getInt(window + BatchFields.LEADER_EPOCH) != epoch) {
+            return false;
+        }
+        passedDamage = true;
+        position = good;
+        nextOffset = base;
+        return next();
+    }
+
+    boolean hasPassedDamage() {
+        return passedDamage;
+    }
+
+    /**
      * After {@link #next} returned false: the position of a batch whose offset must be wrong because valid batches with
      * lower offsets follow it, or -1. The CRC does not cover the offset.
      */
@@ -228,19 +280,24 @@ final class TailScan implements AutoCloseable {
      * shorter or has other bytes.
      */
     boolean headersReach(long endOffset) throws IOException {
-        int at = position;
+        return endOfHeaders(position) == endOffset;
+    }
+
+    /** The offset at the end of the file if the headers from the position on lead exactly there, or else -1. */
+    private long endOfHeaders(int from) throws IOException {
+        int at = from;
         long expected = nextOffset;
         while (fileSize - at >= HEADER && load(at)) {
             int window = (int) (at - windowStart);
             int size = BatchFields.sizeAt(buffer, window);
             long base = buffer.getLong(window);
             if (size < HEADER || size > fileSize - at || base < expected) {
-                return false;
+                return -1;
             }
             expected = lastOffset(window) + 1;
             at += size;
         }
-        return at == fileSize && expected == endOffset;
+        return at == fileSize ? expected : -1;
     }
 
     /**

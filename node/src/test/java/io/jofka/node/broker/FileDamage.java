@@ -44,13 +44,16 @@ final class FileDamage {
                 .toList();
         ReplicaNode victim = any(replicas);
         Log log = victim.log(partition);
-        if (log == null || !victim.isServing()) {
+        if (log == null
+                || !victim.isServing()
+                || !Objects.requireNonNull(victim.broker()).isOpen(partition)) {
             return;
         }
         try {
-            switch (world.random.nextInt(6)) {
+            switch (world.random.nextInt(7)) {
                 case 0 -> damageOtherFile(partition, victim);
                 case 1 -> loseNewestRecords(partition, victim, log, replicas);
+                case 2 -> damageUnreplicatedRecords(partition, victim, log, replicas);
                 default -> damageSegment(partition, victim, log, replicas);
             }
         } catch (IOException e) {
@@ -94,20 +97,40 @@ final class FileDamage {
     /** All nodes crash, and one of them loses records that are newer than its checkpoint. */
     private void loseNewestRecords(int partition, ReplicaNode victim, Log log, List<ReplicaNode> replicas)
             throws IOException {
-        PartitionImage state = world.controller.partition(partition);
         Path file = file(partition, log.segments().getLast());
-        boolean othersHaveThem = world.forced
-                && stretch == Long.MAX_VALUE
-                && !victim.equals(spared(replicas, 0))
-                && state.isr().size() == replicas.size()
-                && replicas.stream().allMatch(ReplicaNode::isServing)
-                && !world.checks.isShortened(partition)
-                && world.controller.hasTwoRequiredReplicas();
-        if (othersHaveThem && victim.disk().exists(file)) {
+        if (othersHaveAllCommitted(partition, victim, replicas) && victim.disk().exists(file)) {
             replicas.forEach(this::crash);
             world.checks.shortened(partition, victim.id);
             damage(victim.disk(), file, any(List.of(Kind.CUT, Kind.DELETE)));
         }
+    }
+
+    /** A running leader loses the end of its file, with records that no follower has yet. */
+    private void damageUnreplicatedRecords(int partition, ReplicaNode victim, Log log, List<ReplicaNode> replicas)
+            throws IOException {
+        PartitionImage state = world.controller.partition(partition);
+        Path file = file(partition, log.segments().getLast());
+        if (state.leader() == victim.id
+                && othersHaveAllCommitted(partition, victim, replicas)
+                && victim.disk().exists(file)) {
+            world.checks.shortened(partition, victim.id);
+            world.isolate(victim.id);
+            world.runUntil(world.now + 40 * MS);
+            world.healLinks();
+            if (victim.isUp() && victim.disk().exists(file)) {
+                damage(victim.disk(), file, Kind.CUT);
+            }
+        }
+    }
+
+    private boolean othersHaveAllCommitted(int partition, ReplicaNode victim, List<ReplicaNode> replicas) {
+        return world.forced
+                && stretch == Long.MAX_VALUE
+                && !victim.equals(spared(replicas, 0))
+                && world.controller.partition(partition).isr().size() == replicas.size()
+                && replicas.stream().allMatch(ReplicaNode::isServing)
+                && !world.checks.isShortened(partition)
+                && world.controller.hasTwoRequiredReplicas();
     }
 
     private ReplicaNode spared(List<ReplicaNode> replicas, long offset) {
@@ -122,6 +145,7 @@ final class FileDamage {
         Path file = file(partition, segment);
         boolean wholeLogIsSpared = stretch == Long.MAX_VALUE;
         if (copy == null
+                || world.checks.isShortened(partition)
                 || spared.equals(victim)
                 || !spared.isServing()
                 || segment.sizeBytes() == 0
@@ -137,7 +161,9 @@ final class FileDamage {
         }
         var _ = log.force();
         Objects.requireNonNull(victim.broker()).checkpoint();
-        boolean crashes = world.random.nextBoolean();
+        // a running node continues to write to a deleted file, and must not commit those records alone
+        boolean crashes =
+                world.random.nextBoolean() || (segment.active() && !world.controller.hasTwoRequiredReplicas());
         if (crashes) {
             crash(victim);
         }
@@ -149,7 +175,7 @@ final class FileDamage {
                 victim.disk(),
                 file,
                 !crashes || mayLoseEnd || !segment.active() ? any(List.of(Kind.values())) : Kind.FLIP);
-        if (mayLoseEnd && world.random.nextInt(4) == 0) {
+        if (mayLoseEnd && (crashes || world.controller.hasTwoRequiredReplicas()) && world.random.nextInt(4) == 0) {
             victim.disk().deleteTree(folder(partition));
         }
     }

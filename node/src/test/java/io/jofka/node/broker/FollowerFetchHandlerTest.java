@@ -50,7 +50,7 @@ final class FollowerFetchHandlerTest {
         LeaderOpener opener = new LeaderOpener(1, context, (_, _) -> false);
         for (int i = 0; i < 3; i++) {
             TopicPartition id = new TopicPartition(TOPIC, i);
-            PartitionImage image = new PartitionImage(i, List.of(1, 2), List.of(1, 2), List.of(), 1, 1, 1);
+            PartitionImage image = new PartitionImage(i, List.of(1, 2), List.of(1, 2), List.of(), 1, 0, 1);
             leaders.add(opener.open(id, store.open(id, SETTINGS.log()), image, SETTINGS, PreviousRole.NONE));
         }
         new FollowerFetchHandler(this::find, new TestImages(), context, pauses::add).serve(calls);
@@ -88,7 +88,7 @@ final class FollowerFetchHandlerTest {
                     .setTopicHigh(TOPIC.getMostSignificantBits())
                     .setTopicLow(TOPIC.getLeastSignificantBits())
                     .setPartition(partition)
-                    .setLeaderEpoch(1)
+                    .setLeaderEpoch(0)
                     .setLastEpoch(-1)
                     .setOffset(Objects.requireNonNullElse(offsets.get(partition), 0L)));
         }

@@ -234,6 +234,11 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
         }
     }
 
+    boolean isOpen(int partition) {
+        FollowerReplica follower = followers.get(ReplicaController.id(partition));
+        return follower == null ? leader(partition) != null : follower.stored().writable() != null;
+    }
+
     RepairCalls copies() {
         return copies;
     }

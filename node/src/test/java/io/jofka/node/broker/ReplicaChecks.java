@@ -354,7 +354,8 @@ final class ReplicaChecks {
                 // replicas remove aborted records at different times
                 boolean same = world.hasTransactions ? kept.equals(values) : bytes.equals(first);
                 if (first != null && !same) {
-                    throw violation("A5 replicas of partition " + p + " differ");
+                    throw violation("A5 replicas of partition " + p + " differ: node " + id + " has " + kept.keySet()
+                            + ", another " + values.keySet());
                 }
                 first = bytes;
                 values = kept;

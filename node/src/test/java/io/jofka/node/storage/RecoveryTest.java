@@ -190,8 +190,7 @@ class RecoveryTest {
         kit.disk.flipBit(LogKit.index(20), 20, 2);
         damage(LogKit.ROOT.resolve("checkpoint"));
         Log log = killAndOpen(TEN_BATCHES);
-        assertDamaged(log, 23, "no valid batch at position " + 3 * BATCH + " of segment 20");
-        assertThat(LogKit.values(log), equalTo(values(0, 23)));
+        assertDamagedRange(log, 23, 24, 45);
         assertThat(kit.disk.size(LogKit.segment(20)), is(10L * BATCH));
         assertThat(kit.disk.size(LogKit.segment(40)), is(5L * BATCH));
     }
@@ -263,7 +262,7 @@ class RecoveryTest {
         damage(LogKit.ROOT.resolve("checkpoint"));
         // what was forced is not known any more, but there are good batches behind the bad one, and no hole
         Log found = killAndOpen(TEN_BATCHES);
-        assertDamaged(found, 5, "but valid batches after it");
+        assertThat(LogKit.values(found), equalTo(values(5, 18)));
         assertThat("nothing was removed", kit.disk.size(LogKit.segment(0)), is(10L * BATCH));
         assertThat("nothing was removed", kit.disk.size(LogKit.segment(10)), is(8L * BATCH));
     }
@@ -273,7 +272,37 @@ class RecoveryTest {
         fill(ONE_SEGMENT, 40).force();
         kit.disk.kill();
         kit.disk.flipBit(LogKit.segment(0), 20L * BATCH + 70, 2);
+        assertDamagedRange(killAndOpen(ONE_SEGMENT), 20, 21, 40);
+    }
+
+    @Test
+    void damageEndsTheLogIfItsLeaderEpochIsUnknown() {
+        Log log = fill(ONE_SEGMENT, 21);
+        append(log, 1, 21, value(21));
+        log.force();
+        kit.disk.kill();
+        kit.disk.flipBit(LogKit.segment(0), 20L * BATCH + 70, 2);
         assertDamaged(killAndOpen(ONE_SEGMENT), 20, "but valid batches after it");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void firstSegmentThatWasClosedAfterTheCheckpointIsMissed(int laterEpoch) throws IOException {
+        Log log = fill(TEN_BATCHES, 6);
+        log.force();
+        directory.checkpoint();
+        for (int i = 6; i < 15; i++) {
+            append(log, laterEpoch, i, value(i));
+        }
+        log.force();
+        kit.disk.kill();
+        kit.disk.deleteIfExists(LogKit.segment(0));
+        kit.disk.deleteIfExists(LogKit.index(0));
+        if (laterEpoch == 0) {
+            assertDamagedRange(killAndOpen(TEN_BATCHES), 0, 10, 15);
+        } else {
+            assertDamaged(killAndOpen(TEN_BATCHES), 0, "the segments before offset 10 are missing");
+        }
     }
 
     @Test
@@ -350,6 +379,18 @@ class RecoveryTest {
         try (DiskFile file = kit.disk.open(LogKit.segment(20), false)) {
             file.write(new ByteBuffer[] {ByteBuffer.allocate(512)}, 1024);
         }
-        assertDamaged(killAndOpen(TEN_BATCHES), 20, "below the flushed offset 50");
+        assertDamagedRange(killAndOpen(TEN_BATCHES), 20, 21, 55);
+    }
+
+    @Test
+    void openLogContinuesAfterItsFolderIsDeleted() throws IOException {
+        Log log = fill(TEN_BATCHES, 10);
+        log.truncateTo(0);
+        kit.disk.deleteTree(LogKit.ROOT.resolve(LogKit.PARTITION.toString()));
+        for (int i = 0; i < 15; i++) {
+            append(log, 0, i, value(i));
+        }
+        log.force();
+        assertThat(LogKit.values(killAndOpen(TEN_BATCHES)), equalTo(values(0, 15)));
     }
 }

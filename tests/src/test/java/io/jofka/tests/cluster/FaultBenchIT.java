@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("cluster")
 class FaultBenchIT {
-    /** Its plan has faults of processes, of the network, of disks and of the power. */
-    private static final long SEED = 74;
+    /** Its plan has faults of processes, of the network, of disks, of files and of the power. */
+    private static final long SEED = 2;
 
     @Test
     void noSeedHasAnAnomaly() {
