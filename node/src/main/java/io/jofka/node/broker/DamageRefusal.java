@@ -6,10 +6,11 @@ import io.jofka.node.storage.DamagedRecords;
 
 /** What a reader is told about damaged records. */
 record DamageRefusal(Fault fault, String detail) {
-    static DamageRefusal of(DamagedRecords damaged) {
+    /** Damage beyond the high watermark is not final: another replica may lead without those records. */
+    static DamageRefusal of(DamagedRecords damaged, long highWatermark) {
         DamagedRange range = damaged.range();
         String what = "The log is damaged at " + range.offsets();
-        return range.lost()
+        return range.lost() && range.toOffset() <= highWatermark
                 ? new DamageRefusal(
                         Fault.RECORDS_LOST,
                         what + ", and no replica has a copy. The next readable offset is " + range.toOffset() + ".")

@@ -137,10 +137,18 @@ final class FollowerFetchHandler {
             }
             ReplicaFetchResult objection = objection(position, leader);
             if (objection != null) {
-                if (position.getKeepsCommitted() && !objection.hasRefused()) {
-                    resign(leader, from);
-                } else if (position.getKeepsLongerLog() && objection.hasDiverged() && isElectable(from, leader)) {
-                    handOver(leader, from);
+                if (!objection.hasRefused() && (position.getKeepsCommitted() || position.getKeepsLongerLog())) {
+                    if (isElectable(from, leader)) {
+                        resign(leader, from, position.getKeepsCommitted());
+                    } else if (objection.getDiverged().getNothingCommitted()) {
+                        // it has all that this leader began with, and can take over once it is in sync
+                        leader.step(fetched(
+                                from,
+                                incarnation,
+                                position,
+                                objection.getDiverged().getEndOffset(),
+                                mayJoin));
+                    }
                 }
                 continue;
             }
@@ -152,23 +160,15 @@ final class FollowerFetchHandler {
             leader.followers().fetched(from, position.getOffset(), compactedTo, clock.nanos());
             // a throttled replica must not count as in sync: acknowledgements would wait for it
             if (!isLimited(from, leader.partition()) || throttle.available(clock.nanos()) > 0) {
-                leader.step(new LeaderEvent.FollowerFetched<>(
-                        from,
-                        incarnation,
-                        position.getLeaderEpoch(),
-                        position.getOffset(),
-                        clock.nanos(),
-                        mayJoin,
-                        logStart(position)));
+                leader.step(fetched(from, incarnation, position, position.getOffset(), mayJoin));
             }
         }
     }
 
-    private void resign(LeaderReplica leader, int follower) {
-        String why = "node " + follower + " has committed records that this log has lost";
-        leader.followers().foundMore(follower);
-        context.storageFailed(leader.partition(), new StorageFailure(StorageFailure.Scope.PARTITION, why));
-        leader.fail(Fault.STORAGE_OFFLINE, "The leader resigns: " + why + ".");
+    private LeaderEvent<LeaderCommand> fetched(
+            int from, UUID incarnation, ReplicaPosition position, long offset, boolean mayJoin) {
+        return new LeaderEvent.FollowerFetched<>(
+                from, incarnation, position.getLeaderEpoch(), offset, clock.nanos(), mayJoin, logStart(position));
     }
 
     /** With such a follower, the leader could commit records before it has heard of a longer log. */
@@ -186,11 +186,16 @@ final class FollowerFetchHandler {
     }
 
     /** Safe even if the follower's further records are not committed, since an electable replica has all that are. */
-    private static void handOver(LeaderReplica leader, int follower) {
-        String why = "node " + follower + " has a longer log";
+    private void resign(LeaderReplica leader, int follower, boolean committed) {
+        String why = "node " + follower
+                + (committed ? " has committed records that this log has lost" : " has a longer log");
         leader.followers().foundMore(follower);
-        LOG.log(System.Logger.Level.INFO, "This node stops leading {0}: {1}", leader.partition(), why);
-        leader.fail(Fault.LEADER_NOT_AVAILABLE, "The leader resigns: " + why + ".");
+        if (committed) {
+            context.storageFailed(leader.partition(), new StorageFailure(StorageFailure.Scope.PARTITION, why));
+        } else {
+            LOG.log(System.Logger.Level.INFO, "This node stops leading {0}: {1}", leader.partition(), why);
+        }
+        leader.fail(committed ? Fault.STORAGE_OFFLINE : Fault.LEADER_NOT_AVAILABLE, "The leader resigns: " + why + ".");
     }
 
     private static long logStart(ReplicaPosition position) {
@@ -425,7 +430,9 @@ final class FollowerFetchHandler {
                         .setDiverged(Diverged.newBuilder()
                                 .setEpoch(end.epoch())
                                 .setEndOffset(end.endOffset())
-                                .setUnconfirmed(!leader.log().integrity().isEndConfirmed()))
+                                .setUnconfirmed(!leader.log().integrity().isEndConfirmed())
+                                .setNothingCommitted(end.endOffset() == leader.inheritedEnd()
+                                        && offsets.highWatermark() <= end.endOffset()))
                         .build();
             }
         }

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * requested for; a stale response is dropped.
  */
 final class FollowerReplica {
+    private static final System.Logger LOG = System.getLogger(FollowerReplica.class.getName());
+
     /** Where to fetch next: everything below {@code offset} is stored here. */
     record Position(int leaderEpoch, long offset, int lastEpoch) {}
 
@@ -156,7 +158,15 @@ final class FollowerReplica {
     }
 
     synchronized Kept kept() {
-        return isElectable() ? kept : Kept.NOTHING;
+        return kept;
+    }
+
+    /** Called before the replica becomes the leader. After an unclean election, its end counts whatever others have. */
+    synchronized void elected() {
+        Log now = stored.log();
+        if (now != null && !isElectable()) {
+            now.integrity().confirmEnd();
+        }
     }
 
     /** Whether the log is damaged and cannot be truncated until this replica is no longer electable. */
@@ -208,12 +218,13 @@ final class FollowerReplica {
 
     /**
      * Called when the in-sync replicas of this partition epoch have no records that the leader lacks. A replica that
-     * may lead without being in sync can have more (KIP-966); one that leaves the in-sync replicas later cannot.
+     * is not in sync can have more, and may still lead (KIP-966); one that leaves the in-sync replicas later cannot.
      */
     synchronized void agreed(Position asked, int partitionEpoch) {
         if (current(asked) != null
                 && image.partitionEpoch() >= partitionEpoch
-                && image.eligible().isEmpty()) {
+                && image.replicas().stream()
+                        .allMatch(node -> node == opener.self() || image.isr().contains(node))) {
             waiting.agreed();
         }
     }
@@ -282,8 +293,9 @@ final class FollowerReplica {
      *
      * @param unconfirmed whether the leader may have lost the end of its log. Of two replicas that diverge, only the one
      *     with more records of their last common epoch, or else with the earlier epoch after it, keeps its log
+     * @param nothingCommitted whether the leader has no committed records beyond that end
      */
-    synchronized void diverged(Position asked, EpochEnd leaders, boolean unconfirmed) {
+    synchronized void diverged(Position asked, EpochEnd leaders, boolean unconfirmed, boolean nothingCommitted) {
         Log now = current(asked);
         if (now == null) {
             return;
@@ -291,14 +303,13 @@ final class FollowerReplica {
         EpochEnd own = now.endOffsetFor(leaders.epoch());
         long ownEnd = own.epoch() < 0 ? now.logStartOffset() : own.endOffset();
         long common = Math.min(leaders.endOffset(), ownEnd);
-        if (!unconfirmed
-                || !isElectable()
-                || common < leaders.endOffset()
-                || common >= now.logEndOffset()
-                || isCommitted(now, common)) {
+        boolean readable =
+                now.integrity().damage().stream().noneMatch(range -> range.lost() && range.toOffset() > common);
+        boolean couldLead = readable && (isElectable() || nothingCommitted);
+        if (!unconfirmed || !couldLead || common < leaders.endOffset() || common >= now.logEndOffset()) {
             cut(now, common);
         } else if (own.epoch() == leaders.epoch() || ownEnd >= now.logEndOffset()) {
-            kept = Kept.LONGER_LOG;
+            kept = isCommitted(now, common) ? Kept.COMMITTED : Kept.LONGER_LOG;
         } else {
             // the logs diverge earlier, which the next request finds out
             cut(now, ownEnd);
@@ -327,6 +338,13 @@ final class FollowerReplica {
         kept = isElectable() && isCommitted(now, offset) ? Kept.COMMITTED : Kept.NOTHING;
         if (kept == Kept.COMMITTED) {
             return;
+        }
+        if (isCommitted(now, offset)) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "Truncating committed records of {0} at offset {1}: its leader does not have them",
+                    partition,
+                    Long.toString(offset));
         }
         if (offset < now.logEndOffset()) {
             waiting.cut(offset, opener.nowNanos());

@@ -3,7 +3,6 @@ package io.jofka.node.broker;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.PeriodicThread;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.partition.LeaderEvent;
 import io.jofka.node.storage.DamagedRecords;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.StorageFailure;
@@ -161,7 +160,7 @@ final class Housekeeper implements AutoCloseable {
     void review() {
         long nowNanos = context.clock().nanos();
         long lagNanos = TimeUnit.MILLISECONDS.toNanos(config.replicaLagMs());
-        partitions.get().forEach(leader -> leader.step(new LeaderEvent.IsrReviewed<>(nowNanos, lagNanos)));
+        partitions.get().forEach(leader -> leader.reviewFollowers(nowNanos, lagNanos));
     }
 
     /** Runs one pass over all logs that are compacted. */

@@ -22,6 +22,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -97,6 +98,7 @@ final class LeaderOpener {
             log.force();
         }
         log.assignEpoch(image.leaderEpoch());
+        boolean mayLackEnd = image.leaderEpoch() > 0 && !log.integrity().isEndConfirmed();
         LeaderMachine<LeaderCommand> machine = new LeaderMachine<>(
                 self,
                 new LeaderStart(
@@ -105,13 +107,18 @@ final class LeaderOpener {
                         end,
                         log.forcedOffset(),
                         Math.max(log.logStartOffset(), knownHighWatermark),
-                        previous.undecidedIsr().in(image.leaderEpoch(), image.partitionEpoch()),
+                        // the high watermark waits for these until the in-sync replicas change or are reviewed
+                        mayLackEnd
+                                        && image.isr().size() == 1
+                                        && image.replicas().size() > 1
+                                ? Set.copyOf(image.replicas())
+                                : previous.undecidedIsr().in(image.leaderEpoch(), image.partitionEpoch()),
                         ended),
                 settings.rules(),
                 state.producers(),
                 LeaderExecutor.committed(image));
         LeaderReplica leader = new LeaderReplica(partition, log, machine, state.snapshotOffset(), settings, context);
-        if (image.leaderEpoch() > 0 && !log.integrity().isEndConfirmed()) {
+        if (mayLackEnd) {
             leader.compareEndWith(image);
         }
         return leader;

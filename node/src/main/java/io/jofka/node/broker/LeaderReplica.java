@@ -305,6 +305,13 @@ public final class LeaderReplica {
         commands.submitAlways(new LeaderCommand.Step(event));
     }
 
+    /** Removes followers that lag. After a restart, nodes that start at the same time first get a chance to show a longer log. */
+    void reviewFollowers(long nowNanos, long lagNanos) {
+        if (log.integrity().isEndConfirmed() || nowNanos - startNanos >= lagNanos / 2) {
+            step(new LeaderEvent.IsrReviewed<>(nowNanos, lagNanos));
+        }
+    }
+
     /** Applies a newer leader epoch or newer in-sync replicas while this node remains the leader. */
     void reassign(PartitionImage image) {
         commands.submitAlways(new LeaderCommand.Reassign(image));

@@ -173,7 +173,7 @@ final class LocalFetchService implements FetchService {
         try {
             return readData(reading, leader, offsets, bytesLeft, nothingYet, isolation);
         } catch (DamagedRecords e) {
-            DamageRefusal why = DamageRefusal.of(e);
+            DamageRefusal why = DamageRefusal.of(e, offsets.highWatermark());
             reading.outcome = new FetchOutcome.Refused(why.fault(), why.detail(), offsets);
             return true;
         } catch (StorageFailure e) {

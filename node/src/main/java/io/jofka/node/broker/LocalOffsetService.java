@@ -159,7 +159,7 @@ final class LocalOffsetService implements OffsetService {
         try {
             return look.apply(leader, offsets);
         } catch (DamagedRecords e) {
-            DamageRefusal refusal = DamageRefusal.of(e);
+            DamageRefusal refusal = DamageRefusal.of(e, offsets.highWatermark());
             return new Result.Refused<>(refusal.fault(), refusal.detail());
         } catch (StorageFailure e) {
             if (e.scope() == StorageFailure.Scope.FULL) {

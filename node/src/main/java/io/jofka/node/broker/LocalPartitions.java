@@ -176,6 +176,9 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
                 release(here, Fault.NOT_LEADER, "Node " + partition.leader() + " leads the partition.");
             }
         } else if (follower != null && !follows) {
+            if (leads) {
+                follower.elected();
+            }
             release(follower);
         } else if (leads) {
             leaders.lead(id, partition, settings, previous);

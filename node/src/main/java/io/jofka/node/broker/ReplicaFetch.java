@@ -233,7 +233,8 @@ final class ReplicaFetch {
                         new EpochEnd(
                                 part.getDiverged().getEpoch(),
                                 part.getDiverged().getEndOffset()),
-                        part.getDiverged().getUnconfirmed());
+                        part.getDiverged().getUnconfirmed(),
+                        part.getDiverged().getNothingCommitted());
                 yield false;
             }
             case OUT_OF_RANGE -> {

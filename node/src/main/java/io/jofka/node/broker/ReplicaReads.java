@@ -103,7 +103,7 @@ final class ReplicaReads implements FetchService {
                     offsets,
                     List.of());
         } catch (DamagedRecords e) {
-            DamageRefusal why = DamageRefusal.of(e);
+            DamageRefusal why = DamageRefusal.of(e, follower.highWatermark());
             return new FetchOutcome.Refused(why.fault(), why.detail(), PartitionOffsets.UNKNOWN);
         } catch (StorageFailure e) {
             return new FetchOutcome.Refused(

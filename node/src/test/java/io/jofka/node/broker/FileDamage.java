@@ -117,7 +117,8 @@ final class FileDamage {
             world.isolate(victim.id);
             world.runUntil(world.now + 40 * MS);
             world.healLinks();
-            if (victim.isUp() && victim.disk().exists(file)) {
+            if (victim.isServing() && victim.disk().exists(file)) {
+                Objects.requireNonNull(victim.broker()).checkpoint();
                 damage(victim.disk(), file, Kind.CUT);
             }
         }

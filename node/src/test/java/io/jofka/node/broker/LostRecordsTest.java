@@ -7,6 +7,8 @@ import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.batch.BatchBuilder;
 import io.jofka.api.batch.Compression;
+import io.jofka.node.broker.ProduceService.Acks;
+import io.jofka.node.broker.ProduceService.ProduceOptions;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.sim.LocalNet;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -118,6 +121,35 @@ final class LostRecordsTest {
         assign(2, 3, List.of(2, 3));
         await("node 1 has the records again", () -> offsets(1).highWatermark() == 3);
         assertThat(kit(2).values(P, 0), is(List.of("a", "b", "c")));
+    }
+
+    /** With min.insync.replicas=1, the first node that returns from a crash of all is the only electable one. */
+    @Test
+    void leaderThatHasLostRecordsCommitsNothingAndHandsOverToAReplicaThatIsNotInSync() throws IOException {
+        configs = Map.of();
+        startAll();
+        commit("a", "b", "c");
+        Map<Integer, SimulatedDisk> disks = Map.of(2, stop(2), 3, stop(3));
+        SimulatedDisk disk = stop(1);
+        disk.cutFile(SEGMENT, disk.size(SEGMENT) / 3);
+        disk.deleteIfExists(BrokerKit.ROOT.resolve("checkpoint"));
+        assign(1, 2, List.of(1));
+        start(1, disk);
+        CompletableFuture<ProduceOutcome> early =
+                kit(1).broker.produce().produce(P, Batches.of(1, "early"), new ProduceOptions(Acks.ALL, 60_000, false));
+        await("it is written", () -> offsets(1).logEndOffset() == 2);
+        disks.forEach(this::start);
+        await("a longer replica may join", () -> !proposed.isEmpty());
+        assertThat(early.isDone(), is(false));
+        int longer = proposed.getFirst().stream()
+                .filter(node -> node != 1)
+                .findFirst()
+                .orElseThrow();
+        images.put("t", P.topicId(), new PartitionImage(0, NODES, List.of(1, longer), List.of(), 1, 2, 3), configs);
+        await("the leader resigns", () -> proposed.contains(List.of(longer)));
+        assign(longer, 4, List.of(longer));
+        await("node 1 has the records again", () -> offsets(1).highWatermark() == 3);
+        assertThat(kit(longer).values(P, 0), is(List.of("a", "b", "c")));
     }
 
     @Test

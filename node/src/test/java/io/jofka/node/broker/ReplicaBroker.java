@@ -18,7 +18,6 @@ import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.MetadataCommand.IsrChange;
 import io.jofka.node.metadata.MetadataImage;
-import io.jofka.node.partition.LeaderEvent;
 import io.jofka.node.sim.SimulatedSeed;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.LogDirectory;
@@ -220,9 +219,7 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
     private void startBackgroundTasks() {
         every(60 * MS, () -> context.checkDeadlines(leader -> false));
         every(60 * MS, () -> followers.checkDeadlines(nanos()));
-        every(
-                LAG / 2,
-                () -> leaders.open().forEach(leader -> leader.step(new LeaderEvent.IsrReviewed<>(nanos(), LAG))));
+        every(LAG / 2, () -> leaders.open().forEach(leader -> leader.reviewFollowers(nanos(), LAG)));
         Housekeeper housekeeper =
                 new Housekeeper(leaders::open, followers, context, new IsolationCheck(node.id, this, this), counters);
         every(700 * MS, housekeeper::checkpoint);
