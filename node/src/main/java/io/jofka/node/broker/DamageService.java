@@ -6,6 +6,7 @@ import io.jofka.api.model.DamagedOffsets;
 import io.jofka.node.broker.OffsetService.Result;
 import io.jofka.node.broker.PartitionDamage.Action;
 import io.jofka.node.broker.PartitionDamage.Report;
+import io.jofka.node.broker.PartitionLookup.Found;
 import io.jofka.node.broker.repair.proto.DamageRequest;
 import io.jofka.node.broker.repair.proto.DamageResponse;
 import io.jofka.node.broker.repair.proto.OffsetRange;
@@ -29,6 +30,7 @@ final class DamageService implements PartitionDamage {
     /** A segment of 2 GiB is copied in less. */
     private static final int ACCEPT_MS = 25_000;
 
+    private static final int OPENING_MS = 1_000;
     private static final int MAX_RANGES = 1_000;
 
     private final int self;
@@ -58,7 +60,7 @@ final class DamageService implements PartitionDamage {
                 .toByteArray();
         int timeoutMs = TIMEOUT_MS + (action == Action.ACCEPT_LOSS ? ACCEPT_MS : 0);
         return (node == self ? answer(request) : net.call(node, Network.Call.DAMAGE, request, timeoutMs))
-                .<Result<Report>>thenApply(bytes -> new Result.Ok<>(report(bytes)))
+                .thenApply(bytes -> report(node, bytes))
                 .exceptionally(failure -> new Result.Refused<>(
                         action == Action.ACCEPT_LOSS ? Fault.OUTCOME_UNKNOWN : Fault.NODE_SILENT,
                         "Node " + node + ": "
@@ -75,7 +77,42 @@ final class DamageService implements PartitionDamage {
         }
         TopicPartition partition =
                 new TopicPartition(new UUID(request.getTopicHigh(), request.getTopicLow()), request.getPartition());
+        Found found = partitions.find(partition);
+        // a failed log is opened again and again, and only the result tells why it fails
+        return found instanceof Found.Opening opening
+                ? opening.opened()
+                        .copy()
+                        .completeOnTimeout(found, OPENING_MS, TimeUnit.MILLISECONDS)
+                        .thenComposeAsync(opened -> answer(request, partition, opened))
+                : answer(request, partition, found);
+    }
+
+    /** Why the partition does not serve; empty if it does. */
+    private static Optional<Found.NotHere> refusal(Found found) {
+        return switch (found) {
+            case Found.Here here ->
+                Optional.ofNullable(here.leader().offline()).map(why -> new Found.NotHere(why.fault(), why.detail()));
+            case Found.Opening _ ->
+                Optional.of(new Found.NotHere(Fault.LEADER_NOT_AVAILABLE, "The log is being opened."));
+            case Found.NotHere refused -> Optional.of(refused);
+        };
+    }
+
+    private CompletableFuture<byte[]> answer(DamageRequest request, TopicPartition partition, Found found) {
         Optional<LogIntegrity> log = store.integrity(partition);
+        Optional<String> offline = refusal(found)
+                .filter(refused -> request.getAcceptLoss() || refused.fault() == Fault.STORAGE_OFFLINE)
+                .map(Found.NotHere::detail);
+        if (offline.isPresent()
+                && log.map(DamageService::damage).orElse(List.of()).isEmpty()) {
+            String sentence = request.getAcceptLoss()
+                    ? "The partition is offline, and accepting a loss does not cure that. "
+                    : "The replica is offline. ";
+            return CompletableFuture.completedFuture(DamageResponse.newBuilder()
+                    .setOffline(sentence + offline.get())
+                    .build()
+                    .toByteArray());
+        }
         if (log.isEmpty()) {
             return CompletableFuture.failedFuture(new IllegalStateException("the log has not been opened"));
         }
@@ -84,7 +121,7 @@ final class DamageService implements PartitionDamage {
         }
         CompletableFuture<List<DamagedRange>> givenUp =
                 request.getAcceptLoss() && !damage(log.get()).isEmpty()
-                        ? acceptLoss(partition)
+                        ? acceptLoss(partition, offline.map(why -> ". " + why).orElse(""))
                         : CompletableFuture.completedFuture(List.of());
         return givenUp.thenApply(lost -> {
             LogIntegrity now = store.integrity(partition).orElse(log.get());
@@ -98,10 +135,11 @@ final class DamageService implements PartitionDamage {
         });
     }
 
-    private CompletableFuture<List<DamagedRange>> acceptLoss(TopicPartition partition) {
+    private CompletableFuture<List<DamagedRange>> acceptLoss(TopicPartition partition, String offline) {
         CompletableFuture<List<DamagedRange>> done = repairs.acceptLoss(partition);
         CompletableFuture.delayedExecutor(ACCEPT_MS, TimeUnit.MILLISECONDS)
-                .execute(() -> done.completeExceptionally(new TimeoutException("the repair has not ended yet")));
+                .execute(() ->
+                        done.completeExceptionally(new TimeoutException("the repair has not ended yet" + offline)));
         // a log that cannot be opened because of its damage is repaired when it is opened again
         partitions.reopen(partition);
         return done;
@@ -124,14 +162,17 @@ final class DamageService implements PartitionDamage {
                 .toList();
     }
 
-    private static Report report(byte[] bytes) {
+    private static Result<Report> report(int node, byte[] bytes) {
         try {
             DamageResponse answer = DamageResponse.parseFrom(bytes);
-            return new Report(
+            if (!answer.getOffline().isEmpty()) {
+                return new Result.Refused<>(Fault.STORAGE_OFFLINE, "Node " + node + ": " + answer.getOffline());
+            }
+            return new Result.Ok<>(new Report(
                     ranges(answer.getDamagedList()),
                     ranges(answer.getGivenUpList()),
                     answer.getScrubbing(),
-                    answer.getScrubbedMs());
+                    answer.getScrubbedMs()));
         } catch (InvalidProtocolBufferException e) {
             throw new CompletionException(e);
         }

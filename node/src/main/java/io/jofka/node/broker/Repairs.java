@@ -2,9 +2,12 @@ package io.jofka.node.broker;
 
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.partition.ProducerEntry;
+import io.jofka.node.partition.ProducerSnapshot;
 import io.jofka.node.storage.DamagedRange;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.LogIntegrity;
+import io.jofka.node.storage.LogIntegrity.OpenTransactionsAt;
 import io.jofka.node.storage.StorageFailure;
 import java.util.HashMap;
 import java.util.List;
@@ -95,17 +98,18 @@ final class Repairs implements LeaderOpener.Repair {
             return false;
         }
         try {
-            integrity.acceptMissingEnd();
+            Optional<DamagedRange> givenUpEnd = integrity.acceptMissingEnd();
             List<DamagedRange> unavailable = integrity.repair(
                     copies.sources(partition, acceptance == null),
                     acceptance != null,
+                    acceptance == null ? OpenTransactionsAt.START : openTransactions(log),
                     () -> stopped || isClosing.getAsBoolean());
             if (acceptance != null && integrity.needsRepair()) {
                 acceptance.completeExceptionally(new IllegalStateException(
                         "the repair was interrupted, or a running replica did not answer; try again"));
             } else if (acceptance != null) {
                 acceptance.complete(
-                        Stream.concat(unavailable.stream(), missingEnd.stream()).toList());
+                        Stream.concat(unavailable.stream(), givenUpEnd.stream()).toList());
             }
         } catch (StorageFailure e) {
             LOG.log(
@@ -118,6 +122,17 @@ final class Repairs implements LeaderOpener.Repair {
             }
         }
         return !integrity.needsRepair() && integrity.missingEnd().isEmpty();
+    }
+
+    private static OpenTransactionsAt openTransactions(Log log) {
+        return log.latestSnapshot()
+                .flatMap(stored -> ProducerSnapshot.decode(stored.bytes(), stored.offset(), Integer.MAX_VALUE)
+                        .map(state -> state.entries().stream()
+                                .filter(entry -> entry.openTransactionStart() >= 0)
+                                .collect(Collectors.toMap(
+                                        ProducerEntry::producerId, ProducerEntry::openTransactionStart)))
+                        .map(open -> new OpenTransactionsAt(stored.offset(), open)))
+                .orElse(OpenTransactionsAt.START);
     }
 
     /** Whether the last attempt to lead with this log found its missing end on another replica. */

@@ -105,6 +105,11 @@ final class AbortedIndex {
         return added;
     }
 
+    /** The offset after the last marker that is listed. No entry is missing below it. */
+    synchronized long endOffset() {
+        return !onDisk || load().isEmpty() ? 0 : load().getLast().lastOffset() + 1;
+    }
+
     synchronized boolean isOnDisk() {
         return onDisk;
     }

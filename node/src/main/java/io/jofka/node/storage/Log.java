@@ -74,6 +74,7 @@ public interface Log extends AutoCloseable {
 
     /**
      * Records that {@code epoch} starts at the log end offset; a no-op unless it is larger than {@link #latestEpoch}.
+     * A new leader calls it after it has replayed the log and added all aborted transactions.
      */
     void assignEpoch(int epoch);
 

@@ -2,6 +2,7 @@ package io.jofka.node.storage;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -40,16 +41,23 @@ public interface LogIntegrity {
      *
      * @param sources all other replicas
      * @param acceptLoss whether to give up the records that no source delivers, provided that all of them answer
+     * @param snapshot helps to decide the transactions whose markers may be among those records
      * @param stopping polled during the repair, which ends without further changes once it returns true
      * @return the offsets that no source delivered
      */
-    List<DamagedRange> repair(List<Source> sources, boolean acceptLoss, BooleanSupplier stopping);
+    List<DamagedRange> repair(
+            List<Source> sources, boolean acceptLoss, OpenTransactionsAt snapshot, BooleanSupplier stopping);
+
+    /** Repairs without a producer-state snapshot. */
+    default List<DamagedRange> repair(List<Source> sources, boolean acceptLoss, BooleanSupplier stopping) {
+        return repair(sources, acceptLoss, OpenTransactionsAt.START, stopping);
+    }
 
     /** The flushed records that recovery did not find at the end of the log. */
     Optional<DamagedRange> missingEnd();
 
-    /** Gives up {@link #missingEnd}: the log continues after it. */
-    void acceptMissingEnd();
+    /** Gives up {@link #missingEnd}: the log continues after it. Returns what was given up. */
+    Optional<DamagedRange> acceptMissingEnd();
 
     /** Batches from the offset on for the repair of another replica; also from a closed log. */
     Copy copy(long offset);
@@ -71,6 +79,15 @@ public interface LogIntegrity {
 
     /** Continues the pass by about this many bytes; returns how many it has read. */
     long scrub(long maxBytes);
+
+    /**
+     * The transactions that are open in a producer-state snapshot of the log.
+     *
+     * @param firstOffsets by producer id
+     */
+    record OpenTransactionsAt(long offset, Map<Long, Long> firstOffsets) {
+        public static final OpenTransactionsAt START = new OpenTransactionsAt(0, Map.of());
+    }
 
     /** Another replica. */
     @FunctionalInterface

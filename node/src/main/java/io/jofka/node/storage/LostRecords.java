@@ -3,7 +3,6 @@ package io.jofka.node.storage;
 import io.jofka.api.batch.BatchBuilder;
 import io.jofka.api.batch.BatchRewriter;
 import io.jofka.api.batch.Compression;
-import io.jofka.api.batch.ControlRecord;
 import io.jofka.api.batch.InflationLimits;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -19,14 +18,5 @@ final class LostRecords {
         builder.append(-1, null, null, List.of());
         return new BatchRewriter(Compression.NONE, -1, InflationLimits.defaults())
                 .rewrite(builder.build(offset, leaderEpoch), 0, _ -> false, OptionalLong.empty());
-    }
-
-    /**
-     * Readers skip a producer's records from the start of an aborted transaction until they see its marker, so a log must
-     * have the markers of all transactions in its index.
-     */
-    static ByteBuffer abortMarker(Log.AbortedTransaction aborted, int leaderEpoch) {
-        return new ControlRecord(ControlRecord.Outcome.ABORT, 0)
-                .toBatch(aborted.lastOffset(), leaderEpoch, aborted.producerId(), (short) 0, -1);
     }
 }

@@ -213,6 +213,7 @@ final class SegmentLog implements Log {
     @Override
     public void assignEpoch(int epoch) {
         internals.assignEpoch(epoch);
+        internals.integrity.replayed();
     }
 
     @Override

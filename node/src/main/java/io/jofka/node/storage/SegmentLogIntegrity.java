@@ -73,12 +73,13 @@ final class SegmentLogIntegrity implements LogIntegrity {
     }
 
     @Override
-    public List<DamagedRange> repair(List<Source> sources, boolean acceptLoss, BooleanSupplier stopping) {
+    public List<DamagedRange> repair(
+            List<Source> sources, boolean acceptLoss, OpenTransactionsAt snapshot, BooleanSupplier stopping) {
         internals.requireWritable();
         internals.requireUndamaged();
         List<DamagedRange> unavailable = new ArrayList<>();
         for (Segment segment : state.damagedSegments()) {
-            unavailable.addAll(new SegmentRepair(internals, segment, sources, stopping).run(acceptLoss));
+            unavailable.addAll(new SegmentRepair(internals, segment, sources, snapshot, stopping).run(acceptLoss));
         }
         return unavailable;
     }
@@ -95,33 +96,38 @@ final class SegmentLogIntegrity implements LogIntegrity {
     }
 
     @Override
-    public void acceptMissingEnd() {
-        missingEnd().ifPresent(range -> {
+    public Optional<DamagedRange> acceptMissingEnd() {
+        return missingEnd().map(range -> {
             internals.requireWritable();
+            MarkerPlan markers = new MarkerPlan(internals, OpenTransactionsAt.START, () -> false);
+            markers.passBelow(range.fromOffset());
+            List<Log.AbortedTransaction> aborted = log.abortedIn(range.fromOffset(), range.fromOffset() + 1).stream()
+                    .filter(one -> one.firstOffset() < range.fromOffset())
+                    .toList();
+            aborted.forEach(markers::add);
+            DamagedRange givenUp = range.withNote(markers.giveUp(range.fromOffset(), Long.MAX_VALUE));
             // after a crash, recovery reports the end as missing again
             OffsetMarkers.write(internals.paths, LogPaths.ACCEPTED, range.toOffset());
             try {
-                replaceEnd(range);
+                replaceEnd(range, markers, aborted);
             } catch (StorageFailure failure) {
                 internals.restore(
                         new LogInternals.Damage(log.logEndOffset(), range.toOffset()), internals.compactedTo());
                 throw failure;
             }
             OffsetMarkers.remove(internals.paths, LogPaths.ACCEPTED);
-            state.report("log.loss-accepted", "An operator accepted the loss of", range);
+            state.report("log.loss-accepted", "An operator accepted the loss of", givenUp);
+            return givenUp;
         });
     }
 
-    private void replaceEnd(DamagedRange range) {
+    private void replaceEnd(DamagedRange range, MarkerPlan markers, List<Log.AbortedTransaction> aborted) {
         int epoch = Math.max(0, log.latestEpoch());
-        List<Log.AbortedTransaction> aborted = log.abortedIn(range.fromOffset(), range.fromOffset() + 1).stream()
-                .filter(one -> one.firstOffset() < range.fromOffset())
-                .toList();
         new LogTruncation(internals).truncateTo(range.fromOffset());
-        for (Log.AbortedTransaction one : aborted) {
-            append(LostRecords.abortMarker(one, epoch));
-            log.addAborted(one);
+        while (!markers.pending.isEmpty()) {
+            append(markers.take(epoch));
         }
+        aborted.forEach(log::addAborted);
         if (log.logEndOffset() < range.toOffset()) {
             // readers have seen these offsets, so other records must not get them
             append(LostRecords.placeholder(range.toOffset() - 1, epoch));

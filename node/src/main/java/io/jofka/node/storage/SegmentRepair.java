@@ -3,12 +3,12 @@ package io.jofka.node.storage;
 import io.jofka.api.batch.BatchHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +26,9 @@ final class SegmentRepair implements RangeCopy.Target {
     /** Null while it is only found out which offsets are available. */
     private @Nullable CleanedSegment output;
 
-    /** The aborted transactions whose markers belong into the rest of the range that is being copied. */
-    private final Deque<Log.AbortedTransaction> markers = new ArrayDeque<>();
+    private final MarkerPlan markers;
+    /** What {@link MarkerPlan#giveUp} has to tell, by the first lost offset. */
+    private final NavigableMap<Long, String> notes = new TreeMap<>();
 
     /** Damaged ranges with some of these offsets stay as they are. */
     private List<SegmentDamage.Offsets> kept = List.of();
@@ -35,11 +36,17 @@ final class SegmentRepair implements RangeCopy.Target {
     private Segment segment;
     private boolean acceptsLoss;
 
-    SegmentRepair(LogInternals log, Segment segment, List<LogIntegrity.Source> sources, BooleanSupplier stopping) {
+    SegmentRepair(
+            LogInternals log,
+            Segment segment,
+            List<LogIntegrity.Source> sources,
+            LogIntegrity.OpenTransactionsAt snapshot,
+            BooleanSupplier stopping) {
         this.log = log;
         this.segment = segment;
         this.stopping = stopping;
         this.copy = new RangeCopy(log, sources, stopping);
+        this.markers = new MarkerPlan(log, snapshot, stopping);
         this.truncations = log.truncations();
     }
 
@@ -52,9 +59,13 @@ final class SegmentRepair implements RangeCopy.Target {
                 copy.run(missing, this);
             }
             acceptsLoss = acceptLoss;
+            if (acceptLoss) {
+                markers.passBelow(segment.baseOffset());
+            }
             if (unavailable.isEmpty() && rewrite()) {
                 reportRepair();
             } else {
+                notes.clear();
                 repairOtherRanges();
                 reportFailure();
             }
@@ -172,22 +183,21 @@ final class SegmentRepair implements RangeCopy.Target {
     public void batch(ByteBuffer batch) throws IOException {
         BatchHeader header = BatchHeader.read(batch, batch.position());
         writeMarkersBelow(header.baseOffset());
-        boolean isMarker = !markers.isEmpty() && markers.getFirst().lastOffset() <= header.lastOffset();
+        boolean isMarker = markers.pending.floorKey(header.lastOffset()) != null;
         if (isMarker && header.recordCount() == 0) {
             writeMarkersBelow(header.nextOffset());
             return;
         }
         if (isMarker) {
-            markers.removeFirst();
+            markers.pending.pollFirstEntry();
         }
         write(batch);
     }
 
     /** These markers are lost, or compaction has removed them on the other replica and not yet here. */
     private void writeMarkersBelow(long offset) throws IOException {
-        while (!markers.isEmpty() && markers.getFirst().lastOffset() < offset) {
-            Log.AbortedTransaction aborted = markers.removeFirst();
-            write(LostRecords.abortMarker(aborted, epochAt(aborted.lastOffset())));
+        while (markers.pending.lowerKey(offset) != null) {
+            write(markers.take(epochAt(markers.pending.firstKey())));
         }
     }
 
@@ -197,6 +207,7 @@ final class SegmentRepair implements RangeCopy.Target {
 
     private void write(ByteBuffer batch) throws IOException {
         if (output != null) {
+            markers.pass(BatchHeader.read(batch, batch.position()));
             output.add(batch);
         }
     }
@@ -207,6 +218,8 @@ final class SegmentRepair implements RangeCopy.Target {
         unavailable.add(
                 continues ? new SegmentDamage.Offsets(unavailable.removeLast().from(), offsets.to()) : offsets);
         if (acceptsLoss && copy.haveAllAnswered()) {
+            writeMarkersBelow(offsets.from());
+            notes.put(offsets.from(), markers.giveUp(offsets.from(), offsets.to()));
             batch(LostRecords.placeholder(offsets.to() - 1, epochAt(offsets.to() - 1)));
         } else {
             output = null;
@@ -251,7 +264,9 @@ final class SegmentRepair implements RangeCopy.Target {
                 offsets.from(),
                 offsets.to(),
                 LogPaths.name(segment.baseOffset(), LogPaths.LOG),
-                cause,
+                cause
+                        + String.join(
+                                "", notes.subMap(offsets.from(), offsets.to()).values()),
                 copy.haveAllAnswered());
     }
 }

@@ -30,6 +30,7 @@ final class LogKit {
     final SimulatedClock clock = new SimulatedClock();
     final SimulatedDisk disk = new SimulatedDisk(clock::wallMs);
     final List<String> events = new ArrayList<>();
+    final List<String> eventDetails = new ArrayList<>();
     StorageConfig config = StorageConfig.simulated();
 
     LogDirectory open() {
@@ -38,7 +39,10 @@ final class LogKit {
 
     LogDirectory open(Disk on) {
         return LogDirectory.open(
-                SimulatedContext.of(1, clock, (type, sentence, details) -> events.add(type)),
+                SimulatedContext.of(1, clock, (type, sentence, details) -> {
+                    events.add(type);
+                    eventDetails.add(type + " " + details.get("detail"));
+                }),
                 ROOT,
                 "cluster",
                 on,
