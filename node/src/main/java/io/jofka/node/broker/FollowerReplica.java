@@ -5,6 +5,7 @@ import io.jofka.api.batch.BatchHeader;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.partition.UndecidedIsr;
+import io.jofka.node.storage.DamagedRecords;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.Log.EpochEnd;
 import io.jofka.node.storage.StorageFailure;
@@ -295,7 +296,8 @@ final class FollowerReplica {
      *     with more records of their last common epoch, or else with the earlier epoch after it, keeps its log
      * @param nothingCommitted whether the leader has no committed records beyond that end
      */
-    synchronized void diverged(Position asked, EpochEnd leaders, boolean unconfirmed, boolean nothingCommitted) {
+    synchronized void diverged(
+            Position asked, EpochEnd leaders, long leaderStart, boolean unconfirmed, boolean nothingCommitted) {
         Log now = current(asked);
         if (now == null) {
             return;
@@ -303,16 +305,33 @@ final class FollowerReplica {
         EpochEnd own = now.endOffsetFor(leaders.epoch());
         long ownEnd = own.epoch() < 0 ? now.logStartOffset() : own.endOffset();
         long common = Math.min(leaders.endOffset(), ownEnd);
-        boolean readable =
-                now.integrity().damage().stream().noneMatch(range -> range.lost() && range.toOffset() > common);
-        boolean couldLead = readable && (isElectable() || nothingCommitted);
+        boolean couldLead = isElectable() || nothingCommitted;
         if (!unconfirmed || !couldLead || common < leaders.endOffset() || common >= now.logEndOffset()) {
             cut(now, common);
         } else if (own.epoch() == leaders.epoch() || ownEnd >= now.logEndOffset()) {
+            long readableEnd = readableEnd(now, Math.max(common, highWatermark()));
+            if (readableEnd < now.logEndOffset()) {
+                // as the leader, it could send these records to no follower
+                cut(now, readableEnd);
+                return;
+            }
             kept = isCommitted(now, common) ? Kept.COMMITTED : Kept.LONGER_LOG;
+            if (leaderStart > now.logStartOffset()) {
+                // it cannot join the in-sync replicas with deleted records
+                now.advanceStart(Math.min(leaderStart, common));
+            }
         } else {
             // the logs diverge earlier, which the next request finds out
             cut(now, ownEnd);
+        }
+    }
+
+    private static long readableEnd(Log now, long from) {
+        try {
+            now.scan(Math.max(from, now.logStartOffset()), _ -> true);
+            return now.logEndOffset();
+        } catch (DamagedRecords e) {
+            return Math.max(from, e.range().fromOffset());
         }
     }
 

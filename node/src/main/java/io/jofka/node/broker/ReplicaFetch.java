@@ -233,6 +233,7 @@ final class ReplicaFetch {
                         new EpochEnd(
                                 part.getDiverged().getEpoch(),
                                 part.getDiverged().getEndOffset()),
+                        part.getLogStart(),
                         part.getDiverged().getUnconfirmed(),
                         part.getDiverged().getNothingCommitted());
                 yield false;

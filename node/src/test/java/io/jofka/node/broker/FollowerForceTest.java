@@ -76,7 +76,7 @@ final class FollowerForceTest {
         append(replica, "a", "b");
         replica.stored().checkpoint();
         assertThat(log(replica).latestSnapshot().orElseThrow().offset(), is(2L));
-        replica.diverged(replica.position().orElseThrow(), new EpochEnd(-1, 0), false, false);
+        replica.diverged(replica.position().orElseThrow(), new EpochEnd(-1, 0), 0, false, false);
         assertThat(log(replica).latestSnapshot().isPresent(), is(false));
     }
 
