@@ -12,6 +12,7 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.ConfigKey;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.NodeConfigKeys;
+import io.jofka.node.metadata.TopicImage;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,7 @@ public final class Broker {
     private final LocalPartitions partitions;
     private final Housekeeper housekeeper;
     private final FailedReplicas failed;
+    private final FullDiskHandover fullDisk;
     private final Repairs repairs;
     private final Scrubber scrubber;
     private final PartitionDamage damage;
@@ -90,6 +92,8 @@ public final class Broker {
         this.leaders = new LeaderReplicas(store, opener, openers, followers, node.events(), bugs);
         this.partitions = new LocalPartitions(node, store, controller, config, leaders, followers);
         this.failed = new FailedReplicas(nodeId, partitions, store, images, controller.isrProposals(), repairs, clock);
+        this.fullDisk = new FullDiskHandover(nodeId, store, partitions, images, context);
+        store.exemptFromReserve(this::isInternal);
         this.damage = new DamageService(nodeId, store, partitions, repairs, net);
         this.service = new FollowerFetchHandler(partitions, images, context);
         service.serve(net);
@@ -109,6 +113,13 @@ public final class Broker {
         this.replicas = new LocalReplicaDescriptions(partitions, leaders, followers, store, clock);
         this.producerIds = new BlockProducerIds(controller.producerIds());
         registerGauges(registry);
+    }
+
+    private boolean isInternal(TopicPartition partition) {
+        return images.current()
+                .topic(partition.topicId())
+                .filter(TopicImage::internal)
+                .isPresent();
     }
 
     private void registerGauges(MeterRegistry registry) {
@@ -146,7 +157,7 @@ public final class Broker {
             repairs.look(MaintainedLog.all(leaders, followers));
             scrubber.step(MaintainedLog.all(leaders, followers), SCRUB_BYTES);
         });
-        failed.start();
+        failed.start(fullDisk::look);
         return leaders.allOpened();
     }
 

@@ -60,6 +60,10 @@ final class BrokerContext implements LeaderReplica.Context {
     private volatile Runnable wakeDeadlines = () -> {};
     private final AtomicBoolean directoryDown = new AtomicBoolean();
     private final AtomicLong fullReportedNanos;
+    /** Partitions that have rejected records because the disk is full. */
+    private final Set<TopicPartition> rejecting = ConcurrentHashMap.newKeySet();
+
+    private final Set<Integer> followersWithRoom = ConcurrentHashMap.newKeySet();
 
     /**
      * @param handOver runs the work that a draining thread leaves to others
@@ -181,6 +185,7 @@ final class BrokerContext implements LeaderReplica.Context {
 
     @Override
     public String full(TopicPartition partition, StorageFailure failure) {
+        rejecting.add(partition);
         long now = clock.nanos();
         long last = fullReportedNanos.get();
         if (now - last >= FULL_REPORT_NANOS && fullReportedNanos.compareAndSet(last, now)) {
@@ -206,6 +211,33 @@ final class BrokerContext implements LeaderReplica.Context {
             events.publish("directory.offline", "The log directory is offline: " + reason, Map.of("reason", reason));
             directoryFailed.accept(Fault.STORAGE_OFFLINE, "The log directory is offline: " + reason);
         }
+    }
+
+    /** The partitions that have rejected records since the last call. */
+    List<TopicPartition> takeRejecting() {
+        List<TopicPartition> taken = List.copyOf(rejecting);
+        taken.forEach(rejecting::remove);
+        return taken;
+    }
+
+    void reportedRoom(int follower, boolean hasRoom) {
+        if (hasRoom) {
+            followersWithRoom.add(follower);
+        } else {
+            followersWithRoom.remove(follower);
+        }
+    }
+
+    /** Whether the follower's latest fetch said that its disk has space for records. */
+    boolean hasRoom(int follower) {
+        return followersWithRoom.contains(follower);
+    }
+
+    /** Reports that this node asks for another leader. */
+    void resigns(TopicPartition partition, String reason) {
+        String sentence = "This node stops leading partition " + partition + ": " + reason + ".";
+        LOG.log(Level.INFO, sentence);
+        events.publish("leader.resigned", sentence, Map.of("partition", partition.toString(), "reason", reason));
     }
 
     /** Reports that retention deleted records that had just been written. */

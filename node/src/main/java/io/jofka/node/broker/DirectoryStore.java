@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /** Adapts a {@link LogDirectory} to the broker. Thread-safe. The caller opens and closes the directory. */
 public final class DirectoryStore implements LogStore {
@@ -64,6 +65,16 @@ public final class DirectoryStore implements LogStore {
     @Override
     public long usableBytes() {
         return directory.usableBytes();
+    }
+
+    @Override
+    public boolean hasRoom() {
+        return directory.hasRoom();
+    }
+
+    @Override
+    public void exemptFromReserve(Predicate<TopicPartition> partitions) {
+        directory.exemptFromReserve(partitions);
     }
 
     @Override

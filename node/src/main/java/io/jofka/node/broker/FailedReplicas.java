@@ -65,13 +65,15 @@ final class FailedReplicas implements AutoCloseable {
         this.clock = clock;
     }
 
-    void start() {
-        var _ = thread.scheduleWithFixedDelay(this::guarded, LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
+    /** @param also runs after each look, on the same thread */
+    void start(Runnable also) {
+        var _ = thread.scheduleWithFixedDelay(() -> guarded(also), LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
     }
 
-    private void guarded() {
+    private void guarded(Runnable also) {
         try {
             look();
+            also.run();
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.ERROR, "Internal error while handling failed replicas; retrying", e);
         }

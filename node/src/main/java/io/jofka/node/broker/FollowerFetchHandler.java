@@ -37,7 +37,7 @@ import java.util.function.LongConsumer;
  * less than is available (see {@link #limit}). Parks its (virtual) thread; thread-safe.
  */
 final class FollowerFetchHandler {
-    private static final System.Logger LOG = System.getLogger(FollowerFetchHandler.class.getName());
+
     private static final int MAX_POSITIONS = 200_000;
     private static final int MAX_WAIT_MS = 10_000;
     private static final int MAX_BYTES = 32 << 20;
@@ -52,7 +52,7 @@ final class FollowerFetchHandler {
 
     private final PartitionLookup partitions;
     private final MetadataImages images;
-    private final LeaderReplica.Context context;
+    private final BrokerContext context;
     private final Clock clock;
     private final ReplicaThrottle throttle = new ReplicaThrottle();
     /** Followers whose last response was large and contained everything available. */
@@ -62,13 +62,12 @@ final class FollowerFetchHandler {
 
     private volatile TrafficListener traffic = TrafficListener.UNWATCHED;
 
-    FollowerFetchHandler(PartitionLookup partitions, MetadataImages images, LeaderReplica.Context context) {
+    FollowerFetchHandler(PartitionLookup partitions, MetadataImages images, BrokerContext context) {
         this(partitions, images, context, LockSupport::parkNanos);
     }
 
     /** @param pause waits for the given number of nanoseconds */
-    FollowerFetchHandler(
-            PartitionLookup partitions, MetadataImages images, LeaderReplica.Context context, LongConsumer pause) {
+    FollowerFetchHandler(PartitionLookup partitions, MetadataImages images, BrokerContext context, LongConsumer pause) {
         this.pause = pause;
         this.partitions = partitions;
         this.images = images;
@@ -105,6 +104,7 @@ final class FollowerFetchHandler {
         if (isOtherIncarnation(from, incarnation)) {
             return refusal(request.getPositionsCount());
         }
+        context.reportedRoom(from, request.getHasRoom());
         acknowledge(from, incarnation, request);
         gather(from, request);
         return waitForRecords(from, request);
@@ -193,7 +193,7 @@ final class FollowerFetchHandler {
         if (committed) {
             context.storageFailed(leader.partition(), new StorageFailure(StorageFailure.Scope.PARTITION, why));
         } else {
-            LOG.log(System.Logger.Level.INFO, "This node stops leading {0}: {1}", leader.partition(), why);
+            context.resigns(leader.partition(), why);
         }
         leader.fail(committed ? Fault.STORAGE_OFFLINE : Fault.LEADER_NOT_AVAILABLE, "The leader resigns: " + why + ".");
     }

@@ -107,12 +107,7 @@ final class LeaderOpener {
                         end,
                         log.forcedOffset(),
                         Math.max(log.logStartOffset(), knownHighWatermark),
-                        // the high watermark waits for these until the in-sync replicas change or are reviewed
-                        mayLackEnd
-                                        && image.isr().size() == 1
-                                        && image.replicas().size() > 1
-                                ? Set.copyOf(image.replicas())
-                                : previous.undecidedIsr().in(image.leaderEpoch(), image.partitionEpoch()),
+                        awaitedReplicas(image, previous, mayLackEnd),
                         ended),
                 settings.rules(),
                 state.producers(),
@@ -122,6 +117,13 @@ final class LeaderOpener {
             leader.compareEndWith(image);
         }
         return leader;
+    }
+
+    /** The replicas that the high watermark waits for until the in-sync replicas change or are reviewed. */
+    private static Set<Integer> awaitedReplicas(PartitionImage image, PreviousRole previous, boolean mayLackEnd) {
+        return mayLackEnd && image.isr().size() == 1 && image.replicas().size() > 1
+                ? Set.copyOf(image.replicas())
+                : previous.undecidedIsr().in(image.leaderEpoch(), image.partitionEpoch());
     }
 
     /**

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The log directory as the broker sees it. Thread-safe; every method may throw {@code StorageFailure}. */
 public interface LogStore extends FlushQueue {
@@ -34,4 +35,10 @@ public interface LogStore extends FlushQueue {
     long totalBytes();
 
     long usableBytes();
+
+    /** Whether the disk has space for records. */
+    boolean hasRoom();
+
+    /** Lets these partitions use a part of the space that other records leave free. */
+    void exemptFromReserve(Predicate<TopicPartition> partitions);
 }

@@ -121,13 +121,15 @@ final class ReplicaFetch {
     /**
      * @param incarnation incarnation id of this node
      * @param waitMs how long the leader may wait for new data
+     * @param hasRoom whether the disk of this node has space for records
      */
-    byte[] request(UUID incarnation, int waitMs) {
+    byte[] request(UUID incarnation, int waitMs, boolean hasRoom) {
         boolean doubtful = asked.stream().anyMatch(one -> one.replica().isDoubtful());
         ReplicaFetchRequest.Builder ask = ReplicaFetchRequest.newBuilder()
                 .setIncarnationHigh(incarnation.getMostSignificantBits())
                 .setIncarnationLow(incarnation.getLeastSignificantBits())
                 .setMaxWaitMs(doubtful ? Math.min(waitMs, DOUBTFUL_MS) : waitMs)
+                .setHasRoom(hasRoom)
                 .setMaxBytes(MAX_BYTES)
                 .setMaxPartitionBytes(MAX_PARTITION_BYTES);
         asked.forEach(one -> ask.addPositions(position(one)));

@@ -45,7 +45,7 @@ final class ReplicaFetchers {
 
     private final UUID incarnation;
     private final FollowerReplicas followers;
-    private final FlushQueue forces;
+    private final LogStore store;
     private final Network net;
     private final Clock clock;
     private final int idleWaitMs;
@@ -58,17 +58,12 @@ final class ReplicaFetchers {
      * @param replicaLagMs time after which a follower that has not caught up leaves the in-sync replicas
      */
     ReplicaFetchers(
-            UUID incarnation,
-            FollowerReplicas followers,
-            FlushQueue forces,
-            Network net,
-            Clock clock,
-            int replicaLagMs) {
+            UUID incarnation, FollowerReplicas followers, LogStore store, Network net, Clock clock, int replicaLagMs) {
         this.idleWaitMs = Math.clamp(replicaLagMs / REQUESTS_IN_LAG, WAIT_MS, IDLE_WAIT_MS);
         this.incarnation = incarnation;
         this.clock = clock;
         this.followers = followers;
-        this.forces = forces;
+        this.store = store;
         this.net = net;
     }
 
@@ -163,7 +158,7 @@ final class ReplicaFetchers {
                 }
                 ReplicaFetch asked =
                         ReplicaFetch.with(node, followers, replicas, throttle.available(clock.nanos()), turn);
-                Optional<CompletableFuture<Void>> unforced = asked.startForces(forces);
+                Optional<CompletableFuture<Void>> unforced = asked.startForces(store);
                 if (unforced.isPresent()) {
                     unforced.get().join();
                 } else if (asked.isEmpty()) {
@@ -201,7 +196,7 @@ final class ReplicaFetchers {
                     }
                 }
                 ReplicaFetch asked = ReplicaFetch.with(node, followers, led(true), ReplicaThrottle.UNLIMITED, 0);
-                Optional<CompletableFuture<Void>> unforced = asked.startForces(forces);
+                Optional<CompletableFuture<Void>> unforced = asked.startForces(store);
                 if (unforced.isPresent()) {
                     unforced.get().join();
                 } else if (asked.isEmpty()) {
@@ -250,14 +245,14 @@ final class ReplicaFetchers {
     private Round round(int leader, ReplicaFetch asked, int longestMs, CompletableFuture<?> changed)
             throws InterruptedException {
         int waitMs = waitMs(longestMs);
-        byte[] request = asked.request(incarnation, waitMs);
+        byte[] request = asked.request(incarnation, waitMs, store.hasRoom());
         CompletableFuture<byte[]> call = net.call(leader, Network.Call.REPLICA, request, waitMs + TIMEOUT_MS);
         await(CompletableFuture.anyOf(call, changed), waitMs + 2 * TIMEOUT_MS);
         if (!call.isDone()) {
             return Round.CHANGED;
         }
         try {
-            ReplicaFetch.Taken taken = asked.take(call.join(), forces);
+            ReplicaFetch.Taken taken = asked.take(call.join(), store);
             throttle.took(taken.arrivedBytes(), clock.nanos());
             taken.forced().join();
             return !taken.good() ? Round.FAILED : taken.idle() ? Round.IDLE : Round.CHANGED;

@@ -39,7 +39,8 @@ final class LogAppender {
             if (headers.isEmpty()) {
                 return;
             }
-            log.context.reserve().append(check());
+            boolean markers = headers.getFirst().isControl() && headers.stream().allMatch(BatchHeader::isControl);
+            log.context.reserve().append(log.paths.partition(), check(), markers);
             List<Piece> pieces = plan(prepare(log.active()));
             write(pieces);
             publish(pieces);

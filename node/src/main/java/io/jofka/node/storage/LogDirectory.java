@@ -20,6 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -242,6 +243,16 @@ public final class LogDirectory implements AutoCloseable {
     /** Rejects records that would leave less than this free, or less than a quarter of a small disk. */
     public void reserve(long bytes) {
         context.reserve().set(Math.min(bytes, totalBytes() / 4));
+    }
+
+    /** Lets these partitions use a part of the reserve. */
+    public void exemptFromReserve(Predicate<TopicPartition> partitions) {
+        context.reserve().exempt(partitions);
+    }
+
+    /** Whether the disk has space for records. */
+    public boolean hasRoom() {
+        return context.reserve().hasRoom();
     }
 
     /**

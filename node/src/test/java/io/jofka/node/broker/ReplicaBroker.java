@@ -82,8 +82,7 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
         this.incarnation = node.incarnation;
         this.image = image;
         var metrics = new CompositeMeterRegistry();
-        var identity =
-                new NodeContext(node.id, this, new SimulatedSeed(node.id), (type, sentence, details) -> {}, metrics);
+        var identity = new NodeContext(node.id, this, new SimulatedSeed(node.id), world::published, metrics);
         var controller = new ControllerServices(
                 incarnation,
                 this,
@@ -226,6 +225,7 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
         every(900 * MS, housekeeper::retention);
         every(800 * MS, housekeeper::compaction);
         every(100 * MS, failed::look);
+        every(100 * MS, new FullDiskHandover(node.id, store, partitions, this, context)::look);
         if (world.hasDamage) {
             RepairCalls.repairAndScrub(this, repairs, () -> MaintainedLog.all(leaders, followers));
         }
@@ -361,8 +361,8 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
             }
         };
         byte[] request = world.planted == Planted.IN_SYNC_BEFORE_CAUGHT_UP
-                ? claimCaughtUp(round.request(incarnation, 0), leader)
-                : withSmallLimits(round.request(incarnation, 0));
+                ? claimCaughtUp(round.request(incarnation, 0, store.hasRoom()), leader)
+                : withSmallLimits(round.request(incarnation, 0, store.hasRoom()));
         world.send(node.id, leader, () -> {
             ReplicaBroker target =
                     Objects.requireNonNull(world.nodes.get(leader)).broker();

@@ -60,8 +60,8 @@ final class ReplicaFetchTest {
     private List<Integer> round(List<Integer> withRecords) throws InvalidProtocolBufferException {
         clock.advanceMs(1);
         ReplicaFetch round = ReplicaFetch.with(LEADER, followers);
-        List<ReplicaPosition> requested =
-                ReplicaFetchRequest.parseFrom(round.request(new UUID(1, 1), 0)).getPositionsList();
+        List<ReplicaPosition> requested = ReplicaFetchRequest.parseFrom(round.request(new UUID(1, 1), 0, true))
+                .getPositionsList();
         ReplicaFetchResponse.Builder answer = ReplicaFetchResponse.newBuilder();
         for (ReplicaPosition position : requested) {
             java.nio.ByteBuffer batch = Batches.of(1, "v");

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** A store whose flushes run when the simulation decides. */
@@ -64,6 +65,16 @@ record ReplicaStore(LogStore inner, FlushQueue forces, UnaryOperator<Log> logs) 
     @Override
     public long usableBytes() {
         return inner.usableBytes();
+    }
+
+    @Override
+    public boolean hasRoom() {
+        return inner.hasRoom();
+    }
+
+    @Override
+    public void exemptFromReserve(Predicate<TopicPartition> partitions) {
+        inner.exemptFromReserve(partitions);
     }
 
     @Override

@@ -65,6 +65,7 @@ final class ReplicaWorld {
         MOVE_CANCELLED,
         LEADER_RESIGNED,
         DISK_FULL,
+        HANDED_OVER_FROM_FULL_DISK,
         READ_FAILED,
         STOPPED_PERMANENTLY,
         RECONFIGURED,
@@ -251,6 +252,12 @@ final class ReplicaWorld {
                 node.deliver(delivery);
             }
         });
+    }
+
+    void published(String type, String sentence, Map<String, Object> details) {
+        if (type.equals("leader.resigned") && sentence.contains("disk is full")) {
+            mark(Mark.HANDED_OVER_FROM_FULL_DISK);
+        }
     }
 
     void mark(Mark mark) {

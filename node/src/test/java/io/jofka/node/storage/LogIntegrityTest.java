@@ -405,4 +405,19 @@ class LogIntegrityTest {
         assertThat(full.scope(), is(StorageFailure.Scope.FULL));
         assertThat(directory.usableBytes(), both(greaterThan(19_000L)).and(lessThan(21_000L)));
     }
+
+    @Test
+    void exemptPartitionsUseAQuarterOfTheReserve() {
+        Log log = LogKit.log(directory, LogKit.SMALL);
+        directory.reserve(40_000);
+        kit.disk.limitFreeBytes(39_000);
+        assertThrows(StorageFailure.class, () -> LogKit.append(log, 0, 1, "x"));
+        directory.exemptFromReserve(_ -> true);
+        assertThrows(StorageFailure.class, () -> {
+            for (int i = 0; i < 2_000; i++) {
+                LogKit.append(log, 0, 1, "x".repeat(100));
+            }
+        });
+        assertThat(directory.usableBytes(), both(greaterThan(29_000L)).and(lessThan(31_000L)));
+    }
 }
