@@ -14,13 +14,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
  * Benchmarks this node and, optionally, Apache Kafka on the same machine, with alternating runs. See tests/README.md.
  *
  * <p>usage: Bench [kafka] [nonode] [noforced] [secure] [earlier=JAR] [runs=5] [warm=3] [scale=1] [seconds=8] [sizes=1024,100] [parts=1,12]
- * [out=FILE] WHAT..., where WHAT is produce, consume, latency, transactions, memory, rest, live, sdk, streams, groups or
+ * [out=FILE] WHAT..., where WHAT is produce, consume, tail, latency, transactions, memory, rest, live, sdk, streams, groups or
  * startup. With {@code secure}, clients log in over TLS.
  */
 public final class Bench {
@@ -55,7 +56,16 @@ public final class Bench {
 
     private void startServers(List<Server> servers) {
         boolean load = List.of(
-                        "produce", "consume", "latency", "transactions", "memory", "rest", "live", "sdk", "streams")
+                        "produce",
+                        "consume",
+                        "tail",
+                        "latency",
+                        "transactions",
+                        "memory",
+                        "rest",
+                        "live",
+                        "sdk",
+                        "streams")
                 .stream()
                 .anyMatch(options::has);
         if (options.has("kafka") && load) {
@@ -111,13 +121,10 @@ public final class Bench {
         KafkaLoad kafka = new KafkaLoad(figures, scratch, Double.parseDouble(options.text("scale", "1")));
         warmUp(kafka);
         if (options.has("produce")) {
-            for (int size : options.numbers("sizes", "1024,100")) {
-                for (int partitions : options.numbers("parts", "1,12")) {
-                    for (int run = 0; run < runs; run++) {
-                        each(target -> kafka.produce(target, size, partitions));
-                    }
-                }
-            }
+            eachShape(runs, (size, partitions) -> each(target -> kafka.produce(target, size, partitions)));
+        }
+        if (options.has("tail")) {
+            eachShape(runs, (size, partitions) -> each(target -> kafka.tail(target, size, partitions)));
         }
         if (options.has("consume")) {
             consume(kafka, runs);
@@ -157,6 +164,16 @@ public final class Bench {
         }
         if (options.has("startup")) {
             startup();
+        }
+    }
+
+    private void eachShape(int runs, BiConsumer<Integer, Integer> sizeAndPartitions) {
+        for (int size : options.numbers("sizes", "1024,100")) {
+            for (int partitions : options.numbers("parts", "1,12")) {
+                for (int run = 0; run < runs; run++) {
+                    sizeAndPartitions.accept(size, partitions);
+                }
+            }
         }
     }
 

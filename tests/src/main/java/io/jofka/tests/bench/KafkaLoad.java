@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -93,22 +94,42 @@ final class KafkaLoad {
         return topic;
     }
 
-    void consume(BenchTarget target, String topic, int size, int partitions) {
+    /** Measures the servers while a consumer reads the records as they are produced. */
+    void tail(BenchTarget target, int size, int partitions) {
+        String topic = target.createTopic(partitions);
+        int count = records(size);
         List<Double> cpuBefore = target.cpuByProcess();
-        List<String> command = new ArrayList<>(List.of(
-                java(),
-                "-Xms512m",
-                "-Xmx512m",
-                // the first use of memory costs more than a fetch, and how much is used depends on the size of
-                // responses
-                "-XX:+AlwaysPreTouch",
+        CompletableFuture<String> consumer = CompletableFuture.supplyAsync(
+                () -> read(target, topic, partitions, List.of("-Drecords=" + count)), Thread.ofVirtual()::start);
+        perf(target, topic, count, size, List.of(), Map.of("acks", "all"));
+        var _ = consumer.join();
+        addCpu(
+                target.name(),
+                "tail",
+                "size=" + size + ",parts=" + partitions,
+                cpuBefore,
+                target.cpuByProcess(),
+                new Amount(count, size));
+        target.deleteTopic(topic);
+    }
+
+    private static String read(BenchTarget target, String topic, int partitions, List<String> jvm) {
+        // the first use of memory costs more than a fetch, and how much is used depends on the size of responses
+        List<String> command = new ArrayList<>(List.of(java(), "-Xms512m", "-Xmx512m", "-XX:+AlwaysPreTouch"));
+        command.addAll(jvm);
+        command.addAll(List.of(
                 "-cp",
                 System.getProperty("java.class.path"),
                 AssignConsumer.class.getName(),
                 topic,
                 Integer.toString(partitions)));
         target.client().forEach((key, value) -> command.add(key + "=" + value));
-        String out = Commands.run(DEADLINE, command).orFail();
+        return Commands.run(DEADLINE, command).orFail();
+    }
+
+    void consume(BenchTarget target, String topic, int size, int partitions) {
+        List<Double> cpuBefore = target.cpuByProcess();
+        String out = read(target, topic, partitions, List.of());
         List<Double> cpuAfter = target.cpuByProcess();
         String[] fields = out.strip().split("\t", -1);
         String config = "size=" + size + ",parts=" + partitions;
