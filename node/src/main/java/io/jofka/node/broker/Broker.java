@@ -154,6 +154,7 @@ public final class Broker {
         });
         housekeeper.start();
         housekeeper.run("jofka-repair", REPAIR_MS, () -> {
+            scrubber.findDeletedFiles(MaintainedLog.all(leaders, followers));
             repairs.look(MaintainedLog.all(leaders, followers));
             scrubber.step(MaintainedLog.all(leaders, followers), SCRUB_BYTES);
         });

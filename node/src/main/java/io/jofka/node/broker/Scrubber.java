@@ -5,6 +5,7 @@ import io.jofka.node.storage.LogIntegrity;
 import io.jofka.node.storage.StorageFailure;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -16,11 +17,15 @@ final class Scrubber {
     /** Opening a file and loading its index cost about as much as reading this. */
     private static final int STEP_OVERHEAD_BYTES = 32 << 10;
 
+    private static final long NAME_CHECK_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private final Clock clock;
+    private long namesCheckedNanos;
     private volatile long intervalMs;
 
     Scrubber(Clock clock) {
         this.clock = clock;
+        this.namesCheckedNanos = clock.nanos();
     }
 
     /** Sets the time from the end of a log's pass to the start of the next; with 0, passes start only on request. */
@@ -46,6 +51,24 @@ final class Scrubber {
                 bytes / Math.max(1, due.stream().filter(one -> !one.waiting()).count()));
         for (int i = 0; i < due.size() && left > 0; i++) {
             left -= scrub(due.get(i).log(), Math.min(left, share));
+        }
+    }
+
+    /** Every few seconds, checks that the files that are being written still exist. */
+    void findDeletedFiles(Stream<MaintainedLog> logs) {
+        if (clock.nanos() - namesCheckedNanos >= NAME_CHECK_NANOS) {
+            namesCheckedNanos = clock.nanos();
+            logs.filter(one -> one.log().integrity().hasUncheckedFiles())
+                    .forEach(one -> one.maintain().accept(log -> {
+                        try {
+                            log.integrity().findDeletedFiles();
+                        } catch (StorageFailure e) {
+                            LOG.log(
+                                    System.Logger.Level.ERROR,
+                                    "The scrubber cannot list the files of " + one.partition(),
+                                    e);
+                        }
+                    }));
         }
     }
 

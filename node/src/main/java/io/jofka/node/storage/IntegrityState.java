@@ -38,6 +38,9 @@ final class IntegrityState {
 
     private final LogInternals log;
     private final AtomicLong highWatermark = new AtomicLong();
+    /** The first offset that was appended since the files were last looked for. */
+    private final AtomicLong writtenFrom = new AtomicLong(Long.MAX_VALUE);
+
     private volatile long purgeBelow = Long.MAX_VALUE;
     private volatile long scrubOffset = -1;
     /** Where the pass ends; a log may grow faster than the scrubber reads. */
@@ -81,6 +84,20 @@ final class IntegrityState {
             highWatermark.accumulateAndGet(Math.min(offset, log.endOffset()), Math::max);
             log.markChanged();
         }
+    }
+
+    void appended(long offset) {
+        if (offset < writtenFrom.get()) {
+            writtenFrom.set(offset);
+        }
+    }
+
+    boolean isWritten() {
+        return writtenFrom.get() < Long.MAX_VALUE;
+    }
+
+    long takeWrittenFrom() {
+        return writtenFrom.getAndSet(Long.MAX_VALUE);
     }
 
     void truncated(long endOffset) {

@@ -44,6 +44,7 @@ final class LogAppender {
             List<Piece> pieces = plan(prepare(log.active()));
             write(pieces);
             publish(pieces);
+            log.integrity.appended(headers.getFirst().baseOffset());
             early = log.context.earlyFlush().isDue(log.active());
         }
         for (Segment segment : closed) {

@@ -65,6 +65,12 @@ public interface LogIntegrity {
     /** Restores the index of aborted transactions if its file is damaged. Called before the log is used. */
     void restoreAborted();
 
+    /** Whether the log has been written since {@link #findDeletedFiles}. */
+    boolean hasUncheckedFiles();
+
+    /** Finds the files that have been written since the last call and no longer exist; they need a repair. */
+    void findDeletedFiles();
+
     /** When the scrubber last finished this log, or when the log was created. */
     long scrubbedMs();
 

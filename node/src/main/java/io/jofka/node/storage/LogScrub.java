@@ -62,6 +62,16 @@ final class LogScrub {
         }
     }
 
+    static void checkName(LogInternals log, Segment segment) {
+        if (segment.sizeBytes() > 0) {
+            try (SegmentReader reader = new SegmentReader(log, segment)) {
+                checkName(reader);
+            } catch (RetiredSegment deleted) {
+                // the log no longer needs the file
+            }
+        }
+    }
+
     /** A file that is deleted while it is open stays readable, until it is closed. */
     private static void checkName(SegmentReader reader) {
         Segment segment = reader.segment();

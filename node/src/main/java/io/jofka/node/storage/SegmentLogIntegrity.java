@@ -198,6 +198,20 @@ final class SegmentLogIntegrity implements LogIntegrity {
     }
 
     @Override
+    public boolean hasUncheckedFiles() {
+        return state.isWritten();
+    }
+
+    @Override
+    public void findDeletedFiles() {
+        long from = state.takeWrittenFrom();
+        Segment[] all = internals.segments();
+        for (int i = all.length - 1; i >= 0 && (all[i].endOffset() > from || all[i].sizeBytes() == 0); i--) {
+            LogScrub.checkName(internals, all[i]);
+        }
+    }
+
+    @Override
     public long scrubbedMs() {
         return state.scrubbedMs();
     }

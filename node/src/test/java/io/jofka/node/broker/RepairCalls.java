@@ -4,6 +4,7 @@ import io.jofka.node.common.Network;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.logging.Handler;
 import java.util.stream.Stream;
 
 /** Carries the calls for copies of damaged batches. They block, so the simulation delivers them at once, or not. */
@@ -22,6 +23,7 @@ final class RepairCalls implements Network {
         Scrubber scrubber = new Scrubber(broker);
         scrubber.every(1_000);
         broker.every(100 * ReplicaWorld.MS, () -> {
+            scrubber.findDeletedFiles(logs.get());
             repairs.look(logs.get());
             scrubber.step(logs.get(), 1 << 20);
         });

@@ -264,6 +264,20 @@ class LogIntegrityTest {
         assertThat(LogKit.values(LogKit.log(kit.open(), LogKit.SMALL)), is(List.of("value")));
     }
 
+    @Test
+    void deletedFileThatIsBeingWrittenIsFoundWithoutAPassOfTheScrubber() throws IOException {
+        Log log = LogKit.log(directory, LogKit.SMALL);
+        LogKit.append(log, 0, 1, "first");
+        log.integrity().findDeletedFiles();
+        assertThat(log.integrity().hasUncheckedFiles(), is(false));
+        kit.disk.deleteIfExists(LogKit.segment(0));
+        LogKit.append(log, 0, 1, "second");
+        log.integrity().findDeletedFiles();
+        assertThat(log.integrity().repair(List.of(), false, () -> false), is(empty()));
+        kit.disk.kill();
+        assertThat(LogKit.values(LogKit.log(kit.open(), LogKit.SMALL)), is(List.of("first", "second")));
+    }
+
     /** Adds records of another key until a segment is closed, and compacts. */
     private static void compact(Log log, long nowMs) {
         for (int i = 0; i < 60; i++) {
