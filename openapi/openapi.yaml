@@ -211,7 +211,8 @@ paths:
       description: |
         Damage that is found is repaired from the other replicas without a request. `scrub` reads all replicas in the
         background, in order to find damage now. `acceptLoss` permanently gives up the damaged records that no running
-        replica has, so that readers and new replicas get past them.
+        replica has, so that readers and new replicas get past them. It first aborts the open transactions that include
+        the partition.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RepairSpec'}}}}
       responses:
         '200': {description: The damage that remains, content: {application/json: {schema: {$ref: '#/components/schemas/DamageReport'}}}}

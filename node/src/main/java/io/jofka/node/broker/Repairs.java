@@ -105,8 +105,9 @@ final class Repairs implements LeaderOpener.Repair {
                     acceptance == null ? OpenTransactionsAt.START : openTransactions(log),
                     () -> stopped || isClosing.getAsBoolean());
             if (acceptance != null && integrity.needsRepair()) {
-                acceptance.completeExceptionally(new IllegalStateException(
-                        "the repair was interrupted, or a running replica did not answer; try again"));
+                acceptance.completeExceptionally(
+                        new IllegalStateException(
+                                "the repair was interrupted, or a running replica did not answer; try again, and stop replicas of a version without repair first"));
             } else if (acceptance != null) {
                 acceptance.complete(
                         Stream.concat(unavailable.stream(), givenUpEnd.stream()).toList());

@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -45,6 +46,8 @@ final class LoadedShard<Q, R> {
     private ClusterTopics topics;
     private boolean failed;
     private boolean proven;
+    /** Why an append was rejected, if the callers can do something about it. */
+    private Optional<String> obstacle = Optional.empty();
 
     /** An append in progress, and the replies and orders that wait for it. */
     private static final class Append<Q> {
@@ -178,6 +181,9 @@ final class LoadedShard<Q, R> {
             }
         } else {
             failed = true;
+            if (outcome instanceof ProduceOutcome.Refused refused && refused.fault() == Fault.DISK_FULL) {
+                obstacle = Optional.of("cannot store changes because its disk is full.");
+            }
         }
     }
 
@@ -198,7 +204,10 @@ final class LoadedShard<Q, R> {
         List<PendingRequest<Q>> unanswered = new ArrayList<>(machine.resign());
         appending.forEach(append -> append.replies.forEach(reply -> unanswered.add(reply.ticket())));
         replies.forEach(reply -> unanswered.add(reply.ticket()));
-        unanswered.forEach(pending ->
-                pending.refuse(Fault.OUTCOME_UNKNOWN, "The coordinator of the " + kind.subject() + " has changed."));
+        unanswered.forEach(pending -> pending.refuse(Fault.OUTCOME_UNKNOWN, whyResigned()));
+    }
+
+    String whyResigned() {
+        return "The coordinator of the " + kind.subject() + " " + obstacle.orElse("has changed.");
     }
 }

@@ -20,9 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Writes a marker again that a partition has lost after its coordinator counted it. The coordinator remembers only the
- * newest transaction of a producer, so this needs the epoch to identify the transaction (KIP-890); other cases become
- * {@link HangingTransactions}. Thread-safe.
+ * Writes a marker again that a partition has lost after its coordinator counted it. Transactions whose outcome the
+ * coordinator no longer remembers become {@link HangingTransactions}. Thread-safe.
  */
 final class LostMarkers {
     private static final int PERIOD_S = 2;
@@ -88,7 +87,7 @@ final class LostMarkers {
         }
         Marker marker = new Marker(
                 seen.producerId(),
-                (short) (seen.producerEpoch() + 1),
+                completed.get().markerEpoch(),
                 -1,
                 completed.get().commit(),
                 Math.max(0, seen.coordinatorEpoch()));

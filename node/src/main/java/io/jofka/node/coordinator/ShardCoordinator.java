@@ -255,8 +255,7 @@ final class ShardCoordinator<Q, R> implements AutoCloseable {
         } finally {
             census = NOBODY;
             resign(loaded);
-            batch.forEach(command -> refuse(
-                    command, Fault.OUTCOME_UNKNOWN, "The coordinator of the " + kind.subject() + " has changed."));
+            batch.forEach(command -> refuse(command, Fault.OUTCOME_UNKNOWN, loaded.whyResigned()));
         }
     }
 

@@ -259,12 +259,12 @@ final class TransactionCalls {
     }
 
     private static Completed completed(BytesIn in) {
-        return new Completed(participant(in), (short) in.integer(), in.flag());
+        return new Completed(participant(in), (short) in.integer(), (short) in.integer(), in.flag());
     }
 
     private static void writeCompleted(BytesOut out, Completed one) {
         write(out, one.participant());
-        out.number(one.epoch()).flag(one.commit());
+        out.number(one.epoch()).number(one.markerEpoch()).flag(one.commit());
     }
 
     CompletableFuture<Outcome<Found>> findOpen(

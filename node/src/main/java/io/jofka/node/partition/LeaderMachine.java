@@ -284,17 +284,17 @@ public final class LeaderMachine<T> {
                     effects);
             return;
         }
-        if (header.producerEpoch() < entry.epoch() || (e.number() >= 0 && latest.isOver(e.number()))) {
-            // a later transaction could only start after the marker of this one
+        if (entry.ignoresMarker(header.producerEpoch(), e.number())) {
+
             long offset = e.number() == latest.number() ? latest.markerOffset() : -1;
             repeat(e.ticket(), Ack.ALL, new AppendAnswer.Done(offset, offset, -1, true), e.deadlineNanos(), effects);
             return;
         }
-        if (e.lastOffset() >= 0 && e.lastOffset() != entry.lastOffset()) {
+        if (e.lastOffset() >= 0 && (e.lastOffset() != entry.lastOffset() || entry.openTransactionStart() < 0)) {
             refuse(
                     e.ticket(),
                     Fault.INVALID_TXN_STATE,
-                    "Producer " + header.producerId() + " has written to the partition meanwhile.",
+                    "Producer " + header.producerId() + " has written or ended its transaction meanwhile.",
                     effects);
             return;
         }

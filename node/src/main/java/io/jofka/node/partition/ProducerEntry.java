@@ -127,4 +127,14 @@ public record ProducerEntry(
                 restarts || marker.producerEpoch() > epoch,
                 number < 0 ? latest : new NumberedTransaction(number, marker.baseOffset()));
     }
+
+    /**
+     * Whether a marker belongs to another transaction than the open one: an earlier one, which has its marker since a
+     * later one has started, or a later one if the marker of the open one was lost.
+     */
+    boolean ignoresMarker(short markerEpoch, long number) {
+        return markerEpoch < epoch
+                || (number >= 0 && latest.isOver(number))
+                || (openTransactionStart >= 0 && markerEpoch > epoch + 1);
+    }
 }

@@ -20,7 +20,7 @@ public sealed interface TransactionAnswer {
 
     /**
      * @param known those that belong to a transaction which is open or being ended
-     * @param completed those that belong to the newest transaction of their producer, if that is complete
+     * @param completed the recent transactions of their producers that are complete
      */
     record Found(List<Participant> known, List<Completed> completed) implements TransactionAnswer {
         public Found(List<Participant> known) {
@@ -28,8 +28,8 @@ public sealed interface TransactionAnswer {
         }
     }
 
-    /** A transaction whose end has raised the epoch, so that no later one has the {@code epoch} of its records. */
-    record Completed(Participant participant, short epoch, boolean commit) {}
+    /** The outcome of the participant's records with this {@code epoch}, if they are still without a marker. */
+    record Completed(Participant participant, short epoch, short markerEpoch, boolean commit) {}
 
     record Noted() implements TransactionAnswer {}
 }

@@ -149,7 +149,8 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
                                 .flatMap(one -> one.head().stream())
                                 .toList())));
             case TransactionRequest.FindOpen(List<Participant> participants) ->
-                replies.add(done(waiting, new TransactionAnswer.Found(known(participants), completed(participants))));
+                replies.add(
+                        done(waiting, new TransactionAnswer.Found(known(participants), completed(step, participants))));
             default -> decideForId(step, waiting, replies);
         }
     }
@@ -168,18 +169,19 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
                 .toList();
     }
 
-    private List<TransactionAnswer.Completed> completed(List<Participant> participants) {
+    private List<TransactionAnswer.Completed> completed(TransactionStep step, List<Participant> participants) {
         Map<Long, List<Participant>> asked =
                 participants.stream().collect(Collectors.groupingBy(Participant::producerId));
         List<TransactionAnswer.Completed> found = new ArrayList<>();
         for (TransactionalId id : ids.values()) {
-            id.head()
-                    .ifPresent(head -> asked.getOrDefault(head.marker().id(), List.of()).stream()
-                            .filter(one -> id.hasCompletedEpoch() && id.includes(one.partition()))
-                            .forEach(one -> found.add(new TransactionAnswer.Completed(
-                                    one,
-                                    (short) (head.marker().epoch() - 1),
-                                    head.state().isCommit()))));
+            for (Participant one : asked.getOrDefault(id.outcomes.producerId(), List.of())) {
+                found.addAll(id.outcomes.byEpoch(one));
+                id.completedIn(one).ifPresent(newest -> {
+                    found.add(newest);
+                    // only an append shows that no later coordinator has begun another transaction with this epoch
+                    id.head().ifPresent(head -> step.write(id, head));
+                });
+            }
         }
         return found;
     }

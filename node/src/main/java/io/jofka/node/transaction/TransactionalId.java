@@ -33,6 +33,7 @@ final class TransactionalId {
     }
 
     final String id;
+    final RecentOutcomes outcomes = new RecentOutcomes();
     private Optional<Head> head = Optional.empty();
     /** Also those of earlier transactions: their records are removed with the transactional id. */
     private final Map<Block, Partitions> partitions = new TreeMap<>();
@@ -62,7 +63,10 @@ final class TransactionalId {
 
     void replay(TransactionRecord stored) {
         switch (stored) {
-            case Head changed -> head = Optional.of(changed);
+            case Head changed -> {
+                head = Optional.of(changed);
+                outcomes.replay(changed);
+            }
             case Partitions block -> partitions.put(new Block(block.topicId(), block.block()), block);
             case Group group -> groups.put(group.group(), group);
             case Gone(TransactionKey.OfId _) -> head = Optional.empty();
@@ -132,13 +136,9 @@ final class TransactionalId {
         return openProducer().equals(Optional.of(one.producerId())) && includes(one.partition());
     }
 
-    /** Whether the newest transaction is complete, and its markers are the last thing that has raised the epoch. */
-    boolean hasCompletedEpoch() {
-        return head.filter(state -> state.state() == TransactionState.COMPLETE_COMMIT
-                        || state.state() == TransactionState.COMPLETE_ABORT)
-                .filter(state -> state.owner().equals(state.marker())
-                        && state.last().map(ProducerEpoch::fencing).equals(Optional.of(state.marker())))
-                .isPresent();
+    /** The newest transaction, if it is complete, includes the partition, and is not identified by its epoch. */
+    Optional<TransactionAnswer.Completed> completedIn(Participant one) {
+        return outcomes.byNumber(one, number()).filter(_ -> includes(one.partition()));
     }
 
     boolean includesGroup(String group) {

@@ -134,7 +134,8 @@ class HangingTransactionsTest {
     private void complete(int epoch) {
         known = new Outcome.Done<>(new Found(
                 List.of(),
-                List.of(new TransactionAnswer.Completed(new Participant(PRODUCER, partition), (short) epoch, true))));
+                List.of(new TransactionAnswer.Completed(
+                        new Participant(PRODUCER, partition), (short) epoch, (short) (epoch + 1), true))));
     }
 
     @Test

@@ -91,6 +91,15 @@ class LeaderTransactionTest {
     }
 
     @Test
+    void transactionWhoseMarkerIsLostDoesNotGetTheOutcomeOfTheNextOne() {
+        begin("a", 1, 0, 1);
+        leader.mark("next", 1, 2, Outcome.ABORT, 2);
+        assertThat(leader.done("next").duplicate(), is(true));
+        assertThat(leader.machine.logEndOffset(), is(1L));
+        assertThat(leader.machine.lastStableOffset(), is(0L));
+    }
+
+    @Test
     void repeatedMarkerIsAppendedOnce() {
         begin("a", 1, 0, 1);
         leader.mark("commit", 1, 0, Outcome.COMMIT, 1);

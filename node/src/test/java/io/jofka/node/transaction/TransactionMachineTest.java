@@ -11,6 +11,7 @@ import static org.hamcrest.Matchers.not;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.shard.Outcome;
+import io.jofka.node.transaction.TransactionAnswer.Completed;
 import io.jofka.node.transaction.TransactionRequest.Add;
 import io.jofka.node.transaction.TransactionRequest.End;
 import io.jofka.node.transaction.TransactionRequest.FindOpen;
@@ -76,16 +77,34 @@ class TransactionMachineTest {
         ProducerEpoch second = coordinator.owner(Transactions.end(first, true, true));
         assertThat(coordinator.ask(find), equalTo(done(member)));
         coordinator.writeMarkers();
-        assertThat(
-                coordinator.ask(find),
-                equalTo(new Outcome.Done<>(new TransactionAnswer.Found(
-                        List.of(), List.of(new TransactionAnswer.Completed(member, first.epoch(), true))))));
+        Completed committed = new Completed(member, first.epoch(), second.epoch(), true);
+        assertThat(completed(member), contains(committed));
         ProducerEpoch third = coordinator.owner(Transactions.end(second, false, true));
-        assertThat("an empty abort says nothing about the partition", coordinator.ask(find), equalTo(done()));
-        coordinator.ask(Transactions.add(third, 0));
-        coordinator.owner(Transactions.end(third, true, false));
+        assertThat("an empty abort has no records", completed(member), contains(committed));
+        coordinator.ask(Transactions.add(third, 1));
+        ProducerEpoch fourth = coordinator.owner(Transactions.end(third, false, true));
         coordinator.writeMarkers();
-        assertThat("several transactions may share this epoch", coordinator.ask(find), equalTo(done()));
+        assertThat(completed(member), contains(new Completed(member, third.epoch(), fourth.epoch(), false), committed));
+    }
+
+    @Test
+    void ofTransactionsThatShareAnEpochOnlyTheNewestHasAKnownOutcome() {
+        Participant member = new Participant(
+                first.id(), Transactions.partitions(0).iterator().next());
+        coordinator.ask(Transactions.add(first, 0));
+        coordinator.owner(Transactions.end(first, true, false));
+        coordinator.writeMarkers();
+        assertThat(completed(member), contains(new Completed(member, first.epoch(), first.epoch(), true)));
+        coordinator.ask(Transactions.add(first, 1));
+        assertThat(completed(member), empty());
+        coordinator.pass(Transactions.TIMEOUT_MS);
+        coordinator.writeMarkers();
+        assertThat("the abort after the timeout is not that of the earlier transaction", completed(member), empty());
+    }
+
+    private List<Completed> completed(Participant member) {
+        return ((TransactionAnswer.Found) ((Outcome.Done<?>) coordinator.ask(new FindOpen(List.of(member)))).answer())
+                .completed();
     }
 
     private static Outcome<?> done(Participant... known) {

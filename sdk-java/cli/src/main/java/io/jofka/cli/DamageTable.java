@@ -38,9 +38,16 @@ record DamageTable(Output out) {
         if (!acceptedLoss) {
             out.say("The replicas are being checked. Damage that is found is repaired from the other replicas.");
         } else if (report.givenUp().isEmpty()) {
-            out.say("No records were given up.");
+            out.say(
+                    "No records were given up. To look for damage that no read has met, run the command without --accept-loss.");
         }
-        report.givenUp().forEach(lost -> out.say("Gave up the records at offsets " + offsets(lost) + "."));
+        report.givenUp()
+                .forEach(
+                        lost -> out.say("Gave up the records at offsets " + offsets(lost) + ": " + lost.cause() + "."));
+        if (!report.givenUp().isEmpty() && report.topic().equals("__consumer_offsets")) {
+            out.say(
+                    "Groups may have lost commits. If the members of a group cannot start (UNSTABLE_OFFSET_COMMIT), set its offsets with 'jofka group reset'.");
+        }
         show(List.of(report));
     }
 

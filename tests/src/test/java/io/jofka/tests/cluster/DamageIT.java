@@ -12,6 +12,8 @@ import io.jofka.tests.harness.TestCluster;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -106,7 +108,7 @@ class DamageIT {
                 }
                 next[0] = answer.json().get("nextOffset").asLong();
             }
-            return next[0] == BATCHES * PER_BATCH;
+            return next[0] >= BATCHES * PER_BATCH;
         });
         return count[0];
     }
@@ -156,10 +158,26 @@ class DamageIT {
         assertThat(lost.text(), containsString("offsets 1000 to 1099"));
         rest().get("/topics/lost/partitions/0/records?offset=1100").orFail();
 
+        String cursor = rest().send("PUT", "/transactions/open", BodyPublishers.noBody(), Map.of())
+                .orFail()
+                .json()
+                .get("cursor")
+                .asText();
+        byte[] record = "{\"records\":[{\"value\":\"open\"}]}".getBytes(StandardCharsets.UTF_8);
+        rest().post(
+                        "/topics/lost/partitions/0/records",
+                        record,
+                        Map.of("Content-Type", "application/json", "Jofka-Transaction", cursor))
+                .orFail();
+
         String repair = "/topics/lost/partitions/0/damage/repair";
         JsonNode givenUp =
                 rest().post(repair, "{\"acceptLoss\":true}").orFail().json().get("givenUp");
         assertThat(givenUp.findValuesAsText("endOffset"), is(List.of("1100")));
+        assertThat(
+                rest().post("/transactions/open/commit", "{\"cursor\":\"" + cursor + "\"}")
+                        .problem(),
+                is("fenced-transactional-id"));
         assertThat(read("lost"), is((BATCHES - 1) * PER_BATCH));
         rest().post(repair, "{\"scrub\":true}").orFail();
         awaitEqual(files);

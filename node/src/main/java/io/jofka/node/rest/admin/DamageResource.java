@@ -34,10 +34,12 @@ import java.util.concurrent.CompletableFuture;
 public final class DamageResource {
     private final PartitionDamage damage;
     private final TopicViews views;
+    private final AffectedTransactions affected;
 
     DamageResource(AdminServices services) {
         this.damage = services.monitoring().damage();
         this.views = new TopicViews(services);
+        this.affected = new AffectedTransactions(services.coordinators().transactions());
     }
 
     @GET
@@ -76,6 +78,10 @@ public final class DamageResource {
                     "The partition has no leader. Start its nodes, or elect a leader with acceptLoss."));
         }
         TopicPartition id = new TopicPartition(topic.id(), partition.partition());
+        if (damage.ask(partition.leader(), id, Action.DESCRIBE).join() instanceof Result.Ok<Report>(Report found)
+                && !found.damaged().isEmpty()) {
+            affected.abort(topic, id);
+        }
         return switch (damage.ask(partition.leader(), id, Action.ACCEPT_LOSS).join()) {
             case Result.Ok<Report> ok -> ok.value().givenUp();
             case Result.Refused<Report> refused ->

@@ -1,0 +1,56 @@
+package io.jofka.node.rest.admin;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.TransactionMarkers;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.coordinator.ClusterTransactions;
+import io.jofka.node.coordinator.CoordinatorConfig;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.rest.GroupCalls;
+import io.jofka.node.shard.Outcome;
+import io.jofka.node.transaction.TransactionAnswer.Description;
+import io.jofka.node.transaction.TransactionFilter;
+import io.jofka.node.transaction.TransactionRecord.Head;
+import io.jofka.node.transaction.TransactionRequest;
+import io.jofka.node.transaction.TransactionRequest.Abort;
+import io.jofka.node.transaction.TransactionRequest.Describe;
+import io.jofka.node.transaction.TransactionState;
+import java.util.List;
+import java.util.Set;
+
+/** The open transactions that may have records among the lost offsets of a partition. Blocks. */
+record AffectedTransactions(ClusterTransactions transactions) {
+    /** Aborts them in all their partitions, so that none is committed with a part of its records. */
+    void abort(TopicImage topic, TopicPartition partition) {
+        if (topic.name().equals(TransactionMarkers.COORDINATOR_TOPIC)) {
+            // its coordinator cannot answer before the loss is accepted
+            return;
+        }
+        boolean hasOffsets = topic.name().equals(CoordinatorConfig.TOPIC);
+        for (String prefix : List.of("", TransactionFilter.OF_NODES)) {
+            TransactionFilter open = new TransactionFilter(Set.of(TransactionState.ONGOING), prefix, Long.MAX_VALUE);
+            for (Head head : GroupCalls.value(GroupCalls.await(transactions.list(open, GroupCalls.PATIENCE_MS), 0))
+                    .heads()) {
+                Description one = GroupCalls.value(ask(new Describe(head.transactionalId())));
+                boolean affected =
+                        hasOffsets ? !one.groups().isEmpty() : one.partitions().contains(partition);
+                if (affected && one.head().state() == TransactionState.ONGOING) {
+                    abort(head.transactionalId());
+                }
+            }
+        }
+    }
+
+    private void abort(String id) {
+        Outcome<Description> outcome = ask(new Abort(id, false));
+        boolean hasEnded =
+                outcome instanceof Outcome.Refused<Description> refused && refused.fault() == Fault.INVALID_TXN_STATE;
+        if (!hasEnded) {
+            var _ = GroupCalls.value(outcome);
+        }
+    }
+
+    private Outcome<Description> ask(TransactionRequest<Description> request) {
+        return GroupCalls.await(transactions.ask(request, GroupCalls.PATIENCE_MS), 0);
+    }
+}
