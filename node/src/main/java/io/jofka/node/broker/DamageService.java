@@ -14,6 +14,7 @@ import io.jofka.node.common.Network;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.storage.DamagedRange;
 import io.jofka.node.storage.LogIntegrity;
+import io.jofka.node.storage.LogIntegrity.OpenTransactionsAt;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -119,10 +120,12 @@ final class DamageService implements PartitionDamage {
         if (request.getScrub()) {
             log.get().startScrub();
         }
-        CompletableFuture<List<DamagedRange>> givenUp =
-                request.getAcceptLoss() && !damage(log.get()).isEmpty()
-                        ? acceptLoss(partition, offline.map(why -> ". " + why).orElse(""))
-                        : CompletableFuture.completedFuture(List.of());
+        CompletableFuture<List<DamagedRange>> givenUp = request.getAcceptLoss()
+                        && !damage(log.get()).isEmpty()
+                ? openTransactions(found)
+                        .thenComposeAsync(open -> acceptLoss(
+                                partition, open, offline.map(why -> ". " + why).orElse("")))
+                : CompletableFuture.completedFuture(List.of());
         return givenUp.thenApply(lost -> {
             LogIntegrity now = store.integrity(partition).orElse(log.get());
             return DamageResponse.newBuilder()
@@ -135,8 +138,16 @@ final class DamageService implements PartitionDamage {
         });
     }
 
-    private CompletableFuture<List<DamagedRange>> acceptLoss(TopicPartition partition, String offline) {
-        CompletableFuture<List<DamagedRange>> done = repairs.acceptLoss(partition);
+    private static CompletableFuture<Optional<OpenTransactionsAt>> openTransactions(Found found) {
+        return found instanceof Found.Here(LeaderReplica leader) && leader.offline() == null
+                ? leader.ask(owner -> Optional.of(Repairs.openTransactions(
+                        owner.machine().producers(), owner.machine().logEndOffset())))
+                : CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    private CompletableFuture<List<DamagedRange>> acceptLoss(
+            TopicPartition partition, Optional<OpenTransactionsAt> open, String offline) {
+        CompletableFuture<List<DamagedRange>> done = repairs.acceptLoss(partition, open);
         CompletableFuture.delayedExecutor(ACCEPT_MS, TimeUnit.MILLISECONDS)
                 .execute(() ->
                         done.completeExceptionally(new TimeoutException("the repair has not ended yet" + offline)));

@@ -10,6 +10,7 @@ import io.jofka.node.broker.FetchService.FetchPosition;
 import io.jofka.node.broker.FetchService.FetchRequest;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.storage.LostRecords;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
@@ -40,6 +41,11 @@ public final class RecordReplay {
      * @param waitMs how long to wait if nothing is committed after the offset yet
      */
     public Read read(TopicPartition partition, long from, int waitMs, Consumer<LogRecord> into) {
+        return read(partition, from, waitMs, into, () -> {});
+    }
+
+    /** @param lost called where an operator has accepted the loss of records */
+    public Read read(TopicPartition partition, long from, int waitMs, Consumer<LogRecord> into, Runnable lost) {
         long offset = from;
         while (true) {
             FetchPosition position = new FetchPosition(partition, offset, PAGE_BYTES);
@@ -53,7 +59,7 @@ public final class RecordReplay {
                                     ? new Read.Failed("the topic's log ends before its high watermark")
                                     : new Read.All(offset);
                         }
-                        replay(slice.toBuffer(), into);
+                        replay(slice.toBuffer(), into, lost);
                         offset = slice.nextOffset();
                     } catch (BadBatch damaged) {
                         return new Read.Failed("the topic is damaged at offset " + offset);
@@ -72,9 +78,11 @@ public final class RecordReplay {
         }
     }
 
-    private static void replay(ByteBuffer batches, Consumer<LogRecord> into) {
+    private static void replay(ByteBuffer batches, Consumer<LogRecord> into, Runnable lost) {
         for (BatchReader batch : BatchSequence.of(batches, InflationLimits.defaults())) {
-            if (!batch.header().isControl()) {
+            if (LostRecords.isPlaceholder(batch.header())) {
+                lost.run();
+            } else if (!batch.header().isControl()) {
                 batch.forEach(into);
             }
         }

@@ -4,6 +4,7 @@ import io.jofka.node.common.Clock;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.partition.ProducerEntry;
 import io.jofka.node.partition.ProducerSnapshot;
+import io.jofka.node.partition.ProducerState;
 import io.jofka.node.storage.DamagedRange;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.LogIntegrity;
@@ -32,11 +33,13 @@ final class Repairs implements LeaderOpener.Repair {
 
     private record Pause(long nanos, long endNanos) {}
 
+    private record Acceptance(CompletableFuture<List<DamagedRange>> done, Optional<OpenTransactionsAt> open) {}
+
     private final ReplicaCopies copies;
     private final Clock clock;
     private final Map<TopicPartition, Pause> pauses = new HashMap<>();
     /** Losses that an operator has accepted, until the next attempt on that log. */
-    private final Map<TopicPartition, CompletableFuture<List<DamagedRange>>> accepted = new ConcurrentHashMap<>();
+    private final Map<TopicPartition, Acceptance> accepted = new ConcurrentHashMap<>();
 
     private final Set<TopicPartition> longerElsewhere = ConcurrentHashMap.newKeySet();
     private volatile boolean stopped;
@@ -74,17 +77,20 @@ final class Repairs implements LeaderOpener.Repair {
     /**
      * Lets the next attempt on the log give up the records that it cannot get. Completes with their offsets; completing
      * it otherwise withdraws the acceptance.
+     *
+     * @param open what a running leader knows; empty if the log cannot be opened
      */
-    CompletableFuture<List<DamagedRange>> acceptLoss(TopicPartition partition) {
-        CompletableFuture<List<DamagedRange>> done =
-                accepted.computeIfAbsent(partition, _ -> new CompletableFuture<>());
-        var _ = done.whenComplete((_, _) -> accepted.remove(partition, done));
-        return done;
+    CompletableFuture<List<DamagedRange>> acceptLoss(TopicPartition partition, Optional<OpenTransactionsAt> open) {
+        Acceptance acceptance =
+                accepted.computeIfAbsent(partition, _ -> new Acceptance(new CompletableFuture<>(), open));
+        var _ = acceptance.done().whenComplete((_, _) -> accepted.remove(partition, acceptance));
+        return acceptance.done();
     }
 
     private boolean attempt(TopicPartition partition, Log log, BooleanSupplier isClosing) {
         LogIntegrity integrity = log.integrity();
-        CompletableFuture<List<DamagedRange>> acceptance = accepted.get(partition);
+        Acceptance given = accepted.get(partition);
+        CompletableFuture<List<DamagedRange>> acceptance = given == null ? null : given.done();
         Optional<DamagedRange> missingEnd = integrity.missingEnd();
         longerElsewhere.remove(partition);
         if (missingEnd.isPresent() && acceptance == null) {
@@ -102,7 +108,7 @@ final class Repairs implements LeaderOpener.Repair {
             List<DamagedRange> unavailable = integrity.repair(
                     copies.sources(partition, acceptance == null),
                     acceptance != null,
-                    acceptance == null ? OpenTransactionsAt.START : openTransactions(log),
+                    given == null ? OpenTransactionsAt.START : given.open().orElseGet(() -> openTransactions(log)),
                     () -> stopped || isClosing.getAsBoolean());
             if (acceptance != null && integrity.needsRepair()) {
                 acceptance.completeExceptionally(
@@ -128,12 +134,16 @@ final class Repairs implements LeaderOpener.Repair {
     private static OpenTransactionsAt openTransactions(Log log) {
         return log.latestSnapshot()
                 .flatMap(stored -> ProducerSnapshot.decode(stored.bytes(), stored.offset(), Integer.MAX_VALUE)
-                        .map(state -> state.entries().stream()
-                                .filter(entry -> entry.openTransactionStart() >= 0)
-                                .collect(Collectors.toMap(
-                                        ProducerEntry::producerId, ProducerEntry::openTransactionStart)))
-                        .map(open -> new OpenTransactionsAt(stored.offset(), open)))
+                        .map(state -> openTransactions(state, stored.offset())))
                 .orElse(OpenTransactionsAt.START);
+    }
+
+    static OpenTransactionsAt openTransactions(ProducerState state, long offset) {
+        return new OpenTransactionsAt(
+                offset,
+                state.entries().stream()
+                        .filter(entry -> entry.openTransactionStart() >= 0)
+                        .collect(Collectors.toMap(ProducerEntry::producerId, ProducerEntry::openTransactionStart)));
     }
 
     /** Whether the last attempt to lead with this log found its missing end on another replica. */

@@ -62,12 +62,12 @@ final class PartitionShardLog<R> implements ShardLog<R> {
     }
 
     @Override
-    public boolean replay(Consumer<R> into, Runnable heldUp) {
+    public boolean replay(Consumer<R> into, Runnable lost, Runnable heldUp) {
         leadership.awaitSettled();
         long end = leadership.offsets().logEndOffset();
         long offset = 0;
         while (offset < end && !leadership.isOver() && !Thread.currentThread().isInterrupted()) {
-            switch (reader.read(partition, offset, WAIT_MS, stored -> into.accept(parse(stored)))) {
+            switch (reader.read(partition, offset, WAIT_MS, stored -> into.accept(parse(stored)), lost)) {
                 case Read.All(long next) -> {
                     offset = next;
                     if (offset < end && offset >= leadership.offsets().highWatermark()) {

@@ -40,12 +40,13 @@ final class RebalanceNotifier implements ShardLog<GroupRecord> {
     }
 
     @Override
-    public boolean replay(Consumer<GroupRecord> into, Runnable heldUp) {
+    public boolean replay(Consumer<GroupRecord> into, Runnable lost, Runnable heldUp) {
         return log.replay(
                 stored -> {
                     trackEpoch(stored, new HashMap<>());
                     into.accept(stored);
                 },
+                lost,
                 heldUp);
     }
 

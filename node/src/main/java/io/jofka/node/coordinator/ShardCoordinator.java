@@ -175,7 +175,7 @@ final class ShardCoordinator<Q, R> implements AutoCloseable {
             Optional<ShardLog<R>> log = logs.open();
             long sinceNanos = clock.nanos();
             ShardMachine<PendingRequest<Q>, Q, R, ? super ClusterTopics> machine = kind.machine();
-            if (log.isEmpty() || !log.get().replay(machine::replay, () -> answerReads(machine))) {
+            if (log.isEmpty() || !log.get().replay(machine::replay, machine::replayLoss, () -> answerReads(machine))) {
                 return Optional.empty();
             }
             AtomicReference<LoadedShard<Q, R>> self = new AtomicReference<>();

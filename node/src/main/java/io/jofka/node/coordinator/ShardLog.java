@@ -15,10 +15,11 @@ interface ShardLog<R> {
     /**
      * Reads all records that are in the log when the call begins, once they are committed. Blocks.
      *
+     * @param lost called where the log has lost records
      * @param heldUp called from time to time when all acknowledged records have been read but uncommitted ones are left
      * @return false if the log cannot be read to that end
      */
-    boolean replay(Consumer<R> into, Runnable heldUp);
+    boolean replay(Consumer<R> into, Runnable lost, Runnable heldUp);
 
     /**
      * Appends after all earlier records; futures complete in that order, once every in-sync replica has the records.

@@ -32,6 +32,9 @@ public interface ShardMachine<T, Q, R, W extends Topics> {
     /** Replays a stored record, in log order; only before {@link #start}. */
     void replay(R stored);
 
+    /** Called instead of {@link #replay} where records were damaged and have been given up. */
+    default void replayLoss() {}
+
     /** Starts to coordinate after the log has been replayed to its end. */
     Effects<T, R> start(ClockReading now, W topics);
 

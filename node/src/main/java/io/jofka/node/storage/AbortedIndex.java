@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The aborted transactions of a log, ordered by marker: in memory, and in the file {@code aborted} (36 bytes per entry:
  * producer id, first and last offset, last stable offset, CRC-32C). A log without aborted transactions has neither.
  *
- * <p>Entries are durable before a producer-state snapshot that covers them; scanning the log from that snapshot
+ * <p>Entries are flushed with the log, and before a producer-state snapshot that covers them; scanning the log from that snapshot
  * restores any entries lost in a crash. A damaged file is noticed when it is read, and completed by {@link
  * AbortedScan}. Thread-safe.
  */

@@ -48,7 +48,7 @@ final class IntegrityState {
 
     private volatile long scrubbedMs;
     private volatile boolean endConfirmed;
-    private volatile boolean replayed;
+
     /** Spares the logs that never had damage the search for it. */
     private volatile boolean everDamaged;
 
@@ -110,15 +110,6 @@ final class IntegrityState {
 
     void confirmEnd() {
         endConfirmed = true;
-    }
-
-    /** Whether a leader has replayed the log, which adds the newest aborted transactions to their index. */
-    boolean isReplayed() {
-        return replayed;
-    }
-
-    void replayed() {
-        replayed = true;
     }
 
     long purgeBelow() {

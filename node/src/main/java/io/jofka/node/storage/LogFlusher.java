@@ -41,8 +41,22 @@ final class LogFlusher {
         for (int i = LogInternals.floor(all, log.forced().offset()); i < all.length; i++) {
             force(all[i], i == all.length - 1 ? extent.sizeBytes() : all[i].sizeBytes());
         }
+        forceAborted(log);
         forceNames(log, entries);
         sealGaps(log, all);
+    }
+
+    /** With the log, so that the index still tells the outcome of a transaction if its flushed marker is damaged. */
+    static void forceAborted(LogInternals log) {
+        try {
+            log.aborted.force();
+        } catch (TooManyOpenFilesException none) {
+            throw DirectoryHealth.full("Too many open files to flush " + log.paths.partition(), none);
+        } catch (IOException failure) {
+            throw log.context
+                    .health()
+                    .broken("flush the aborted-transaction index of " + log.paths.partition(), failure);
+        }
     }
 
     /** Without a durable seal, recovery treats a gap between two segments as a lost tail of the first one. */

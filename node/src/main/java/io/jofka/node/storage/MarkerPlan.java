@@ -134,18 +134,17 @@ final class MarkerPlan {
             }
             unknown.append("; the outcome of the transaction of ")
                     .append(open)
-                    .append(aborted ? " is unknown, it counts as aborted" : " is unknown, it is left open");
+                    .append(
+                            aborted
+                                    ? " is unknown, its records before these offsets count as aborted"
+                                    : " is unknown, it is left open");
         }
         return unknown.toString();
     }
 
     /** The index has all abort markers below this offset. */
     private long indexedTo() {
-        long listed = log.aborted.endOffset();
-        if (log.aborted.missingFrom().isPresent()) {
-            return listed;
-        }
-        return log.integrity.isReplayed() ? NEVER : Math.max(listed, snapshot.offset());
+        return log.aborted.missingFrom().isPresent() ? log.aborted.endOffset() : NEVER;
     }
 
     /** Whether it has ended where the index would list an abort. */

@@ -2,7 +2,6 @@ package io.jofka.node.storage;
 
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.node.common.TopicPartition;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -213,7 +212,6 @@ final class SegmentLog implements Log {
     @Override
     public void assignEpoch(int epoch) {
         internals.assignEpoch(epoch);
-        internals.integrity.replayed();
     }
 
     @Override
@@ -285,11 +283,7 @@ final class SegmentLog implements Log {
         if (snapshot.offset() > internals.endOffset()) {
             throw new IllegalArgumentException("snapshot offset " + snapshot.offset() + " exceeds the log end offset");
         }
-        try {
-            internals.aborted.force();
-        } catch (IOException failure) {
-            throw internals.context.health().broken("flush the aborted-transaction index of " + partition(), failure);
-        }
+        LogFlusher.forceAborted(internals);
         internals.snapshots.write(snapshot);
         internals.markChanged();
     }

@@ -63,6 +63,7 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
 
     private final Deque<Long> producerIds = new ArrayDeque<>();
     private boolean producerIdsOrdered;
+    private boolean hasLostRecords;
     private final PriorityQueue<Alarm> alarms = new PriorityQueue<>(Comparator.comparingLong(Alarm::atMs));
     private long expiryAtMs = Long.MAX_VALUE;
 
@@ -77,6 +78,7 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
         return ids.computeIfAbsent(id, _ -> {
             TransactionalId created = new TransactionalId(id);
             weight += created.weight();
+            created.mayBeIncomplete = hasLostRecords;
             return created;
         });
     }
@@ -95,6 +97,12 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
     }
 
     @Override
+    public void replayLoss() {
+        hasLostRecords = true;
+        ids.values().forEach(one -> one.mayBeIncomplete = true);
+    }
+
+    @Override
     public Effects<T, TransactionRecord> start(ClockReading now, Topics topics) {
         expiryAtMs = now.ms() + EXPIRY_PERIOD_MS;
         return step(now, (step, replies) -> {
@@ -102,6 +110,11 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
                 one.head().ifPresent(head -> {
                     if (head.state().isPreparing()) {
                         step.order(one, head, Cause.EARLIER_DECISION);
+                    } else if (head.state() == TransactionState.ONGOING && one.mayBeIncomplete) {
+                        // its commit would reach only the partitions that are still known
+                        one.timeoutAtMs = step.nowMs;
+                        timeOut(step, one);
+                        wake(one, one.timeoutAtMs);
                     } else if (head.state() == TransactionState.ONGOING) {
                         long left = head.startedMs() + head.timeoutMs() - step.wallMs;
                         one.timeoutAtMs = step.nowMs

@@ -47,6 +47,9 @@ final class TransactionalId {
     OptionalLong endedOver = OptionalLong.empty();
     /** When the connection was opened over which the owner last added to the open transaction. */
     OptionalLong addedOver = OptionalLong.empty();
+    /** Whether the log has lost records since the last transaction ended, so that the open one may lack partitions. */
+    boolean mayBeIncomplete;
+
     /** When the open transaction times out, by the coordinator's clock. */
     long timeoutAtMs = NEVER;
     /** The next alarm; earlier ones are outdated. */
@@ -66,6 +69,7 @@ final class TransactionalId {
             case Head changed -> {
                 head = Optional.of(changed);
                 outcomes.replay(changed);
+                mayBeIncomplete &= changed.state() == TransactionState.ONGOING;
             }
             case Partitions block -> partitions.put(new Block(block.topicId(), block.block()), block);
             case Group group -> groups.put(group.group(), group);

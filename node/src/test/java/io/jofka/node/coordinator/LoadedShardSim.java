@@ -71,7 +71,7 @@ final class LoadedShardSim {
 
     private LoadedShard<GroupRequest<?>, GroupRecord> load() {
         GroupMachine<PendingRequest<GroupRequest<?>>> loaded = new GroupMachine<>(SETTINGS);
-        log.replay(loaded::replay, () -> {});
+        log.replay(loaded::replay, loaded::replayLoss, () -> {});
         return new LoadedShard<>(
                 new GroupKind(CoordinatorConfig.defaults()),
                 loaded,

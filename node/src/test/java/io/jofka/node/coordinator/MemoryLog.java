@@ -44,7 +44,7 @@ final class MemoryLog implements ShardLog<GroupRecord> {
     }
 
     @Override
-    public boolean replay(Consumer<GroupRecord> into, Runnable waiting) {
+    public boolean replay(Consumer<GroupRecord> into, Runnable lost, Runnable waiting) {
         synchronized (this) {
             stored.forEach(into);
         }

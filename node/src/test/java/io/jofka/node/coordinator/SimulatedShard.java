@@ -109,7 +109,7 @@ final class SimulatedShard<Q, R> {
         }
 
         @Override
-        public boolean replay(Consumer<R> into, Runnable heldUp) {
+        public boolean replay(Consumer<R> into, Runnable lost, Runnable heldUp) {
             throw new UnsupportedOperationException();
         }
 

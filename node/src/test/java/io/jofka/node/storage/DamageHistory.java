@@ -260,9 +260,8 @@ final class DamageHistory {
         if (needed.isEmpty()) {
             return;
         }
-        // only a leader accepts a loss; it has replayed its log and so knows all aborted transactions
-first.log.assignEpoch(first.log.latestEpoch());
-long offset = List.copyOf(needed).get(random.nextInt(needed.size()));
+
+        long offset = List.copyOf(needed).get(random.nextInt(needed.size()));
         BatchHeader lost = destroy(first, offset);
         for (DamagedReplica other : first.others) {
             var _ = destroy(other, offset);

@@ -23,6 +23,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A history has one word for each offset: a record (r), commit marker (c) or abort marker (a), then the producer id and
@@ -112,7 +113,6 @@ class MarkerPlanTest {
         "r81 r73 c73! r73 a73 r81! c81 r81 a81,  r81 r73 c73 r73 a73 - c81 r81 a81",
     })
     void intactIndexTellsTheOutcome(String before, String after) {
-        log.assignEpoch(0);
         write(before);
         assertThat(accept(OpenTransactionsAt.START), not(containsString("unknown")));
         assertThat(history(0), is(after));
@@ -131,7 +131,6 @@ class MarkerPlanTest {
 
     @Test
     void transactionThatMayBeOpenIsNamedAndNotCommitted() {
-        log.assignEpoch(0);
         write("r73 r73! r73");
         assertThat(accept(OpenTransactionsAt.START), endsWith("producer 7 from offset 0 is unknown, it is left open"));
         assertThat(history(0), is("r73 - r73"));
@@ -144,18 +143,20 @@ class MarkerPlanTest {
         assertThat(history(0), is("r81 r73 c73 r73"));
     }
 
-    @Test
-    void indexThatMayLackItsNewestEntriesProvesNoCommit() {
-        write("r73 c74! r74 c75");
-        assertThat(accept(OpenTransactionsAt.START), endsWith("it counts as aborted"));
-        assertThat(history(0), is("r73 a73 r74 c75"));
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    void indexIsFlushedWithTheMarkers(long seed) {
+        write("r73 a73 r73 c73");
+        var _ = log.force();
+        kit.disk.crash(seed);
+        assertThat(LogKit.log(kit.open(), LogKit.SMALL).abortedIn(0, 4), hasSize(1));
     }
 
     @Test
     void transactionIsAbortedAndNamedIfItsMarkerAndTheIndexAreLost() throws IOException {
         write("r73 c73 r73 a73! r73 c73");
         restartWithoutIndex();
-        String note = "producer 7 from offset 2 is unknown, it counts as aborted";
+        String note = "producer 7 from offset 2 is unknown, its records before these offsets count as aborted";
         assertThat(accept(new OpenTransactionsAt(6, Map.of())), endsWith(note));
         assertThat(kit.eventDetails, hasItem(endsWith(note)));
         log.integrity().restoreAborted();

@@ -102,6 +102,14 @@ class TransactionMachineTest {
         assertThat("the abort after the timeout is not that of the earlier transaction", completed(member), empty());
     }
 
+    @Test
+    void openTransactionIsAbortedIfItsCoordinatorHasLostRecords() {
+        coordinator.ask(Transactions.add(first, 0));
+        coordinator.moveAfterLoss();
+        assertThat(coordinator.markers.getFirst().commit(), is(false));
+        assertThat(coordinator.refusal(Transactions.end(first, true, true)), is(Fault.FENCED_TRANSACTIONAL_ID));
+    }
+
     private List<Completed> completed(Participant member) {
         return ((TransactionAnswer.Found) ((Outcome.Done<?>) coordinator.ask(new FindOpen(List.of(member)))).answer())
                 .completed();

@@ -158,6 +158,14 @@ final class Transactions {
         return unanswered;
     }
 
+    /** The same for a log whose newest records were damaged and have been given up. */
+    void moveAfterLoss() {
+        machine = replayed();
+        machine.replayLoss();
+        markers.clear();
+        take(machine.start(now(), NO_TOPICS));
+    }
+
     private TransactionMachine<Integer> replayed() {
         TransactionMachine<Integer> restored = new TransactionMachine<>(settings, startedNanos);
         log.forEach(restored::replay);

@@ -23,7 +23,7 @@ record AffectedTransactions(ClusterTransactions transactions) {
     /** Aborts them in all their partitions, so that none is committed with a part of its records. */
     void abort(TopicImage topic, TopicPartition partition) {
         if (topic.name().equals(TransactionMarkers.COORDINATOR_TOPIC)) {
-            // its coordinator cannot answer before the loss is accepted
+            // its coordinator aborts them when it loads
             return;
         }
         boolean hasOffsets = topic.name().equals(CoordinatorConfig.TOPIC);

@@ -162,7 +162,10 @@ public final class RequestTransactions {
                             "The request is committed, but its offsets are not known any more.");
                 }
                 boolean overtaken = OVERTAKEN.contains(e.problem().fault());
-                if (!overtaken && !e.problem().fault().retriable()) {
+                // a full disk lasts too long for the readers of the other partitions to wait
+                boolean isFinal =
+                        !e.problem().fault().retriable() || e.problem().fault() == Fault.DISK_FULL;
+                if (!overtaken && !committed && isFinal) {
                     // a repeat must not take the aborted records for stored ones
                     var _ = abort(id, producer);
                 }
