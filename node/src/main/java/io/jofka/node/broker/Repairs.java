@@ -10,6 +10,7 @@ import io.jofka.node.storage.Log;
 import io.jofka.node.storage.LogIntegrity;
 import io.jofka.node.storage.LogIntegrity.OpenTransactionsAt;
 import io.jofka.node.storage.StorageFailure;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,29 +104,37 @@ final class Repairs implements LeaderOpener.Repair {
             }
             return false;
         }
+        List<DamagedRange> givenUp = new ArrayList<>();
+        Exception failure = new IllegalStateException(
+                "the repair was interrupted, or a running replica did not answer; try again, and stop replicas of a version without repair first");
         try {
-            Optional<DamagedRange> givenUpEnd = integrity.acceptMissingEnd();
-            List<DamagedRange> unavailable = integrity.repair(
-                    copies.sources(partition, acceptance == null),
-                    acceptance != null,
-                    given == null ? OpenTransactionsAt.START : given.open().orElseGet(() -> openTransactions(log)),
-                    () -> stopped || isClosing.getAsBoolean());
-            if (acceptance != null && integrity.needsRepair()) {
-                acceptance.completeExceptionally(
-                        new IllegalStateException(
-                                "the repair was interrupted, or a running replica did not answer; try again, and stop replicas of a version without repair first"));
-            } else if (acceptance != null) {
-                acceptance.complete(
-                        Stream.concat(unavailable.stream(), givenUpEnd.stream()).toList());
-            }
+            integrity.acceptMissingEnd().ifPresent(givenUp::add);
+            givenUp.addAll(
+                    0,
+                    integrity.repair(
+                            copies.sources(partition, acceptance == null),
+                            acceptance != null,
+                            given == null
+                                    ? OpenTransactionsAt.START
+                                    : given.open().orElseGet(() -> openTransactions(log)),
+                            () -> stopped || isClosing.getAsBoolean()));
         } catch (StorageFailure e) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "The repair of {0} failed and will be repeated: {1}",
                     partition,
                     e.getMessage());
-            if (acceptance != null) {
-                acceptance.completeExceptionally(e);
+            failure = e;
+        }
+        if (acceptance != null) {
+            List<DamagedRange> left = integrity.damage();
+            givenUp.removeIf(range -> left.stream()
+                    .anyMatch(one -> one.fromOffset() < range.toOffset() && range.fromOffset() < one.toOffset()));
+            // what is given up must be named, even if more damage has turned up
+            if (givenUp.isEmpty() && (integrity.needsRepair() || failure instanceof StorageFailure)) {
+                acceptance.completeExceptionally(failure);
+            } else {
+                acceptance.complete(givenUp);
             }
         }
         return !integrity.needsRepair() && integrity.missingEnd().isEmpty();

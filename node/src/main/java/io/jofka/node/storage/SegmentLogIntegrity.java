@@ -79,7 +79,15 @@ final class SegmentLogIntegrity implements LogIntegrity {
         internals.requireUndamaged();
         List<DamagedRange> unavailable = new ArrayList<>();
         for (Segment segment : state.damagedSegments()) {
-            unavailable.addAll(new SegmentRepair(internals, segment, sources, snapshot, stopping).run(acceptLoss));
+            try {
+                unavailable.addAll(new SegmentRepair(internals, segment, sources, snapshot, stopping).run(acceptLoss));
+            } catch (StorageFailure e) {
+                if (!acceptLoss || unavailable.isEmpty()) {
+                    throw e;
+                }
+                // the caller must learn what was given up before; its next attempt meets the failure again
+                break;
+            }
         }
         return unavailable;
     }

@@ -183,5 +183,10 @@ final class TopicCommands {
                     boolean acceptLoss) {
         DamageReport report = topics().repair(topic, partition, new RepairSpec(!acceptLoss, acceptLoss));
         new DamageTable(main.out()).showRepair(report, acceptLoss);
+        if (acceptLoss
+                && report.replicas().stream().allMatch(one -> !one.damaged().isEmpty() || one.error() != null)) {
+            throw new StoppedException(
+                    ExitCode.PARTLY, "The partition has more damage. Repeat the command to give it up too.", null);
+        }
     }
 }

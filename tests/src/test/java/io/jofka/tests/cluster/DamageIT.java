@@ -1,6 +1,7 @@
 package io.jofka.tests.cluster;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.containsInAnyOrder;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
@@ -13,7 +14,9 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -21,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -181,5 +185,65 @@ class DamageIT {
         assertThat(read("lost"), is((BATCHES - 1) * PER_BATCH));
         rest().post(repair, "{\"scrub\":true}").orFail();
         awaitEqual(files);
+    }
+
+    /** The second marker is found to be damaged only while the loss of the first one is accepted. */
+    @Test
+    void everyAcceptedLossIsNamed() throws IOException {
+        cluster.createTopicOn("alone", List.of(3), Map.of("segment.ms", "1"));
+        for (String end : List.of("abort", "commit", "commit", "commit")) {
+            String cursor = rest().send("PUT", "/transactions/alone", BodyPublishers.noBody(), Map.of())
+                    .orFail()
+                    .json()
+                    .get("cursor")
+                    .asText();
+            byte[] record = "{\"records\":[{\"value\":1}]}".getBytes(StandardCharsets.UTF_8);
+            rest().post(
+                            "/topics/alone/records",
+                            record,
+                            Map.of("Content-Type", "application/json", "Jofka-Transaction", cursor))
+                    .orFail();
+            rest().post("/transactions/alone/" + end, "{\"cursor\":\"" + cursor + "\"}")
+                    .orFail();
+        }
+        Await.until(
+                DEADLINE,
+                "the markers are written",
+                () -> rest().get("/topics/alone/partitions/0")
+                                .json()
+                                .path("lastStableOffset")
+                                .asLong()
+                        == 8);
+        Path folder = cluster.options(3)
+                .data()
+                .resolve("log")
+                .resolve(rest().get("/topics/alone").orFail().json().get("id").asText() + "-0");
+        cluster.node(3).stop();
+        Files.delete(folder.resolve("aborted"));
+        flipBatches(folder, Set.of(3L, 5L));
+        cluster.start(3);
+        List<String> named = new ArrayList<>();
+        Await.until(DEADLINE, () -> "both losses are named: " + named, () -> {
+            Rest.Answer answer = rest().post("/topics/alone/partitions/0/damage/repair", "{\"acceptLoss\":true}");
+            named.addAll(answer.json().path("givenUp").findValuesAsText("endOffset"));
+            return rest().get("/topics/alone/partitions/0/records?offset=2").status() == 200 && named.size() >= 2;
+        });
+        assertThat(named, containsInAnyOrder("4", "6"));
+    }
+
+    private static void flipBatches(Path folder, Set<Long> offsets) throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.log")) {
+            for (Path file : files) {
+                ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
+                for (int at = 0; at < bytes.limit(); ) {
+                    int end = at + 12 + bytes.getInt(at + 8);
+                    if (offsets.contains(bytes.getLong(at))) {
+                        bytes.put(end - 3, (byte) (bytes.get(end - 3) ^ 2));
+                    }
+                    at = end;
+                }
+                Files.write(file, bytes.array());
+            }
+        }
     }
 }

@@ -77,7 +77,7 @@ final class ProduceResults {
 
     private void results(
             JsonOut out, ServerRequest request, BatchCollector records, List<ProduceOutcome> outcomes, int failed) {
-        boolean duplicate = false;
+        boolean duplicate = failed < records.size();
         out.ascii("{\"results\":[");
         for (int slot = 0; slot < records.size(); slot++) {
             if (slot > 0) {
@@ -87,7 +87,7 @@ final class ProduceResults {
             int partition = records.batches().get(batch).partition();
             ProduceOutcome outcome = outcomes.get(batch);
             if (outcome instanceof Appended appended) {
-                duplicate |= appended.duplicate();
+                duplicate &= appended.duplicate();
                 out.raw('{');
                 storedMembers(out, partition, appended, records.indexOf(slot), records.timeOf(slot));
                 out.raw('}');
