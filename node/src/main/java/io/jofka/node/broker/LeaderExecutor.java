@@ -341,28 +341,7 @@ final class LeaderExecutor {
             leader.acknowledgedBeforeFlush(d.lastOffset() + 1);
         }
         append.future.complete(
-                switch (answer) {
-                    case AppendAnswer.Done d
-                    when d.lastOffset() < 0 && leader.mayLackEnd() ->
-                        // an ignored marker, whose transaction may be in the missing records
-                        new ProduceOutcome.Refused(
-                                Fault.LEADER_NOT_AVAILABLE,
-                                "The leader has not yet compared its log with the other replicas.");
-                    case AppendAnswer.Done d ->
-                        new ProduceOutcome.Appended(
-                                d.baseOffset(),
-                                d.lastOffset(),
-                                d.appendTimeMs(),
-                                machine.logStartOffset(),
-                                d.duplicate());
-                    case AppendAnswer.Refused r ->
-                        r.fault() == Fault.SEQUENCE_GAP && (context.isDoubtful() || leader.mayLackEnd())
-                                // the next leader may have the missing records
-                                ? new ProduceOutcome.Refused(Fault.LEADER_NOT_AVAILABLE, r.detail())
-                                : new ProduceOutcome.Refused(
-                                        r.fault(), r.detail(), List.of(), machine.logStartOffset());
-                    case AppendAnswer.Unknown u -> new ProduceOutcome.Unknown(u.fault(), u.detail());
-                });
+                AppendOutcomes.of(answer, machine.logStartOffset(), leader.mayLackEnd(), context::isDoubtful));
     }
 
     PartitionOffsets positions() {
