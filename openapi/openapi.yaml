@@ -55,6 +55,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/PageToken'}
+        - {name: complete, in: query, description: Fail with 403 instead of leaving out topics that the caller may not describe, schema: {type: boolean, default: false}}
         - {name: namePrefix, in: query, description: Return only topics whose name starts with this prefix, schema: {type: string, maxLength: 249}}
         - {name: nameContains, in: query, description: Return only topics whose name contains this text, schema: {type: string, maxLength: 249}}
         - {name: internal, in: query, description: "Return only internal topics (true) or only other topics (false). By default, returns both", schema: {type: boolean}}
@@ -430,13 +431,17 @@ paths:
     parameters: [{$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/Partition'}]
     post:
       operationId: produceBatches
-      x-right: write topic
+      x-right: write topic, inside
       tags: [Records]
       summary: Produce Kafka v2 record batches
       description: |
         The body contains one or more complete batches from one producer. The node checks their CRC and limits and
         assigns offsets.
-      parameters: [{$ref: '#/components/parameters/Acks'}, {$ref: '#/components/parameters/ProduceTimeoutMs'}, {$ref: '#/components/parameters/TransactionHeader'}]
+      parameters:
+        - {$ref: '#/components/parameters/Acks'}
+        - {$ref: '#/components/parameters/ProduceTimeoutMs'}
+        - {$ref: '#/components/parameters/TransactionHeader'}
+        - {name: gaps, in: query, description: "Accept one batch with a producer id that has offsets without records, as after compaction. For restores; needs the right to alter the topic", schema: {type: boolean, default: false}}
       requestBody: {required: true, content: {application/vnd.jofka.record-batches: {schema: {type: string, format: binary}}}}
       responses:
         '200': {description: Appended, content: {application/json: {schema: {$ref: '#/components/schemas/BatchResult'}}}}
@@ -538,6 +543,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/PageToken'}
+        - {name: complete, in: query, description: Fail with 403 instead of leaving out groups that the caller may not describe, schema: {type: boolean, default: false}}
         - {name: namePrefix, in: query, description: Return only groups whose name starts with this prefix, schema: {type: string, maxLength: 249}}
         - {name: nameContains, in: query, description: Return only groups whose name contains this text, schema: {type: string, maxLength: 249}}
         - {name: state, in: query, description: "Return only groups in one of these states: empty, preparingRebalance, completingRebalance, reconciling, stable, notReady", style: form, explode: false, schema: {type: array, maxItems: 8, items: {type: string}}}
@@ -1146,6 +1152,27 @@ paths:
       responses:
         '204': {description: Deleted, headers: {Jofka-Metadata-Index: {$ref: '#/components/headers/MetadataIndex'}}}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/users/{user}/credentials:
+    parameters: [{$ref: '#/components/parameters/User'}]
+    get:
+      operationId: getUserCredentials
+      x-right: alter cluster, inside
+      tags: [Security]
+      summary: Get the password hashes of a user
+      description: For backups. Those of a super user are shown only to super users.
+      responses:
+        '200': {description: The hashes, content: {application/json: {schema: {$ref: '#/components/schemas/UserCredentials'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      operationId: setUserCredentials
+      x-right: alter cluster, inside
+      tags: [Security]
+      summary: Create or change a user from password hashes
+      parameters: [{$ref: '#/components/parameters/TimeoutMs'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/UserCredentials'}}}}
+      responses:
+        '200': {description: The user, headers: {Jofka-Metadata-Index: {$ref: '#/components/headers/MetadataIndex'}}, content: {application/json: {schema: {$ref: '#/components/schemas/User'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /api/v1/whoami:
     get:
       operationId: getWhoami
@@ -1695,7 +1722,7 @@ components:
     ProduceTimeoutMs: {name: timeoutMs, in: query, description: How long to wait for the acknowledgement, schema: {type: integer, format: int32, minimum: 1, maximum: 60000, default: 30000}}
     IfMatch: {name: If-Match, in: header, description: Apply the change only if the ETag still has this value, schema: {type: string, maxLength: 256}}
     TransactionHeader: {name: Jofka-Transaction, in: header, description: "Cursor of a transaction: the records become part of it, and the response has the cursor for the next request. Not for NDJSON", schema: {type: string, minLength: 1, maxLength: 12288}}
-    IdempotencyKey: {name: Idempotency-Key, in: header, description: A retry with the same key within 24 hours returns the first result and appends nothing, schema: {type: string, minLength: 1, maxLength: 255}}
+    IdempotencyKey: {name: Idempotency-Key, in: header, description: A retry by the same user with the same key returns the first result and appends nothing; keys are kept for 24 hours by default, schema: {type: string, minLength: 1, maxLength: 255}}
     MinMetadataIndex: {name: Jofka-Min-Metadata-Index, in: header, description: Wait until this node has applied this metadata index, schema: {type: integer, format: int64, minimum: 0}}
     ProducerId: {name: Producer-Id, in: header, description: Producer id, schema: {type: integer, format: int64, minimum: 0}}
     ProducerEpoch: {name: Producer-Epoch, in: header, description: Producer epoch, schema: {type: integer, format: int32, minimum: 0, maximum: 32767}}
@@ -2267,6 +2294,7 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/GroupOffset'}}
         nextPageToken: {type: string}
         total: {type: integer, format: int32}
+        pending: {type: array, items: {$ref: '#/components/schemas/TopicPartitions'}, description: The partitions whose offsets a transaction may still change}
     Group:
       type: object
       required: [name, type, state]
@@ -2875,6 +2903,21 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/User'}}
         nextPageToken: {type: string}
         total: {type: integer, format: int32}
+    UserCredentials:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, minItems: 1, maxItems: 2, items: {$ref: '#/components/schemas/UserCredential'}}
+    UserCredential:
+      type: object
+      description: A SCRAM credential (RFC 5802). Salt and keys are in Base64.
+      required: [mechanism, salt, storedKey, serverKey, iterations]
+      properties:
+        mechanism: {type: string, enum: [SCRAM-SHA-256, SCRAM-SHA-512]}
+        salt: {type: string}
+        storedKey: {type: string}
+        serverKey: {type: string}
+        iterations: {type: integer, format: int32, minimum: 4096, maximum: 16384}
     UserSpec:
       type: object
       properties:

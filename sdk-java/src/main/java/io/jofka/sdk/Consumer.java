@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -63,6 +64,14 @@ public interface Consumer<K, V> extends AutoCloseable {
 
     /** Returns how many records {@code poll} has yet to return from this partition; -1 if unknown. */
     long lag(TopicPartition partition);
+
+    /**
+     * Returns the latest time, by this machine's clock, at which the partition is known to have had no records beyond
+     * those that {@code poll} has returned, not even in open transactions. Empty if it has more.
+     */
+    default Optional<Instant> caughtUpAt(TopicPartition partition) {
+        return Optional.empty();
+    }
 
     /** Continues reading at this offset. */
     void seek(TopicPartition partition, long offset);

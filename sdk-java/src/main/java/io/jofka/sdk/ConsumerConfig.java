@@ -23,6 +23,7 @@ public final class ConsumerConfig {
     private int maxRecords = 500;
     private int fetchBytes = 4 << 20;
     private long bufferBytes = 32L << 20;
+    private Duration fetchWait = Duration.ofSeconds(2);
     private Duration sessionTimeout = Duration.ofSeconds(45);
     private Duration maxPollInterval = Duration.ofMinutes(5);
     private Optional<String> assignor = Optional.empty();
@@ -100,6 +101,15 @@ public final class ConsumerConfig {
         return this;
     }
 
+    /** How long a node holds a fetch that finds no records; 2 s by default, at most 30 s. */
+    public ConsumerConfig fetchWait(Duration longest) {
+        if (longest.toMillis() < 1 || longest.toMillis() > 30_000) {
+            throw new IllegalArgumentException("A fetch can wait for 1 ms to 30 s, not " + longest + ".");
+        }
+        fetchWait = longest;
+        return this;
+    }
+
     /** Maximum size of a fetch response in bytes; 4 MiB by default, at most 16 MiB. */
     public ConsumerConfig fetchBytes(int most) {
         fetchBytes = most;
@@ -156,7 +166,7 @@ public final class ConsumerConfig {
 
     ReadSettings reading() {
         return new ReadSettings(
-                fetchBytes, Math.max(1, fetchBytes / 4), bufferBytes, Duration.ofSeconds(2), from.reset, committedOnly);
+                fetchBytes, Math.max(1, fetchBytes / 4), bufferBytes, fetchWait, from.reset, committedOnly);
     }
 
     MemberSettings member(List<String> topics, String pattern) {

@@ -2,14 +2,17 @@ package io.jofka.sdk;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.sdk.consume.PartitionName;
+import io.jofka.sdk.consume.UnconfirmedRecords;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.error.UnknownOutcomeException;
+import io.jofka.sdk.json.Problems;
 import io.jofka.sdk.produce.TransactionOwner;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -23,16 +26,27 @@ final class OpenTransaction<K, V> implements Transaction<K, V> {
     /** Offsets of one consumer; {@code rewinds} if they cover everything that it has returned. */
     private record Read(Map<PartitionName, Long> offsets, boolean rewinds) {}
 
+    /** The number of aborts that {@link UnconfirmedRecords#mayBeSkipped} gets to know. */
+    private static final int REMEMBERED_ABORTS = 1_000;
+
     private final TransactionOwner owner;
     private final RecordProducer<K, V> producer;
     private final Map<RecordConsumer<?, ?>, Read> reads = new LinkedHashMap<>();
     private final AtomicReference<@Nullable JofkaException> failure = new AtomicReference<>();
+    /** When this and earlier transactions of the transactional id were aborted. */
+    private final NavigableSet<Long> aborts;
+    /** The consumer whose offsets are taken at the commit. */
+    private @Nullable Consumer<?, ?> input;
+
+    private volatile boolean hasRecords;
+    private boolean hasStaleInput;
     private volatile boolean isOver;
     private boolean isCommitted;
     /** Whether an attempt to commit has ended without an answer. */
     private boolean mayBeCommitted;
 
-    OpenTransaction(TransactionOwner owner, RecordProducer<K, V> producer) {
+    OpenTransaction(TransactionOwner owner, RecordProducer<K, V> producer, NavigableSet<Long> aborts) {
+        this.aborts = aborts;
         this.owner = owner;
         this.producer = producer;
     }
@@ -51,6 +65,17 @@ final class OpenTransaction<K, V> implements Transaction<K, V> {
         return isCommitted;
     }
 
+    /** Whether the commit was rejected because a consumer has to return its records again. */
+    boolean hasStaleInput() {
+        return hasStaleInput;
+    }
+
+    /** Covers everything that the consumer has returned when the transaction commits. */
+    void readFrom(Consumer<?, ?> consumer) {
+        offsets(consumer);
+        input = consumer;
+    }
+
     @Override
     public void send(ProducerRecord<K, V> record) {
         send(record, (stored, why) -> {});
@@ -60,6 +85,7 @@ final class OpenTransaction<K, V> implements Transaction<K, V> {
     public void send(
             ProducerRecord<K, V> record, BiConsumer<@Nullable RecordMetadata, @Nullable JofkaException> callback) {
         checkOpen();
+        hasRecords = true;
         producer.send(record, (stored, why) -> {
             if (why != null) {
                 failure.compareAndSet(null, why);
@@ -93,6 +119,14 @@ final class OpenTransaction<K, V> implements Transaction<K, V> {
     @Override
     public void commit() {
         checkOpen();
+        if (input != null) {
+            offsets(input);
+        }
+        reads.forEach((reader, read) -> {
+            if (read.rewinds()) {
+                checkInput(reader.unconfirmed());
+            }
+        });
         producer.flush();
         JofkaException why = failure.get();
         if (why != null) {
@@ -110,6 +144,24 @@ final class OpenTransaction<K, V> implements Transaction<K, V> {
             throw e;
         }
         committed();
+    }
+
+    private void checkInput(UnconfirmedRecords records) {
+        if (records.isRewound() && hasRecords) {
+            throw new IllegalStateException(
+                    "The consumer was rewound after an aborted transaction and will return its records again. Poll before the next transaction, or they are processed twice.");
+        }
+        if (records.hasLostPartitions() || records.mayBeSkipped(aborts)) {
+            hasStaleInput = true;
+            throw new ProblemException(
+                    records.hasLostPartitions()
+                            ? Problems.of(
+                                    Fault.REBALANCE_IN_PROGRESS,
+                                    "The consumer has lost partitions with uncommitted records. Abort, and poll again.")
+                            : Problems.of(
+                                    Fault.TRANSACTION_ABORTABLE,
+                                    "The consumer has returned records for a transaction that was aborted. Abort, and poll again."));
+        }
     }
 
     private void committed() {
@@ -151,6 +203,10 @@ final class OpenTransaction<K, V> implements Transaction<K, V> {
             throw e;
         }
         isOver = true;
+        aborts.add(UnconfirmedRecords.now());
+        if (aborts.size() > REMEMBERED_ABORTS) {
+            aborts.removeFirst();
+        }
         return true;
     }
 

@@ -11,6 +11,7 @@ import io.jofka.sdk.consume.GroupAssignment;
 import io.jofka.sdk.consume.ManualAssignment;
 import io.jofka.sdk.consume.PartitionName;
 import io.jofka.sdk.consume.Poller;
+import io.jofka.sdk.consume.UnconfirmedRecords;
 import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.http.Nodes;
 import io.jofka.sdk.http.TopicLeaders;
@@ -23,6 +24,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -97,7 +99,7 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
     public void assign(Collection<TopicPartition> partitions) {
         Set<PartitionName> names = names(partitions);
         poller.useNow(from -> new ManualAssignment(
-                fetcher, admin, polling.group(), config.reading().reset(), names));
+                nodes, fetcher, admin, polling.group(), config.reading().reset(), names));
     }
 
     private static Set<PartitionName> names(Collection<TopicPartition> partitions) {
@@ -224,6 +226,10 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
         if (polling.autoCommit().isPresent()) {
             throw new IllegalStateException("The consumer commits by itself. Create it with autoCommit(false).");
         }
+        return poller.unconfirmedPositions();
+    }
+
+    UnconfirmedRecords unconfirmed() {
         return poller.unconfirmed();
     }
 
@@ -268,6 +274,11 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
     @Override
     public long lag(TopicPartition partition) {
         return fetcher.lag(partition.name());
+    }
+
+    @Override
+    public Optional<Instant> caughtUpAt(TopicPartition partition) {
+        return fetcher.caughtUpAt(partition.name());
     }
 
     @Override

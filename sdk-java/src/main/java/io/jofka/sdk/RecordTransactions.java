@@ -11,7 +11,9 @@ import io.jofka.sdk.metrics.ClientMetrics;
 import io.jofka.sdk.produce.RecordAccumulator;
 import io.jofka.sdk.produce.TransactionOwner;
 import java.util.EnumSet;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,7 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
     private final Serde<K> keys;
     private final Serde<V> values;
     private final TransactionOwner owner;
+    private final NavigableSet<Long> aborts = new TreeSet<>();
     private @Nullable OpenTransaction<K, V> latest;
     private boolean isClosed;
 
@@ -66,6 +69,18 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
         return open();
     }
 
+    @Override
+    public Transaction<K, V> begin(io.jofka.sdk.Consumer<?, ?> consumer) {
+        OpenTransaction<K, V> transaction = open();
+        try {
+            transaction.readFrom(consumer);
+        } catch (RuntimeException e) {
+            transaction.abort();
+            throw e;
+        }
+        return transaction;
+    }
+
     private OpenTransaction<K, V> open() {
         if (isClosed) {
             throw new IllegalStateException("The transactions are closed.");
@@ -77,13 +92,25 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
         RecordAccumulator accumulator =
                 new RecordAccumulator(nodes, topics, config.settings().in(owner.mark()), metrics);
         OpenTransaction<K, V> next =
-                new OpenTransaction<>(owner, new RecordProducer<>(accumulator, metrics, config, keys, values));
+                new OpenTransaction<>(owner, new RecordProducer<>(accumulator, metrics, config, keys, values), aborts);
         latest = next;
         return next;
     }
 
     @Override
+    public boolean run(io.jofka.sdk.Consumer<?, ?> consumer, Consumer<Transaction<K, V>> work) {
+        return runOpen(transaction -> {
+            transaction.readFrom(consumer);
+            work.accept(transaction);
+        });
+    }
+
+    @Override
     public boolean run(Consumer<Transaction<K, V>> work) {
+        return runOpen(work::accept);
+    }
+
+    private boolean runOpen(Consumer<OpenTransaction<K, V>> work) {
         long end = System.nanoTime() + config.settings().delivery().toNanos();
         Backoff backoff = new Backoff();
         while (true) {
@@ -101,7 +128,7 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
                 if (!abort(transaction, why)) {
                     return true;
                 }
-                if (isOneOf(why, REBALANCED)) {
+                if (transaction.hasStaleInput() || isOneOf(why, REBALANCED)) {
                     transaction.rewind();
                     return false;
                 }

@@ -26,6 +26,9 @@ public final class BatchBuilder {
     private byte[] bytes = new byte[FIRST_CAPACITY];
     private int size = BatchFields.HEADER_SIZE;
     private int records;
+    /** Offsets without a record. */
+    private int skipped;
+
     private boolean built;
     private long baseTimestamp = -1;
     private long maxTimestamp = -1;
@@ -106,7 +109,7 @@ public final class BatchBuilder {
         long timestampDelta = timestampMs - baseTimestamp;
         long body = 1L
                 + Varints.sizeOf(timestampDelta)
-                + Varints.sizeOf(records)
+                + Varints.sizeOf(offsetCount())
                 + Varints.sizeOf(keyLength)
                 + Math.max(0, keyLength)
                 + Varints.sizeOf(valueLength)
@@ -122,7 +125,7 @@ public final class BatchBuilder {
         int at = Varints.put(out, size, (int) body);
         out[at++] = 0; // record attributes
         at = Varints.put(out, at, timestampDelta);
-        return Varints.put(out, at, records);
+        return Varints.put(out, at, offsetCount());
     }
 
     private void end(int from, byte[][] names, List<RecordHeader> headers) {
@@ -141,6 +144,16 @@ public final class BatchBuilder {
 
     public int recordCount() {
         return records;
+    }
+
+    /** Leaves offsets without a record, as compaction does. The batch then passes only the checks for stored batches. */
+    public void skip(int offsets) {
+        skipped = Math.addExact(skipped, offsets);
+    }
+
+    /** The number of offsets that the batch covers. */
+    public int offsetCount() {
+        return records + skipped;
     }
 
     /** Uncompressed size of the batch in bytes, including the header; the final size if there is no codec. */
@@ -173,7 +186,7 @@ public final class BatchBuilder {
      * @param leaderEpoch -1 if a leader sets it later
      */
     public ByteBuffer build(long baseOffset, int leaderEpoch) {
-        if (built || records == 0) {
+        if (built || offsetCount() == 0) {
             throw new IllegalStateException(built ? "the batch is built already" : "a batch has at least one record");
         }
         built = true;
@@ -186,7 +199,7 @@ public final class BatchBuilder {
                 batch.limit(),
                 leaderEpoch,
                 (short) (flags | codec.id()),
-                records - 1,
+                offsetCount() - 1,
                 baseTimestamp,
                 maxTimestamp,
                 producerId,
@@ -205,6 +218,7 @@ public final class BatchBuilder {
         }
         size = BatchFields.HEADER_SIZE;
         records = 0;
+        skipped = 0;
         built = false;
         baseTimestamp = -1;
         maxTimestamp = -1;

@@ -72,10 +72,12 @@ public final class BatchChecks {
      * within the batch.
      */
     public static BatchCheck storedRecords(ByteBuffer batches, InflationLimits limits) {
-        return check(
-                batches,
-                (position, header) ->
-                        walk(batches, position, header, limits, false, (of, record, timestampMs, keyBytes) -> {}));
+        return storedRecords(batches, limits, (header, record, timestampMs, keyBytes) -> {});
+    }
+
+    /** Like {@link #storedRecords(ByteBuffer, InflationLimits)}, and passes each valid record to the visitor. */
+    public static BatchCheck storedRecords(ByteBuffer batches, InflationLimits limits, RecordVisitor visitor) {
+        return check(batches, (position, header) -> walk(batches, position, header, limits, false, visitor));
     }
 
     private static BatchCheck check(ByteBuffer batches, OneBatch check) {

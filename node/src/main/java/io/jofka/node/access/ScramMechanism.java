@@ -55,7 +55,7 @@ public enum ScramMechanism {
         return Optional.empty();
     }
 
-    byte[] hash(byte[] data) {
+    public byte[] hash(byte[] data) {
         try {
             return MessageDigest.getInstance(hash).digest(data);
         } catch (GeneralSecurityException e) {

@@ -1,6 +1,7 @@
 package io.jofka.node.boot;
 
 import io.jofka.node.broker.BrokerConfig;
+import io.jofka.node.broker.idempotency.IdempotencyConfig;
 import io.jofka.node.consensus.RaftConfig;
 import io.jofka.node.controller.HeartbeatConfig;
 import io.jofka.node.controller.MetadataPlaneConfig;
@@ -169,6 +170,18 @@ final class NodeConfigFactory {
                 configs(settings).startNumber(StartKeys.TRANSACTIONAL_ID_EXPIRY),
                 base.maxIds(),
                 base.maxPartitions());
+    }
+
+    static IdempotencyConfig idempotency(Settings settings) {
+        IdempotencyConfig base = IdempotencyConfig.defaults();
+        long fitting = Runtime.getRuntime().maxMemory() / 4 / IdempotencyConfig.KEY_BYTES;
+        return new IdempotencyConfig(
+                base.shards(),
+                Math.min(settings.number("jofka.idempotency.max-keys"), fitting),
+                settings.number("jofka.idempotency.retention"),
+                Math.min(base.resumeMs(), settings.number("jofka.log.producer-expiry")),
+                base.queueLength(),
+                base.timeoutMs());
     }
 
     static KafkaConfig kafka(Settings settings, List<BindAddress> binds) {

@@ -9,7 +9,6 @@ import io.jofka.node.broker.DirectoryStore;
 import io.jofka.node.broker.OpeningTopicAdmin;
 import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.broker.forward.ClusterServices;
-import io.jofka.node.broker.idempotency.IdempotencyConfig;
 import io.jofka.node.broker.idempotency.IdempotencyService;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Network;
@@ -108,7 +107,7 @@ final class NodeCore implements AutoCloseable {
     private final @Nullable FailureLab lab;
     private volatile @Nullable MetadataImages images;
     private final OpeningTopicAdmin topics;
-    private final IdempotencyService idempotency;
+
     private final GroupCoordination groups;
     private final TransactionCoordination transactions;
     private final DataPath data;
@@ -199,14 +198,14 @@ final class NodeCore implements AutoCloseable {
         demo = new DemoLoads(nodeId, clock, events, net, FailureLabFactory.members(metadata.images()));
         new NodeGauges(nodeId, metadata.images(), configs, metadata.quorum(), broker.replicas(), live::groupLags)
                 .register(metrics, Version.text());
-        idempotency = new IdempotencyService(
+        IdempotencyService idempotency = new IdempotencyService(
                 metadata.images(),
                 topics,
                 every.produce(),
                 every.fetch(),
                 broker.producerIds(),
                 clock,
-                IdempotencyConfig.defaults());
+                NodeConfigFactory.idempotency(settings));
         data = new DataPath(
                 new DataPath.Ports(
                         metadata.images(),
@@ -445,7 +444,7 @@ final class NodeCore implements AutoCloseable {
         stop.step("record streams", data::close);
         stop.step("groups", groups::close);
         stop.step("transactions", transactions::close);
-        stop.step("idempotency keys", idempotency::close);
+
         stop.step("Kafka listener", () -> kafka.stop(DRAIN_MS));
         stop.step("live", live::close);
         stop.step("broker", () -> broker.close().get());

@@ -300,6 +300,18 @@ final class SettingsTable {
                     1000,
                     7 * DAY_MS,
                     "Longest transaction timeout that a producer can request."),
+            number(
+                    "jofka.idempotency.max-keys",
+                    10_000_000,
+                    1,
+                    1_000_000_000,
+                    "Maximum number of idempotency keys. Each takes 16 bytes on every node, in at most a quarter of the heap."),
+            duration(
+                    "jofka.idempotency.retention",
+                    "1d",
+                    60_000,
+                    365 * DAY_MS,
+                    "How long an idempotency key is remembered. Use the same value on all nodes."),
             number("jofka.log.queue", 1_024, 1, 1_000_000, "Maximum number of commands queued for one partition."),
             duration("jofka.controller.election", "300ms", 50, DAY_MS, "Raft election timeout."),
             duration("jofka.controller.fetch", "1s", 50, DAY_MS, "Raft fetch timeout."),

@@ -13,6 +13,7 @@ import io.jofka.node.broker.ProduceService.ProduceOptions;
 import io.jofka.node.metadata.TopicSettings;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
@@ -81,7 +82,10 @@ final class BatchValidation {
         }
         if (!trusted || needsRecords(headers, topic, nowMs)) {
             RecordRules rules = new RecordRules(topic, nowMs);
-            if (BatchChecks.records(batches, limits, rules) instanceof BatchCheck.Invalid i) {
+            BatchCheck records = trusted
+                    ? BatchChecks.storedRecords(batches, limits, rules)
+                    : BatchChecks.records(batches, limits, rules);
+            if (records instanceof BatchCheck.Invalid i) {
                 return bad(i.fault(), i.detail());
             }
             Optional<ProduceOutcome.Refused> refusal = rules.refusal();
@@ -257,10 +261,11 @@ final class BatchValidation {
         List<BatchHeader> corrected(ByteBuffer batches, List<BatchHeader> headers) {
             List<BatchHeader> result = new ArrayList<>(headers);
             boolean changed = false;
+            Iterator<Long> maxima = maxTimestamps.iterator();
             int position = batches.position();
             for (int i = 0; i < headers.size(); i++) {
                 BatchHeader header = headers.get(i);
-                long max = maxTimestamps.get(i);
+                long max = header.recordCount() == 0 ? header.maxTimestampMs() : maxima.next();
                 if (max != header.maxTimestampMs()) {
                     BatchFields.setMaxTimestamp(batches, position, max);
                     changed = true;

@@ -5,6 +5,7 @@ import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.BatchSequence;
 import io.jofka.api.batch.InflationLimits;
 import io.jofka.api.batch.LogRecord;
+import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService.FetchOutcome;
 import io.jofka.node.broker.FetchService.FetchPosition;
 import io.jofka.node.broker.FetchService.FetchRequest;
@@ -76,6 +77,37 @@ public final class RecordReplay {
                 }
             }
         }
+    }
+
+    /** Passes on the record at this offset, unless the log does not have it. */
+    public Read readOne(TopicPartition partition, long offset, Consumer<LogRecord> into) {
+        FetchRequest request =
+                new FetchRequest(List.of(new FetchPosition(partition, offset, 1)), 0, 1, 0, Isolation.READ_UNCOMMITTED);
+        return switch (log.fetch(request).getFirst()) {
+            case FetchOutcome.Data data -> {
+                try (var slice = data.slice()) {
+                    if (slice.isEmpty() && offset < data.offsets().logEndOffset()) {
+                        yield new Read.Failed("offset " + offset + " is not known to be committed yet");
+                    }
+                    replay(
+                            slice.toBuffer(),
+                            record -> {
+                                if (record.offset() == offset) {
+                                    into.accept(record);
+                                }
+                            },
+                            () -> {});
+                    yield new Read.All(offset + 1);
+                } catch (BadBatch damaged) {
+                    yield new Read.Failed("the topic is damaged at offset " + offset);
+                }
+            }
+            case FetchOutcome.Refused refused ->
+                refused.fault() == Fault.OFFSET_OUT_OF_RANGE
+                        ? new Read.All(offset + 1)
+                        : new Read.Failed(refused.detail());
+            case FetchOutcome.Diverged diverged -> new Read.Failed("the topic's log has diverged");
+        };
     }
 
     private static void replay(ByteBuffer batches, Consumer<LogRecord> into, Runnable lost) {

@@ -18,6 +18,9 @@ public final class MetadataLevel {
     /** The level that streams groups need. */
     public static final int STREAMS_GROUPS = Feature.STREAMS_GROUPS_LEVEL;
 
+    /** What all nodes must support before requests with idempotency keys share producer ids. */
+    public static final int KEY_EPOCHS = Feature.KEY_EPOCHS_LEVEL;
+
     private MetadataLevel() {}
 
     /** The highest level that this version supports. */

@@ -91,8 +91,10 @@ public sealed interface MetadataRecord {
         static final int ACCESS_LEVEL = 3;
         /** From this level on, there may be streams groups; their records are not in the metadata. */
         static final int STREAMS_GROUPS_LEVEL = 4;
+        /** Nodes that support this level understand the producer epochs of idempotency keys. */
+        static final int KEY_EPOCHS_LEVEL = 5;
         /** The highest level that this version supports. */
-        static final int METADATA_LEVEL = STREAMS_GROUPS_LEVEL;
+        static final int METADATA_LEVEL = KEY_EPOCHS_LEVEL;
     }
 
     /** Sets a credential of a user; the first one creates the user. */

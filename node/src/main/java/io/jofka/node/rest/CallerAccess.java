@@ -147,6 +147,17 @@ public final class CallerAccess {
         return enforcement() != Enforcement.ENFORCE || mayDo(right, new Resource(type, name));
     }
 
+    /** Like {@link #shows}. If the list has to be complete, throws a problem that does not name the resource. */
+    public boolean lists(ResourceType type, String name, boolean mustBeComplete) {
+        boolean shown = shows(AclOperation.DESCRIBE, type, name);
+        if (!shown && mustBeComplete) {
+            throw new ProblemException(
+                    caller.isAnonymous() ? Fault.UNAUTHENTICATED : Fault.FORBIDDEN,
+                    String.join(", ", caller.principals()) + " may not describe every " + ApiNames.of(type) + ".");
+        }
+        return shown;
+    }
+
     /** Decides without a report; for alternatives and descriptions. */
     boolean mayDo(AclOperation right, Resource resource) {
         return authorizer == null

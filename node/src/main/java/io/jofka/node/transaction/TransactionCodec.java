@@ -17,6 +17,7 @@ import io.jofka.node.transaction.TransactionRequest.Init;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -44,7 +45,8 @@ public final class TransactionCodec {
             case End end ->
                 write(out.raw(END).text(end.transactionalId()), end.producer())
                         .flag(end.commit())
-                        .flag(end.raisesEpoch());
+                        .flag(end.raisesEpoch())
+                        .flag(end.mayBeEmpty());
             case Abort abort -> out.raw(ABORT).text(abort.transactionalId()).flag(abort.dryRun());
             case Describe describe -> out.raw(DESCRIBE).text(describe.transactionalId());
             case TransactionRequest<?> other ->
@@ -60,7 +62,8 @@ public final class TransactionCodec {
         int kind = in.raw();
         return switch (kind) {
             case INIT -> new Init(in.text(), in.integer(), in.flag() ? Optional.of(producer(in)) : Optional.empty());
-            case END -> new End(in.text(), producer(in), in.flag(), in.flag());
+            case END ->
+                new End(in.text(), producer(in), in.flag(), in.flag(), OptionalLong.empty(), in.hasMore() && in.flag());
             case ABORT -> new Abort(in.text(), in.flag());
             case DESCRIBE -> new Describe(in.text());
             default -> throw new UnreadableData("the transaction request has the unknown kind " + kind);

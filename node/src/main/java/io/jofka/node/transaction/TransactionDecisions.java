@@ -349,12 +349,15 @@ final class TransactionDecisions {
                 yield TransactionVerdict.owner(next);
             }
             case EMPTY, COMPLETE_COMMIT, COMPLETE_ABORT -> {
-                if (end.commit()) {
+                if (end.commit() && !end.mayBeEmpty()) {
                     yield state(head, "commit");
                 }
-                // the transaction has no partitions yet, but the producer does not know that
+                // without a new epoch, a late copy of this request would end the next transaction
                 ProducerEpoch next = step.successor(head.owner());
-                step.write(to, head.ownedBy(next, last).in(COMPLETE_ABORT, step.wallMs));
+                Head ended = end.commit()
+                        ? head.next(step.wallMs).in(COMPLETE_COMMIT, step.wallMs)
+                        : head.in(COMPLETE_ABORT, step.wallMs);
+                step.write(to, ended.ownedBy(next, last));
                 yield TransactionVerdict.owner(next);
             }
         };

@@ -42,14 +42,25 @@ public sealed interface TransactionRequest<A extends TransactionAnswer> {
      * @param raisesEpoch whether the producer continues with the next epoch (KIP-890)
      * @param connectedNanos as for {@link Add}. Without a new epoch, only this tells a late request from one for the next
      *     transaction
+     * @param mayBeEmpty whether a commit that raises the epoch succeeds without an open transaction
      */
     record End(
             String transactionalId,
             ProducerEpoch producer,
             boolean commit,
             boolean raisesEpoch,
-            OptionalLong connectedNanos)
+            OptionalLong connectedNanos,
+            boolean mayBeEmpty)
             implements TransactionRequest<TransactionAnswer.Owner> {
+        public End(
+                String transactionalId,
+                ProducerEpoch producer,
+                boolean commit,
+                boolean raisesEpoch,
+                OptionalLong connectedNanos) {
+            this(transactionalId, producer, commit, raisesEpoch, connectedNanos, false);
+        }
+
         public End(String transactionalId, ProducerEpoch producer, boolean commit, boolean raisesEpoch) {
             this(transactionalId, producer, commit, raisesEpoch, OptionalLong.empty());
         }

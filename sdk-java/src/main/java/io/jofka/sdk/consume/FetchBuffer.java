@@ -2,14 +2,17 @@ package io.jofka.sdk.consume;
 
 import io.jofka.api.batch.LogRecord;
 import io.jofka.sdk.error.JofkaException;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,10 +43,16 @@ final class FetchBuffer {
         private long bytes;
         private boolean isPaused;
         private boolean isFetching;
+        /** Whether a transaction may still change the committed offset at which reading starts. */
+        private boolean awaitsOffset;
         /** Incremented by every change that makes a fetch in progress obsolete. */
         private int version;
 
         private long end = -1;
+        private long highWatermark = Long.MAX_VALUE;
+        /** When the fetch was sent that found the high watermark. */
+        private Instant observed = Instant.EPOCH;
+
         private @Nullable JofkaException failure;
         /** Whether the partition is fetched again once the failure was thrown. */
         private boolean isFailurePassing;
@@ -59,6 +68,7 @@ final class FetchBuffer {
 
         private void moveTo(long offset) {
             next = offset;
+            awaitsOffset = false;
             clear();
             fail(null, false);
         }
@@ -112,6 +122,18 @@ final class FetchBuffer {
         spot(partition).moveTo(offset);
     }
 
+    /** The partition is not fetched until a seek, and has no position to commit. */
+    void awaitOffset(PartitionName partition) {
+        spot(partition).awaitsOffset = true;
+    }
+
+    Set<PartitionName> awaitingOffsets() {
+        return spots.values().stream()
+                .filter(spot -> spot.awaitsOffset)
+                .map(spot -> spot.partition)
+                .collect(Collectors.toSet());
+    }
+
     /** A paused partition keeps its position and returns no records. */
     void pause(PartitionName partition, boolean paused) {
         spot(partition).isPaused = paused;
@@ -142,7 +164,9 @@ final class FetchBuffer {
     /** The position in each partition: the offset after the last record returned. */
     Map<PartitionName, Long> positions() {
         Map<PartitionName, Long> positions = new LinkedHashMap<>();
-        spots.forEach((partition, spot) -> positions.put(partition, spot.next));
+        spots.values().stream()
+                .filter(spot -> !spot.awaitsOffset)
+                .forEach(spot -> positions.put(spot.partition, spot.next));
         return positions;
     }
 
@@ -163,6 +187,7 @@ final class FetchBuffer {
         for (Spot spot : spots.values()) {
             if (!spot.isFetching
                     && !spot.isPaused
+                    && !spot.awaitsOffset
                     && spot.failure == null
                     && spot.bytes < aheadBytes
                     && possible.test(spot.partition, spot.isAtEnd())) {
@@ -201,6 +226,20 @@ final class FetchBuffer {
         spot.chunks.addLast(chunk);
         spot.bytes += chunk.sizeBytes();
         return true;
+    }
+
+    /** Notes the high watermark that a fetch has found, which was sent at this time. */
+    void observe(Order order, long highWatermark, Instant sent) {
+        if (isCurrent(order)) {
+            order.spot().highWatermark = highWatermark;
+            order.spot().observed = sent;
+        }
+    }
+
+    /** When the partition last had nothing beyond the position; empty if it has more. */
+    Optional<Instant> caughtUpAt(PartitionName partition) {
+        Spot spot = spot(partition);
+        return spot.next >= spot.highWatermark ? Optional.of(spot.observed) : Optional.empty();
     }
 
     /** Ends a fetch without a result. */

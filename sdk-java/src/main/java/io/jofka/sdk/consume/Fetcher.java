@@ -17,10 +17,12 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -107,6 +109,10 @@ public final class Fetcher implements AutoCloseable {
 
     public long lag(PartitionName partition) {
         return with(buffer -> buffer.lag(partition));
+    }
+
+    public Optional<Instant> caughtUpAt(PartitionName partition) {
+        return with(buffer -> buffer.caughtUpAt(partition));
     }
 
     /** Continues at these offsets and discards what was fetched ahead. */
@@ -207,6 +213,7 @@ public final class Fetcher implements AutoCloseable {
 
     private void fetch(FetchLane lane, List<Order> orders) {
         List<FetchedPartition> parts = List.of();
+        Instant sent = Instant.now();
         try {
             parts = partsOf(lane.node(), orders);
             if (parts.stream().anyMatch(part -> part.problem().isPresent())) {
@@ -225,7 +232,7 @@ public final class Fetcher implements AutoCloseable {
             boolean isChanged = false;
             for (int i = 0; i < orders.size(); i++) {
                 if (i < parts.size()) {
-                    isChanged |= take(orders.get(i), parts.get(i));
+                    isChanged |= take(orders.get(i), parts.get(i), sent);
                 } else {
                     buffer.giveUp(orders.get(i));
                 }
@@ -300,8 +307,9 @@ public final class Fetcher implements AutoCloseable {
     }
 
     /** Returns whether a waiting {@code poll} has something to return or throw. */
-    private boolean take(Order order, FetchedPartition part) {
+    private boolean take(Order order, FetchedPartition part, Instant sent) {
         if (part.problem().isEmpty()) {
+            buffer.observe(order, part.highWatermark(), sent);
             long end = settings.committedOnly() ? part.lastStable() : part.highWatermark();
             return buffer.fill(order, new FetchedBatches(part.bytes(), part.nextOffset()), end);
         }

@@ -14,20 +14,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The partitions that a group assigns to this member. Revoked partitions are released after the listener has returned.
  */
 public final class GroupAssignment implements PartitionAssignment {
+    private final Nodes nodes;
     private final Fetcher fetcher;
     private final MemberSettings settings;
     private final AssignmentListener listener;
     private final GroupMember member;
     private final ClientMetrics metrics;
     private final Set<PartitionName> owned = new HashSet<>();
+    /** The last response that {@link #assign} has applied. */
+    private @Nullable Membership applied;
 
     public GroupAssignment(
             Nodes nodes, Fetcher fetcher, MemberSettings settings, AssignmentListener listener, ClientMetrics metrics) {
+        this.nodes = nodes;
         this.fetcher = fetcher;
         this.settings = settings;
         this.listener = listener;
@@ -47,8 +52,9 @@ public final class GroupAssignment implements PartitionAssignment {
             member.settle();
             membership = member.latest();
         }
-        if (membership != null) {
+        if (membership != null && !membership.equals(applied)) {
             assign(membership);
+            applied = membership;
         }
     }
 
@@ -74,6 +80,7 @@ public final class GroupAssignment implements PartitionAssignment {
 
     private void drop(Set<PartitionName> partitions) {
         metrics.count(Meter.REBALANCES, 1);
+        applied = null;
         owned.removeAll(partitions);
         fetcher.run(buffer -> partitions.forEach(buffer::remove));
     }
@@ -89,6 +96,10 @@ public final class GroupAssignment implements PartitionAssignment {
         if (settings.reset() != Reset.NONE) {
             // if the start offset of a partition is not known yet, the next heartbeat tries again
             added.retainAll(positions.keySet());
+        } else if (!positions.keySet().containsAll(added)) {
+            CommittedPositions stored = CommittedPositions.of(nodes, settings.group());
+            added.removeAll(stored.pending());
+            stored.offsets().forEach(positions::putIfAbsent);
         }
         if (added.isEmpty()) {
             return;
@@ -112,7 +123,7 @@ public final class GroupAssignment implements PartitionAssignment {
         listener.assigned(Set.copyOf(added));
     }
 
-    private static Set<PartitionName> partitions(List<TopicPartitions> assignment) {
+    static Set<PartitionName> partitions(List<TopicPartitions> assignment) {
         Set<PartitionName> partitions = new HashSet<>();
         for (TopicPartitions topic : assignment) {
             topic.partitions().forEach(partition -> partitions.add(new PartitionName(topic.topic(), partition)));

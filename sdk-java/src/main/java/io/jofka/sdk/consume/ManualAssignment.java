@@ -1,31 +1,37 @@
 package io.jofka.sdk.consume;
 
-import io.jofka.api.fault.Fault;
 import io.jofka.api.model.FetchPosition;
-import io.jofka.api.model.GroupOffset;
 import io.jofka.api.model.OffsetReset;
 import io.jofka.api.model.PartitionOffset;
 import io.jofka.sdk.admin.Admin;
 import io.jofka.sdk.consume.ReadSettings.Reset;
 import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.ProblemException;
+import io.jofka.sdk.http.Nodes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Partitions chosen by the application. Their offsets can be committed to a group that has no members. */
 public final class ManualAssignment implements PartitionAssignment {
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final Nodes nodes;
     private final Fetcher fetcher;
     private final Admin admin;
     private final String group;
     private final Reset reset;
     private final Set<PartitionName> partitions;
-    private boolean isReady;
+    private boolean isAdded;
+    private long askedNanos;
 
     /** {@code group} is empty if offsets are not committed. */
-    public ManualAssignment(Fetcher fetcher, Admin admin, String group, Reset reset, Set<PartitionName> partitions) {
+    public ManualAssignment(
+            Nodes nodes, Fetcher fetcher, Admin admin, String group, Reset reset, Set<PartitionName> partitions) {
+        this.nodes = nodes;
         this.fetcher = fetcher;
         this.admin = admin;
         this.group = group;
@@ -41,30 +47,47 @@ public final class ManualAssignment implements PartitionAssignment {
 
     @Override
     public void prepare() {
-        if (isReady) {
+        Set<PartitionName> open = isAdded ? fetcher.with(FetchBuffer::awaitingOffsets) : partitions;
+        if (open.isEmpty() || (isAdded && System.nanoTime() - askedNanos < RETRY_NANOS)) {
             return;
         }
-        Map<PartitionName, Long> starts = committed();
+        CommittedPositions stored = CommittedPositions.of(nodes, group);
+        askedNanos = System.nanoTime();
+        Map<PartitionName, Long> starts = new HashMap<>(stored.offsets());
         if (reset != Reset.NONE) {
-            partitions.stream()
+            open.stream()
                     .filter(partition -> !starts.containsKey(partition))
                     .map(PartitionName::topic)
                     .distinct()
                     .toList()
-                    .forEach(topic ->
-                            offsets(admin, topic, reset.word(), partitions).forEach(starts::putIfAbsent));
+                    .forEach(topic -> offsets(admin, topic, reset.word(), open).forEach(starts::putIfAbsent));
         }
         fetcher.run(buffer -> {
-            for (PartitionName partition : partitions) {
+            for (PartitionName partition : open) {
                 Long at = starts.get(partition);
-                buffer.add(partition, at == null ? 0 : at);
-                if (at == null) {
+                if (isAdded) {
+                    buffer.seek(partition, at == null ? 0 : at);
+                } else {
+                    buffer.add(partition, at == null ? 0 : at);
+                }
+                if (stored.pending().contains(partition)) {
+                    buffer.awaitOffset(partition);
+                } else if (at == null) {
                     buffer.refuse(
                             partition, new DataException("No start offset for " + partition + ". Seek first.", null));
                 }
             }
         });
-        isReady = true;
+        isAdded = true;
+    }
+
+    @Override
+    public long waitUntil(long endNanos) {
+        long retryNanos = askedNanos + RETRY_NANOS;
+        return retryNanos - endNanos < 0
+                        && !fetcher.with(FetchBuffer::awaitingOffsets).isEmpty()
+                ? retryNanos
+                : endNanos;
     }
 
     /**
@@ -88,23 +111,6 @@ public final class ManualAssignment implements PartitionAssignment {
             }
         }
         return offsets;
-    }
-
-    private Map<PartitionName, Long> committed() {
-        Map<PartitionName, Long> committed = new HashMap<>();
-        if (group.isEmpty()) {
-            return committed;
-        }
-        try {
-            for (GroupOffset offset : admin.groups().offsets(group)) {
-                committed.put(new PartitionName(offset.topic(), offset.partition()), offset.offset());
-            }
-        } catch (ProblemException e) {
-            if (!e.is(Fault.GROUP_ID_NOT_FOUND)) {
-                throw e;
-            }
-        }
-        return committed;
     }
 
     @Override

@@ -8,6 +8,11 @@ public sealed interface PartitionAssignment permits GroupAssignment, ManualAssig
     /** Updates the assignment. Every poll calls this before it reads. */
     void prepare();
 
+    /** Until when a poll that ends at {@code endNanos} may wait for records before it calls {@link #prepare} again. */
+    default long waitUntil(long endNanos) {
+        return endNanos;
+    }
+
     /** Commits the offset of the next record to read in each partition. Thread-safe. */
     void commit(Map<PartitionName, Long> offsets);
 

@@ -32,8 +32,7 @@ public final class Poller implements AutoCloseable {
     private final Optional<Duration> autoCommit;
     private final Consumer<Map<PartitionName, Long>> onCommit;
     private final Map<PartitionName, Long> committed = new ConcurrentHashMap<>();
-    /** Without auto-commit: the offset of the first record returned from each partition that may not be committed. */
-    private final Map<PartitionName, Long> unconfirmed = new HashMap<>();
+    private final UnconfirmedRecords unconfirmed = new UnconfirmedRecords();
 
     private volatile boolean isWoken;
     private @Nullable PartitionAssignment source;
@@ -98,6 +97,7 @@ public final class Poller implements AutoCloseable {
         if (from == null) {
             throw new IllegalStateException("The consumer has no subscription and no assignment.");
         }
+        unconfirmed.polling();
         long end = System.nanoTime() + longest.toNanos();
         if (autoCommit.isPresent()
                 && commits.isDone()
@@ -108,11 +108,10 @@ public final class Poller implements AutoCloseable {
         try {
             do {
                 from.prepare();
-                List<FetchedRecord> records = fetcher.poll(max, end);
+                List<FetchedRecord> records = fetcher.poll(max, from.waitUntil(end));
                 if (!records.isEmpty()) {
                     if (autoCommit.isEmpty()) {
-                        records.forEach(one -> unconfirmed.putIfAbsent(
-                                one.partition(), one.record().offset()));
+                        unconfirmed.returned(records);
                     }
                     return records;
                 }
@@ -136,21 +135,36 @@ public final class Poller implements AutoCloseable {
     }
 
     private void forget(Set<PartitionName> partitions) {
+        fetcher.positions().forEach((partition, position) -> {
+            if (partitions.contains(partition) && position.equals(committed.get(partition))) {
+                unconfirmed.confirm(partition, position, false);
+            }
+        });
         committed.keySet().removeAll(partitions);
-        unconfirmed.keySet().removeAll(partitions);
+        unconfirmed.lose(partitions);
     }
 
     /** Continues at these offsets. */
     public void seek(Map<PartitionName, Long> offsets) {
-        forget(offsets.keySet());
         fetcher.seek(offsets);
+        offsets.forEach((partition, offset) -> {
+            Long done = committed.remove(partition);
+            if (done != null) {
+                unconfirmed.skipTo(partition, done);
+            }
+            unconfirmed.seek(partition, offset);
+        });
     }
 
     /** Without auto-commit: the position in each partition that has returned records since the last commit. */
-    public Map<PartitionName, Long> unconfirmed() {
+    public Map<PartitionName, Long> unconfirmedPositions() {
         Map<PartitionName, Long> positions = new HashMap<>(fetcher.positions());
-        positions.keySet().retainAll(unconfirmed.keySet());
+        positions.keySet().retainAll(unconfirmed.partitions());
         return positions;
+    }
+
+    public UnconfirmedRecords unconfirmed() {
+        return unconfirmed;
     }
 
     /** Commits offsets as part of a transaction, which takes the body of the request. */
@@ -166,21 +180,19 @@ public final class Poller implements AutoCloseable {
     public void confirm(Map<PartitionName, Long> offsets) {
         offsets.forEach((partition, offset) -> {
             committed.put(partition, offset);
-            unconfirmed.remove(partition);
-            if (fetcher.partitions().contains(partition) && fetcher.position(partition) > offset) {
-                unconfirmed.put(partition, offset);
-            }
+            unconfirmed.confirm(
+                    partition,
+                    offset,
+                    fetcher.partitions().contains(partition) && fetcher.position(partition) > offset);
         });
         onCommit.accept(offsets);
     }
 
     /** Returns all records again that are not committed. */
     public void rewind() {
-        Map<PartitionName, Long> starts = new HashMap<>();
-        unconfirmed.forEach(
-                (partition, first) -> starts.put(partition, Math.max(first, committed.getOrDefault(partition, 0L))));
+        committed.forEach(unconfirmed::skipTo);
+        Map<PartitionName, Long> starts = unconfirmed.rewind();
         starts.keySet().retainAll(fetcher.partitions());
-        unconfirmed.clear();
         fetcher.seek(starts);
     }
 
@@ -246,9 +258,9 @@ public final class Poller implements AutoCloseable {
             try {
                 from.close();
             } finally {
+                forget(fetcher.partitions());
                 fetcher.clear();
                 committed.clear();
-                unconfirmed.clear();
                 source = null;
             }
         }

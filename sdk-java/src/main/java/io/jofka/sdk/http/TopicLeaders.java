@@ -51,6 +51,12 @@ public final class TopicLeaders {
         return entry.leaders();
     }
 
+    /** Like {@link #of}, but looks the topic up again if the partition may have been added since. */
+    public PartitionLeaders including(String topic, int partition) {
+        PartitionLeaders known = of(topic);
+        return partition < known.partitions() ? known : lookUp(topic).leaders();
+    }
+
     /** Returns the last known leaders without blocking. If there are none, a lookup starts in the background. */
     public Optional<PartitionLeaders> last(String topic) {
         Entry entry = topics.get(topic);

@@ -55,7 +55,7 @@ public final class RecordAccumulator {
         if (isClosed) {
             throw new IllegalStateException("The producer is closed.");
         }
-        PartitionLeaders leaders = topics.of(topic);
+        PartitionLeaders leaders = topics.including(topic, partition);
         TopicSenders senders = senders(leaders, partition);
         space.take(record.heldBytes(), settings.maxBlock().toNanos());
         try {

@@ -3,6 +3,7 @@ package io.jofka.sdk.produce;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.Transaction;
 import io.jofka.sdk.error.ProblemException;
+import io.jofka.sdk.error.UnknownOutcomeException;
 import io.jofka.sdk.error.UnreachableException;
 import io.jofka.sdk.http.HttpRequest;
 import io.jofka.sdk.http.Nodes;
@@ -15,6 +16,7 @@ public final class TransactionOwner {
     private final Nodes nodes;
     private final String address;
     private TransactionMark mark;
+    private boolean hasSentCommit;
 
     /** Takes over the transactional id. */
     public TransactionOwner(Nodes nodes, String id, Duration timeout) {
@@ -47,7 +49,9 @@ public final class TransactionOwner {
     }
 
     public void commit() {
+        hasSentCommit = true;
         mark = send("POST", "/commit", Map.of("cursor", mark.cursor()));
+        hasSentCommit = false;
     }
 
     /**
@@ -58,10 +62,16 @@ public final class TransactionOwner {
     public boolean abort() {
         try {
             mark = send("POST", "/abort", Map.of("cursor", mark.cursor()));
+            hasSentCommit = false;
             return false;
         } catch (ProblemException e) {
             if (!e.is(Fault.INVALID_TXN_STATE)) {
                 throw e;
+            }
+            if (!hasSentCommit) {
+                throw new UnknownOutcomeException(
+                        "The transaction was committed by a request from elsewhere, and may be incomplete. Upgrade all nodes, and give each process a transactional id of its own.",
+                        e);
             }
             commit();
             return true;

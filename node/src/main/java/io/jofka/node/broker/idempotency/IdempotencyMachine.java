@@ -1,40 +1,33 @@
 package io.jofka.node.broker.idempotency;
 
 import java.util.HashSet;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * The keys of one shard: decides how to handle a request with a key, and replays the records of the topic. Pure: no
- * clock, no threads, no I/O.
+ * Decides how to handle a request with a key, by the records of that key. Pure: no clock, no threads, no I/O.
  *
- * <p>In the topic, a key is <i>absent</i>, <i>started</i> or <i>done</i>; it may also be <i>in work</i> in this
- * process. A start is stored durably before the first append of the request: after a crash the same producer id and
- * sequences are used again, and the log recognizes the batches it already has.
+ * <p>In the topic, a key is <i>absent</i>, <i>started</i> or <i>done</i>; it may also be <i>in work</i> in this process.
+ * A start is stored durably before the first append of the request: after a crash the same producer and sequences are
+ * used again, and the log recognizes the batches it already has.
+ *
  * <pre>
- *            | absent          | started, in work | started, not in work | done
- * same body  | START           | RUNNING          | RESUME               | REPLAY
- * other body | START           | REUSED           | REUSED               | REUSED
+ *            | absent | started, in work | started, not in work | done
+ * same body  | START  | RUNNING          | RESUME               | REPLAY
+ * other body | START  | REUSED           | REUSED               | REUSED
  * </pre>
  *
- * <p>Several nodes may record a start of the same key, since they do not coordinate. The first start in the topic
- * counts for all of them, and with it the producer id.
+ * <p>Several nodes may record a start of the same key, since they do not coordinate. The first start in the topic counts
+ * for all of them, and with it the producer.
  *
- * <p>A key that is in work but not yet recorded is RUNNING, whatever the body. Entries older than the expiry time are
- * absent.
+ * <p>A key that is in work but not yet recorded is RUNNING, whatever the body. Entries older than the expiry time are absent.
  */
 final class IdempotencyMachine {
-    private final int maxKeys;
     private final long expiryMs;
-    /** In the order of their first replay, which is roughly the order of their times. */
-    private final Map<String, KeyEntry> entries = new LinkedHashMap<>();
+    private final Set<IdempotencyKey> inWork = new HashSet<>();
 
-    private final Set<String> inWork = new HashSet<>();
-
-    IdempotencyMachine(int maxKeys, long expiryMs) {
-        this.maxKeys = maxKeys;
+    IdempotencyMachine(long expiryMs) {
         this.expiryMs = expiryMs;
     }
 
@@ -56,18 +49,24 @@ final class IdempotencyMachine {
         record Full() implements Decision {}
     }
 
-    Decision decide(String key, byte[] digest, long nowMs) {
-        expire(nowMs);
-        KeyEntry entry = entries.get(key);
-        if (entry != null && isExpired(entry, nowMs) && !inWork.contains(key)) {
-            entries.remove(key);
-            entry = null;
+    /** The entry that counts among the records of a key, which are in log order. */
+    Optional<KeyEntry> current(List<KeyEntry> records) {
+        KeyEntry known = null;
+        for (KeyEntry entry : records) {
+            if (known == null || isExpired(known, entry.timeMs()) || (known.hasProducerOf(entry) && !known.done())) {
+                known = entry;
+            }
         }
+        return Optional.ofNullable(known);
+    }
+
+    Decision decide(IdempotencyKey key, byte[] digest, Optional<KeyEntry> stored, long nowMs, boolean isFull) {
+        KeyEntry entry = stored.filter(one -> !isExpired(one, nowMs)).orElse(null);
         if (entry == null) {
             if (inWork.contains(key)) {
                 return new Decision.Running();
             }
-            if (entries.size() + inWork.size() >= maxKeys) {
+            if (isFull) {
                 return new Decision.Full();
             }
             inWork.add(key);
@@ -82,60 +81,21 @@ final class IdempotencyMachine {
         return inWork.add(key) ? new Decision.Resume(entry) : new Decision.Running();
     }
 
-    /** Applies a record of the topic, in log order. Replaying a record again changes nothing. */
-    void replay(String key, KeyEntry entry) {
-        KeyEntry known = entries.get(key);
-        if (known == null || isExpired(known, entry.timeMs())) {
-            entries.remove(key);
-            entries.put(key, entry);
-        } else if (known.producerId() == entry.producerId() && !known.done()) {
-            entries.put(key, entry);
-        }
-    }
-
-    /**
-     * Decides how to handle a request whose start, with this producer id, is in the topic and replayed. The key is in
-     * work before the call, and afterwards unless the decision is a replay or a rejection.
-     */
-    Decision confirm(String key, byte[] digest, long producerId) {
-        KeyEntry first = entries.get(key);
-        if (first == null || first.producerId() == producerId) {
-            return new Decision.Start();
-        }
-        if (!first.isOf(digest)) {
-            inWork.remove(key);
+    /** Decides again once {@code own} is among the records that {@code stored} comes from. The key stays in work. */
+    static Decision confirm(KeyEntry own, Optional<KeyEntry> stored) {
+        KeyEntry first = stored.orElse(own);
+        if (!first.isOf(own.digest())) {
             return new Decision.Reused();
         }
         if (first.done()) {
-            inWork.remove(key);
             return new Decision.Replay(first);
         }
-        return new Decision.Resume(first);
+        return first.hasProducerOf(own) ? new Decision.Start() : new Decision.Resume(first);
     }
 
     /** The key is no longer in work, whatever the outcome. */
-    void release(String key) {
+    void release(IdempotencyKey key) {
         inWork.remove(key);
-    }
-
-    /** Keeps the keys that this process works on when the topic is loaded again. */
-    void takeWork(IdempotencyMachine before) {
-        inWork.addAll(before.inWork);
-    }
-
-    int size() {
-        return entries.size();
-    }
-
-    private void expire(long nowMs) {
-        Iterator<Map.Entry<String, KeyEntry>> oldest = entries.entrySet().iterator();
-        while (oldest.hasNext()) {
-            Map.Entry<String, KeyEntry> next = oldest.next();
-            if (!isExpired(next.getValue(), nowMs) || inWork.contains(next.getKey())) {
-                return;
-            }
-            oldest.remove();
-        }
     }
 
     private boolean isExpired(KeyEntry entry, long nowMs) {

@@ -2,6 +2,7 @@ package io.jofka.node.broker.idempotency;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -12,13 +13,23 @@ import java.util.Optional;
  * repeat. Stored as the value of a record in the topic, whose key is the idempotency key in UTF-8.
  *
  * @param digest SHA-256 of the request, 32 bytes
- * @param producerId producer id of every batch of the request, with epoch 0 and sequence 0
+ * @param producerId producer id of every batch of the request, with sequence 0; for a transaction, the number in its
+ *     transactional id
+ * @param epoch producer epoch of the batches; for a transaction, the least one
+ * @param principal of the caller; see {@link IdempotencyKey}
  * @param partitions partition count of the topic when the request began: it determines the partition of each record
  * @param timeMs when the request began; also the timestamp of records that have none
  * @param done whether the whole request is appended; {@code results} is empty before
  */
 public record KeyEntry(
-        byte[] digest, long producerId, int partitions, long timeMs, boolean done, List<PartitionResult> results) {
+        byte[] digest,
+        long producerId,
+        short epoch,
+        String principal,
+        int partitions,
+        long timeMs,
+        boolean done,
+        List<PartitionResult> results) {
     private static final byte VERSION = 1;
     private static final int DIGEST_BYTES = 32;
     private static final int FIXED_BYTES = 2 + DIGEST_BYTES + 8 + 4 + 8 + 4;
@@ -37,12 +48,23 @@ public record KeyEntry(
         results = List.copyOf(results);
     }
 
-    static KeyEntry started(byte[] digest, long producerId, int partitions, long timeMs) {
-        return new KeyEntry(digest, producerId, partitions, timeMs, false, List.of());
+    static KeyEntry started(
+            IdempotencyKey key, byte[] digest, long producerId, short epoch, int partitions, long timeMs) {
+        return new KeyEntry(digest, producerId, epoch, key.principal(), partitions, timeMs, false, List.of());
+    }
+
+    /** Whether both are records of the same start. */
+    boolean hasProducerOf(KeyEntry other) {
+        return producerId == other.producerId && epoch == other.epoch;
+    }
+
+    /** Whether a version without principals and epochs has stored it. */
+    public boolean isOfEarlierVersion() {
+        return principal.equals(IdempotencyKey.ANYONE);
     }
 
     KeyEntry finished(List<PartitionResult> all) {
-        return new KeyEntry(digest, producerId, partitions, timeMs, true, all);
+        return new KeyEntry(digest, producerId, epoch, principal, partitions, timeMs, true, all);
     }
 
     boolean isOf(byte[] other) {
@@ -50,14 +72,16 @@ public record KeyEntry(
     }
 
     ByteBuffer encode() {
-        ByteBuffer out = ByteBuffer.allocate(FIXED_BYTES + results.size() * RESULT_BYTES);
+        byte[] name = principal.getBytes(StandardCharsets.UTF_8);
+        ByteBuffer out = ByteBuffer.allocate(FIXED_BYTES + results.size() * RESULT_BYTES + Short.BYTES + name.length);
         out.put(VERSION).put((byte) (done ? 1 : 0)).put(digest);
         out.putLong(producerId).putInt(partitions).putLong(timeMs).putInt(results.size());
         for (PartitionResult result : results) {
             out.putInt(result.partition()).putLong(result.baseOffset());
             out.putLong(result.lastOffset()).putLong(result.logAppendTimeMs());
         }
-        return out.flip();
+        // earlier versions ignore what follows the results
+        return out.putShort(epoch).put(name).flip();
     }
 
     /** Empty if the bytes are not an entry of this version. */
@@ -81,7 +105,9 @@ public record KeyEntry(
             for (int i = 0; i < count; i++) {
                 results.add(new PartitionResult(in.getInt(), in.getLong(), in.getLong(), in.getLong()));
             }
-            return Optional.of(new KeyEntry(digest, producerId, partitions, timeMs, done, results));
+            short epoch = in.hasRemaining() ? in.getShort() : 0;
+            String principal = StandardCharsets.UTF_8.decode(in).toString();
+            return Optional.of(new KeyEntry(digest, producerId, epoch, principal, partitions, timeMs, done, results));
         } catch (BufferUnderflowException tooShort) {
             return Optional.empty();
         }

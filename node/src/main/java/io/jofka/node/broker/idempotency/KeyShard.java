@@ -1,155 +1,194 @@
 package io.jofka.node.broker.idempotency;
 
+import io.jofka.api.batch.LogRecord;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.RecordReplay;
 import io.jofka.node.broker.RecordReplay.Read;
 import io.jofka.node.broker.idempotency.IdempotencyMachine.Decision;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
+import io.jofka.node.common.TopicPartition;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Owns the machine of one shard on this node, with one virtual thread and one bounded queue. The state is a prefix of
- * the shard's committed log. A command with another leader epoch reloads it from the topic. A start that this node
- * appended is confirmed once everything before it is read, since other nodes append to the same shard. Callers do the
- * appends, so that this thread waits only while it reads.
+ * The keys of one shard on this node: an index of a prefix of the shard's committed log. A start that this node appended
+ * is confirmed once everything before it is read, since other nodes append to the same shard. Thread-safe; one caller
+ * reads at a time.
  */
 final class KeyShard {
-    private final BlockingQueue<Command> queue;
-    private final Reader reader;
+    private final TopicPartition partition;
+    private final RecordReplay log;
     private final IdempotencyConfig config;
-    private IdempotencyMachine machine;
+    private final long maxKeys;
+    private final ReentrantLock lock = new ReentrantLock(true);
+    /** Synchronized on itself, so that a release never waits for a read. */
+    private final IdempotencyMachine machine;
+
+    /** This and all fields below are guarded by the lock. */
+    private KeyIndex index;
+
     private int loadedEpoch = -1;
     private long nextOffset;
-    private volatile boolean closed;
+    /** The last record that was indexed. */
+    private @Nullable Stored newest;
 
-    private sealed interface Command {
-        record Decide(String key, byte[] digest, long nowMs, int epoch, CompletableFuture<Answer> answer)
-                implements Command {}
-
-        record Confirm(String key, byte[] digest, long producerId, long offset, CompletableFuture<Answer> answer)
-                implements Command {}
-
-        record Apply(String key, KeyEntry entry, boolean release) implements Command {}
-
-        record Release(String key) implements Command {}
-
-        /** Wakes the thread so that it can end. */
-        record End() implements Command {}
-    }
-
-    /** A decision, or the reason why there is none. */
-    sealed interface Answer {
-        record Decided(Decision decision) implements Answer {}
-
-        /** The shard's state could not be read. */
-        record Unavailable(String detail) implements Answer {}
-
-        record Busy() implements Answer {}
-    }
-
-    /** Replays the shard from an offset on. */
-    @FunctionalInterface
-    interface Reader {
-        Read read(long from, IdempotencyMachine into);
-    }
-
-    KeyShard(int shard, IdempotencyConfig config, Reader reader) {
-        this.config = config;
-        this.reader = reader;
-        this.queue = new ArrayBlockingQueue<>(config.queueLength());
-        this.machine = new IdempotencyMachine(config.maxKeysPerShard(), config.expiryMs());
-        var _ = Thread.ofVirtual().name("idempotency-" + shard).start(this::run);
-    }
-
-    CompletableFuture<Answer> decide(String key, byte[] digest, long nowMs, int epoch) {
-        CompletableFuture<Answer> answer = new CompletableFuture<>();
-        if (closed || !queue.offer(new Command.Decide(key, digest, nowMs, epoch, answer))) {
-            answer.complete(new Answer.Busy());
+    private record Stored(long offset, IdempotencyKey key, KeyEntry entry) {
+        static Optional<Stored> of(LogRecord record) {
+            ByteBuffer key = record.key();
+            ByteBuffer value = record.value();
+            if (key == null || value == null) {
+                return Optional.empty();
+            }
+            String text = StandardCharsets.UTF_8.decode(key.duplicate()).toString();
+            return KeyEntry.decode(value)
+                    .map(entry -> new Stored(record.offset(), new IdempotencyKey(entry.principal(), text), entry));
         }
-        return answer;
+    }
+
+    /** No decision is possible now. */
+    static final class Unavailable extends Exception {
+        private static final long serialVersionUID = 1;
+
+        final Fault fault;
+
+        Unavailable(Fault fault, String detail) {
+            super(detail, null, false, false);
+            this.fault = fault;
+        }
+
+        Unavailable(String cause) {
+            this(Fault.COORDINATOR_NOT_AVAILABLE, "The idempotency keys cannot be read: " + cause + ".");
+        }
+    }
+
+    KeyShard(TopicPartition partition, RecordReplay log, IdempotencyConfig config, long maxKeys) {
+        this.partition = partition;
+        this.log = log;
+        this.config = config;
+        this.maxKeys = maxKeys;
+        this.machine = new IdempotencyMachine(config.expiryMs());
+        this.index = new KeyIndex(config.expiryMs());
+    }
+
+    private void lock() throws Unavailable, InterruptedException {
+        if (lock.getQueueLength() >= config.queueLength()) {
+            throw new Unavailable(Fault.OVERLOADED, "Too many requests with idempotency keys are waiting.");
+        }
+        if (!lock.tryLock(config.timeoutMs(), TimeUnit.MILLISECONDS)) {
+            throw new Unavailable("they are still being loaded");
+        }
+    }
+
+    /** @param epoch leader epoch of the shard */
+    Decision decide(IdempotencyKey key, byte[] digest, long nowMs, int epoch) throws Unavailable, InterruptedException {
+        lock();
+        try {
+            if (epoch > loadedEpoch) {
+                load();
+                loadedEpoch = epoch;
+            }
+            index.expire(nowMs);
+            Optional<KeyEntry> stored = find(key);
+            if (stored.isPresent() && !stored.get().done()) {
+                catchUp();
+                stored = find(key);
+            }
+            synchronized (machine) {
+                return machine.decide(key, digest, stored, nowMs, index.keys() >= maxKeys);
+            }
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Decides how to handle a request whose start was appended at the offset. */
-    CompletableFuture<Answer> confirm(String key, byte[] digest, long producerId, long offset) {
-        CompletableFuture<Answer> answer = new CompletableFuture<>();
-        if (closed || !queue.offer(new Command.Confirm(key, digest, producerId, offset, answer))) {
-            answer.complete(new Answer.Busy());
-        }
-        return answer;
-    }
-
-    /** Applies a record that is durable in the topic; {@code release} also ends the work on the key. */
-    void apply(String key, KeyEntry entry, boolean release) throws InterruptedException {
-        queue.put(new Command.Apply(key, entry, release));
-    }
-
-    void release(String key) throws InterruptedException {
-        queue.put(new Command.Release(key));
-    }
-
-    /** Does not interrupt the thread: it may be reading from a log, and the interrupt would close the file. */
-    void close() {
-        closed = true;
-        boolean _ = queue.offer(new Command.End());
-    }
-
-    private void run() {
+    Decision confirm(IdempotencyKey key, KeyEntry own, long offset) throws Unavailable, InterruptedException {
+        lock();
         try {
-            while (!closed) {
-                switch (queue.take()) {
-                    case Command.Decide decide -> decide.answer().complete(decide(decide));
-                    case Command.Confirm confirm -> confirm.answer().complete(confirm(confirm));
-                    case Command.Apply apply -> {
-                        machine.replay(apply.key(), apply.entry());
-                        if (apply.release()) {
-                            machine.release(apply.key());
-                        }
-                    }
-                    case Command.Release release -> machine.release(release.key());
-                    case Command.End _ -> {}
-                }
+            if (nextOffset <= offset) {
+                catchUp();
             }
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-        }
-        for (Command left : queue) {
-            switch (left) {
-                case Command.Decide decide -> decide.answer().complete(new Answer.Busy());
-                case Command.Confirm confirm -> confirm.answer().complete(new Answer.Busy());
-                case Command.Apply _, Command.Release _, Command.End _ -> {}
+            if (nextOffset <= offset) {
+                throw new Unavailable("the high watermark has not reached the request's record yet");
             }
+            // the usual case needs no further read: the start is the only record of its key
+            return offsets(key).equals(List.of(offset))
+                    ? new Decision.Start()
+                    : IdempotencyMachine.confirm(own, find(key));
+        } finally {
+            lock.unlock();
         }
     }
 
-    private Answer decide(Command.Decide command) {
-        if (command.epoch() != loadedEpoch) {
-            IdempotencyMachine fresh = new IdempotencyMachine(config.maxKeysPerShard(), config.expiryMs());
-            switch (reader.read(0, fresh)) {
-                case Read.Failed(String detail) -> {
-                    return new Answer.Unavailable(detail);
-                }
-                case Read.All(long next) -> {
-                    fresh.takeWork(machine);
-                    machine = fresh;
-                    nextOffset = next;
-                    loadedEpoch = command.epoch();
-                }
-            }
+    void release(IdempotencyKey key) {
+        synchronized (machine) {
+            machine.release(key);
         }
-        return new Answer.Decided(machine.decide(command.key(), command.digest(), command.nowMs()));
     }
 
-    private Answer confirm(Command.Confirm command) {
-        if (nextOffset <= command.offset()) {
-            switch (reader.read(nextOffset, machine)) {
-                case Read.Failed(String detail) -> {
-                    return new Answer.Unavailable(detail);
-                }
-                case Read.All(long next) -> nextOffset = next;
-            }
-            if (nextOffset <= command.offset()) {
-                return new Answer.Unavailable("the high watermark has not reached the request's record yet");
-            }
+    /** Starts again if an unclean election has removed records that are indexed. */
+    private void load() throws Unavailable {
+        Stored last = newest;
+        if (last != null
+                && read(last.offset())
+                        .filter(now ->
+                                now.key().equals(last.key()) && now.entry().hasProducerOf(last.entry()))
+                        .isEmpty()) {
+            index = new KeyIndex(config.expiryMs());
+            nextOffset = 0;
+            newest = null;
         }
-        return new Answer.Decided(machine.confirm(command.key(), command.digest(), command.producerId()));
+        catchUp();
+    }
+
+    private void catchUp() throws Unavailable {
+        Read read = log.read(partition, nextOffset, 0, record -> {
+            if (record.offset() >= nextOffset) {
+                Stored.of(record).ifPresent(one -> {
+                    index.add(
+                            one.key().hash(),
+                            one.offset(),
+                            one.entry().timeMs(),
+                            !one.entry().done());
+                    newest = one;
+                });
+                nextOffset = record.offset() + 1;
+            }
+        });
+        if (read instanceof Read.Failed(String detail)) {
+            throw new Unavailable(detail);
+        }
+    }
+
+    private List<Long> offsets(IdempotencyKey key) {
+        return Stream.of(key, key.ofAnyone())
+                .flatMap(one -> index.offsets(one.hash()).stream())
+                .sorted()
+                .toList();
+    }
+
+    private Optional<KeyEntry> find(IdempotencyKey key) throws Unavailable {
+        List<KeyEntry> records = new ArrayList<>();
+        for (long offset : offsets(key)) {
+            read(offset)
+                    .filter(one -> one.key().equals(key) || one.key().equals(key.ofAnyone()))
+                    .ifPresent(one -> records.add(one.entry()));
+        }
+        return machine.current(records);
+    }
+
+    private Optional<Stored> read(long offset) throws Unavailable {
+        List<Stored> found = new ArrayList<>(1);
+        if (log.readOne(partition, offset, record -> Stored.of(record).ifPresent(found::add))
+                instanceof Read.Failed(String detail)) {
+            throw new Unavailable(detail);
+        }
+        return found.stream().findFirst();
     }
 }

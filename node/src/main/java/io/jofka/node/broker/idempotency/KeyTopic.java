@@ -13,6 +13,8 @@ import io.jofka.node.common.Timeouts;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.TopicAdmin;
+import io.jofka.node.controller.TopicAdmin.ConfigChange;
+import io.jofka.node.controller.TopicAdmin.ConfigOp;
 import io.jofka.node.metadata.TopicImage;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -23,15 +25,19 @@ import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The topic that stores the keys: created on first use, with durable appends. Thread-safe; blocks. */
 final class KeyTopic {
+    private static final String RETENTION = "retention.ms";
     private static final int ATTEMPT_MS = 2_500;
     private static final long GRACE_MS = 1_000;
     private static final int PAUSE_MS = 20;
 
     private final MetadataImages images;
     private final InternalTopic topic;
+    private final TopicAdmin admin;
+    private final AtomicBoolean extending = new AtomicBoolean();
     private final ProduceService log;
     private final Clock clock;
     private final IdempotencyConfig config;
@@ -47,8 +53,8 @@ final class KeyTopic {
                 Map.of(
                         "cleanup.policy",
                         "delete",
-                        "retention.ms",
-                        Long.toString(config.expiryMs() + 3_600_000),
+                        RETENTION,
+                        Long.toString(retentionMs(config)),
                         "segment.ms",
                         "3600000",
                         "compression.type",
@@ -57,13 +63,34 @@ final class KeyTopic {
                 admin,
                 clock,
                 1);
+        this.admin = admin;
         this.log = log;
         this.config = config;
     }
 
     /** Returns the topic, and creates it if necessary; empty if that failed. */
     Optional<TopicImage> topic() throws InterruptedException {
-        return topic.getOrCreate(config.timeoutMs());
+        Optional<TopicImage> found = topic.getOrCreate(config.timeoutMs());
+        found.map(image -> image.configs().get(RETENTION))
+                .map(Long::parseLong)
+                .filter(ms -> ms >= 0 && ms < retentionMs(config))
+                .ifPresent(_ -> extendRetention());
+        return found;
+    }
+
+    private static long retentionMs(IdempotencyConfig config) {
+        return config.expiryMs() + 3_600_000;
+    }
+
+    /** After the setting was raised. If this fails, the next request tries again. */
+    private void extendRetention() {
+        if (extending.compareAndSet(false, true)) {
+            ConfigOp longer = new ConfigOp(ConfigOp.Kind.SET, RETENTION, Long.toString(retentionMs(config)));
+            ConfigChange change = new ConfigChange(
+                    TopicAdmin.Resource.TOPIC, IdempotencyConfig.TOPIC, List.of(longer), Optional.empty());
+            var _ = admin.alterConfigs(List.of(change), false, config.timeoutMs())
+                    .whenComplete((_, _) -> extending.set(false));
+        }
     }
 
     /**

@@ -1,6 +1,8 @@
 package io.jofka.node.broker.idempotency;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.TopicPartition;
+import java.util.Optional;
 
 /** How to continue with a request that has a key. */
 public sealed interface KeyedRequest {
@@ -15,6 +17,10 @@ public sealed interface KeyedRequest {
 
     record Refused(Fault fault, String detail) implements KeyedRequest {}
 
-    /** Proof that this caller works on the key. */
-    record Ticket(String key, int shard, KeyEntry entry) {}
+    /**
+     * Proof that this caller works on the key.
+     *
+     * @param lease the producer that the caller has taken for a fresh request
+     */
+    record Ticket(IdempotencyKey key, TopicPartition shard, KeyEntry entry, Optional<ProducerPool.Lease> lease) {}
 }

@@ -3,19 +3,23 @@ package io.jofka.node.rest.admin;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.GroupOffset;
 import io.jofka.api.model.GroupOffsetPage;
+import io.jofka.api.model.TopicPartitions;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.group.GroupAnswer;
 import io.jofka.node.group.GroupAnswer.CommittedOffset;
 import io.jofka.node.group.GroupRequest.DeleteOffsets;
 import io.jofka.node.group.GroupRequest.DescribeGroup;
 import io.jofka.node.group.GroupRequest.FetchOffsets;
+import io.jofka.node.group.GroupRequest.WhilePending;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.GroupCalls;
 import io.jofka.node.rest.Paging;
 import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.PartitionNames;
 import io.jofka.node.rest.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,12 +40,27 @@ final class GroupOffsets {
 
     /** Throws a problem if the group does not exist. */
     List<CommittedOffset> stored(String group) {
-        List<CommittedOffset> stored = groups.ask(new FetchOffsets(group, Optional.empty(), -1, Optional.empty()))
-                .offsets();
-        if (stored.isEmpty()) {
+        return fetch(group).offsets();
+    }
+
+    private GroupAnswer.Offsets fetch(String group) {
+        GroupAnswer.Offsets found =
+                groups.ask(new FetchOffsets(group, Optional.empty(), -1, Optional.empty(), WhilePending.REPORT));
+        if (found.offsets().isEmpty() && found.unstable().isEmpty()) {
             var _ = groups.ask(new DescribeGroup(group));
         }
-        return stored;
+        return found;
+    }
+
+    GroupOffsetPage page(String group, Paging paging) {
+        GroupAnswer.Offsets found = fetch(group);
+        GroupOffsetPage page = GroupViews.page(paging, views.offsets(found.offsets()));
+        List<TopicPartitions> pending = PartitionNames.of(images.current(), found.unstable()).entrySet().stream()
+                .map(one -> new TopicPartitions(one.getKey(), one.getValue()))
+                .filter(one -> CallerAccess.current().shows(AclOperation.DESCRIBE, ResourceType.TOPIC, one.topic()))
+                .toList();
+        return new GroupOffsetPage(
+                page.items(), page.nextPageToken(), page.total(), pending.isEmpty() ? null : pending);
     }
 
     List<GroupOffset> committed(String group) {

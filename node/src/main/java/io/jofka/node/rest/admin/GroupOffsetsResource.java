@@ -39,7 +39,7 @@ public final class GroupOffsetsResource {
     @GET
     public GroupOffsetPage list(@PathParam("group") String group, @Context UriInfo uri) {
         Paging paging = Paging.of(new Parameters(uri.getQueryParameters(), "limit", "pageToken"));
-        return GroupViews.page(paging, offsets.committed(group));
+        return offsets.page(group, paging);
     }
 
     @PATCH

@@ -64,7 +64,15 @@ public final class GroupsResource {
     @GET
     public GroupPage list(@Context UriInfo uri) {
         Parameters parameters = new Parameters(
-                uri.getQueryParameters(), "limit", "pageToken", "namePrefix", "nameContains", "state", "figures");
+                uri.getQueryParameters(),
+                "limit",
+                "pageToken",
+                "namePrefix",
+                "nameContains",
+                "complete",
+                "state",
+                "figures");
+        boolean complete = parameters.flag("complete").orElse(false);
         boolean withFigures = parameters.flag("figures").orElse(false);
         Paging paging = Paging.of(parameters);
         String prefix = parameters.text("namePrefix", MAX_NAME).orElse("");
@@ -77,7 +85,7 @@ public final class GroupsResource {
                 .filter(group -> !group.group().isEmpty())
                 .filter(group ->
                         group.group().startsWith(prefix) && group.group().contains(part))
-                .filter(group -> access.shows(AclOperation.DESCRIBE, ResourceType.GROUP, group.group()))
+                .filter(group -> access.lists(ResourceType.GROUP, group.group(), complete))
                 .sorted(Comparator.comparing(Listed::group))
                 .toList();
         Paging.Slice<Listed> slice = paging.byText(all, Listed::group);

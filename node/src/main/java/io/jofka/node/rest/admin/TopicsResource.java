@@ -16,6 +16,7 @@ import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.TopicNames;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.MetadataIndexFilter;
 import io.jofka.node.rest.Paging;
@@ -67,10 +68,18 @@ public final class TopicsResource {
     @GET
     public TopicPage list(@Context UriInfo uri) {
         Parameters parameters = new Parameters(
-                uri.getQueryParameters(), "limit", "pageToken", "namePrefix", "nameContains", "internal", "figures");
+                uri.getQueryParameters(),
+                "limit",
+                "pageToken",
+                "namePrefix",
+                "nameContains",
+                "complete",
+                "internal",
+                "figures");
         String prefix = parameters.text("namePrefix", MAX_NAME).orElse("");
         String part = parameters.text("nameContains", MAX_NAME).orElse("");
         Optional<Boolean> internal = parameters.flag("internal");
+        boolean complete = parameters.flag("complete").orElse(false);
         boolean withFigures = parameters.flag("figures").orElse(false);
         Paging paging = Paging.of(parameters);
         ClusterImage image = services.metadata().images().current();
@@ -79,7 +88,7 @@ public final class TopicsResource {
         List<TopicImage> matching = image.topics().stream()
                 .filter(t -> t.name().startsWith(prefix) && t.name().contains(part))
                 .filter(t -> internal.map(wanted -> wanted == t.internal()).orElse(true))
-                .filter(t -> access.shows(AclOperation.DESCRIBE, ResourceType.TOPIC, t.name()))
+                .filter(t -> access.lists(ResourceType.TOPIC, t.name(), complete && !TopicNames.isInternal(t.name())))
                 .toList();
         Paging.Slice<TopicImage> slice = paging.byText(matching, TopicImage::name);
         List<Topic> items = slice.map(

@@ -41,6 +41,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The transactions of one transactional id. Its owner sends a cursor with each request; no node keeps anything for it.
@@ -113,12 +114,13 @@ public final class TransactionResource {
     public Transaction commit(@PathParam("transaction") String id, TransactionEnd body, @Context UriInfo uri) {
         new Parameters(uri.getQueryParameters());
         TransactionCursor cursor = TransactionCursor.ofBody(body.cursor(), id);
-        Outcome<Owner> outcome = outcome(new End(id, producer(cursor), true, true));
-        if (cursor.sequences().isEmpty()
+        boolean mayBeEmpty = cursor.sequences().isEmpty();
+        Outcome<Owner> outcome = outcome(new End(id, producer(cursor), true, true, OptionalLong.empty(), mayBeEmpty));
+        if (mayBeEmpty
                 && outcome instanceof Outcome.Refused<Owner> refused
                 && refused.fault() == Fault.INVALID_TXN_STATE) {
-            // the owner has added nothing since its last transaction
-            return TransactionViews.owned(ApiNames.of(TransactionState.EMPTY), cursor);
+            // a coordinator of an earlier version raises the epoch of an empty transaction only for an abort
+            outcome = outcome(new End(id, producer(cursor), false, true));
         }
         return TransactionViews.owned(
                 ApiNames.of(TransactionState.PREPARE_COMMIT),

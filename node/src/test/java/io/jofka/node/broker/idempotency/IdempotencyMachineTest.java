@@ -1,12 +1,12 @@
 package io.jofka.node.broker.idempotency;
 
 import static org.hamcrest.MatcherAssert.assertThat;
-import static org.hamcrest.Matchers.instanceOf;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.node.broker.idempotency.IdempotencyMachine.Decision;
 import io.jofka.node.broker.idempotency.KeyEntry.PartitionResult;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -18,78 +18,68 @@ class IdempotencyMachineTest {
     };
     private static final List<PartitionResult> RESULTS = List.of(new PartitionResult(2, 40, 41, -1));
 
-    private final IdempotencyMachine machine = new IdempotencyMachine(2, 1_000);
+    private static final IdempotencyKey KEY = new IdempotencyKey("User:änn", "k");
 
-    private static KeyEntry startedAt(long timeMs) {
-        return KeyEntry.started(BODY, 7, 4, timeMs);
+    private final IdempotencyMachine machine = new IdempotencyMachine(1_000);
+
+    private static KeyEntry started(int epoch, long timeMs) {
+        return KeyEntry.started(KEY, BODY, 7, (short) epoch, 4, timeMs);
+    }
+
+    private Decision decide(byte[] body, long nowMs, KeyEntry... records) {
+        return machine.decide(KEY, body, machine.current(List.of(records)), nowMs, false);
+    }
+
+    private Decision confirm(KeyEntry own, KeyEntry... records) {
+        return IdempotencyMachine.confirm(own, machine.current(List.of(records)));
     }
 
     @Test
     void aNewKeyStartsAndIsRunningUntilItIsReleased() {
-        assertThat(machine.decide("k", BODY, 0), is(new Decision.Start()));
-        assertThat(machine.decide("k", OTHER, 0), is(new Decision.Running()));
-        machine.release("k");
-        assertThat(machine.decide("k", BODY, 0), is(new Decision.Start()));
+        assertThat(decide(BODY, 0), is(new Decision.Start()));
+        assertThat(decide(OTHER, 0), is(new Decision.Running()));
+        machine.release(KEY);
+        assertThat(machine.decide(KEY, BODY, Optional.empty(), 0, true), is(new Decision.Full()));
+        assertThat(decide(BODY, 0), is(new Decision.Start()));
     }
 
     @Test
     void aStartedKeyIsResumedOnlyWhenNobodyWorksOnIt() {
-        machine.decide("k", BODY, 0);
-        machine.replay("k", startedAt(0));
-        assertThat(machine.decide("k", BODY, 0), is(new Decision.Running()));
-        assertThat(machine.decide("k", OTHER, 0), is(new Decision.Reused()));
-        machine.release("k");
-        assertThat(machine.decide("k", BODY, 0), instanceOf(Decision.Resume.class));
-        assertThat(machine.decide("k", BODY, 0), is(new Decision.Running()));
+        KeyEntry start = started(0, 0);
+        decide(BODY, 0);
+        assertThat(decide(BODY, 0, start), is(new Decision.Running()));
+        assertThat(decide(OTHER, 0, start), is(new Decision.Reused()));
+        machine.release(KEY);
+        assertThat(decide(BODY, 0, start), is(new Decision.Resume(start)));
+        assertThat(decide(BODY, 0, start), is(new Decision.Running()));
     }
 
     @Test
-    void aDoneKeyIsReplayed() {
-        KeyEntry done = startedAt(0).finished(RESULTS);
-        machine.replay("k", done);
-        assertThat(machine.decide("k", BODY, 0), is(new Decision.Replay(done)));
-        assertThat(machine.decide("k", OTHER, 0), is(new Decision.Reused()));
+    void aDoneKeyIsReplayedUntilItExpires() {
+        KeyEntry done = started(0, 0).finished(RESULTS);
+        assertThat(decide(BODY, 1_000, done), is(new Decision.Replay(done)));
+        assertThat(decide(OTHER, 1_000, done), is(new Decision.Reused()));
+        assertThat(decide(OTHER, 1_001, done), is(new Decision.Start()));
+        KeyEntry later = started(1, 1_001);
+        assertThat(confirm(later, done, later), is(new Decision.Start()));
     }
 
     @Test
     void theFirstStartInTheTopicIsEverybodys() {
-        KeyEntry first = startedAt(0);
-        KeyEntry second = KeyEntry.started(BODY, 8, 4, 1);
-        machine.decide("k", BODY, 0);
-        machine.replay("k", first);
-        machine.replay("k", second);
-        assertThat(machine.confirm("k", BODY, 7), is(new Decision.Start()));
-        assertThat(machine.confirm("k", BODY, 8), is(new Decision.Resume(first)));
-        assertThat(machine.decide("k", BODY, 0), is(new Decision.Running()));
-        assertThat(machine.confirm("k", OTHER, 8), is(new Decision.Reused()));
+        KeyEntry first = started(0, 0);
+        KeyEntry second = started(1, 1);
         KeyEntry done = first.finished(RESULTS);
-        machine.replay("k", done);
-        assertThat(machine.confirm("k", BODY, 8), is(new Decision.Replay(done)));
-        machine.replay("k", first);
-        machine.replay("k", second.finished(List.of()));
-        assertThat(machine.decide("k", BODY, 0), is(new Decision.Replay(done)));
-    }
-
-    @Test
-    void aStartAfterTheExpiryTakesThePlaceOfTheOldOne() {
-        machine.replay("k", startedAt(0).finished(RESULTS));
-        KeyEntry later = KeyEntry.started(BODY, 8, 4, 1_001);
-        machine.replay("k", later);
-        assertThat(machine.confirm("k", BODY, 8), is(new Decision.Start()));
-    }
-
-    @Test
-    void expiredKeysMakeRoom() {
-        machine.replay("a", startedAt(0));
-        machine.replay("b", startedAt(500));
-        assertThat(machine.decide("c", BODY, 1_000), is(new Decision.Full()));
-        assertThat(machine.decide("c", BODY, 1_001), is(new Decision.Start()));
-        assertThat(machine.size(), is(1));
+        assertThat(confirm(first, first, second), is(new Decision.Start()));
+        assertThat(confirm(second, first, second), is(new Decision.Resume(first)));
+        assertThat(confirm(KeyEntry.started(KEY, OTHER, 8, (short) 0, 4, 1), first), is(new Decision.Reused()));
+        assertThat(
+                confirm(second, first, second, done, first, second.finished(List.of())), is(new Decision.Replay(done)));
     }
 
     @Test
     void anEntryIsReadBackFromItsBytesAndRubbishIsNot() {
-        KeyEntry entry = KeyEntry.started(OTHER, Long.MAX_VALUE, 12, 99).finished(RESULTS);
+        KeyEntry entry =
+                KeyEntry.started(KEY, OTHER, Long.MAX_VALUE, (short) 3, 12, 99).finished(RESULTS);
         KeyEntry read = KeyEntry.decode(entry.encode()).orElseThrow();
         assertThat(read.isOf(OTHER), is(true));
         assertThat(read.producerId(), is(Long.MAX_VALUE));
@@ -98,7 +88,10 @@ class IdempotencyMachineTest {
         assertThat(read.done(), is(true));
         assertThat(read.results(), is(RESULTS));
         ByteBuffer bytes = entry.encode();
-        for (int cut = 0; cut < bytes.limit(); cut++) {
+        assertThat(read.principal() + " " + read.epoch(), is("User:änn 3"));
+        int earlier = bytes.limit() - Short.BYTES - KEY.principal().getBytes(StandardCharsets.UTF_8).length;
+        assertThat(KeyEntry.decode(bytes.slice(0, earlier)).orElseThrow().isOfEarlierVersion(), is(true));
+        for (int cut = 0; cut < earlier; cut++) {
             assertThat(KeyEntry.decode(bytes.slice(0, cut)), is(Optional.empty()));
         }
         bytes.put(0, (byte) 9);

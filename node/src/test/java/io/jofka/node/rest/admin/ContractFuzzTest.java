@@ -35,6 +35,7 @@ class ContractFuzzTest {
 
     /** They succeed only with what chance does not make, such as a batch with a good CRC; the data path has its own tests. */
     private static final Set<String> CHOOSY = Set.of(
+            "setUserCredentials",
             "addVoter",
             "removeVoter",
             "createSession",

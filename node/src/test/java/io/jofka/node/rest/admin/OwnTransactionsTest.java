@@ -86,7 +86,9 @@ final class OwnTransactionsTest {
         String last = cursor(produce(cursor(again), "w"));
         String next = cursor(end("commit", last));
         assertThat(cursor(end("commit", last)), is(next));
-        assertThat(cursor(end("commit", next)), is(next));
+        String afterEmpty = cursor(end("commit", next));
+        assertThat(afterEmpty, not(next));
+        assertThat(cursor(end("commit", next)), is(afterEmpty));
     }
 
     /** As instrumented HTTP clients do. */
@@ -109,7 +111,7 @@ final class OwnTransactionsTest {
     @Test
     void aCommitOfRecordsThatNoTransactionHasIsRejected() {
         TransactionCursor cursor = TransactionCursor.ofBody(own(), PATH.substring(PATH.lastIndexOf('/') + 1));
-        assertThat(end("commit", cursor.encode()).statusCode(), is(200));
+
         String records = cursor.after(Map.of(new TopicPartition(new UUID(1, 2), 0), 1), cursor.index())
                 .encode();
         assertProblem(end("commit", records), 409, "INVALID_TXN_STATE");

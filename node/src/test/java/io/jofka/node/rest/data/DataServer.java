@@ -221,7 +221,7 @@ final class DataServer implements AutoCloseable {
     @Override
     public void close() {
         path.close();
-        idempotency.close();
+
         server.stop();
     }
 }

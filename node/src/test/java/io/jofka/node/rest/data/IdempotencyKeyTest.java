@@ -8,12 +8,15 @@ import static org.hamcrest.Matchers.not;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.idempotency.IdempotencyConfig;
+import io.jofka.node.broker.idempotency.IdempotencyKey;
+import io.jofka.node.broker.idempotency.KeyEntry;
 import io.jofka.node.broker.idempotency.KeyedRequest;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.rest.data.exchange.DataLimits;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -197,13 +200,15 @@ class IdempotencyKeyTest {
     @Test
     void aRequestThatRunsRefusesItsRepeat() {
         byte[] digest = new byte[32];
-        KeyedRequest begun = server.idempotency.begin("k6", digest, 4, System.currentTimeMillis());
+        KeyedRequest begun =
+                server.idempotency.begin(new IdempotencyKey("User:ann", "k6"), digest, 4, System.currentTimeMillis());
         assertThat(begun, instanceOf(KeyedRequest.Fresh.class));
-        KeyedRequest second = server.idempotency.begin("k6", digest, 4, System.currentTimeMillis());
+        KeyedRequest second =
+                server.idempotency.begin(new IdempotencyKey("User:ann", "k6"), digest, 4, System.currentTimeMillis());
         assertThat(((KeyedRequest.Refused) second).fault(), is(Fault.REQUEST_RUNNING));
         server.idempotency.release(((KeyedRequest.Fresh) begun).ticket());
         assertThat(
-                server.idempotency.begin("k6", digest, 4, System.currentTimeMillis()),
+                server.idempotency.begin(new IdempotencyKey("User:ann", "k6"), digest, 4, System.currentTimeMillis()),
                 instanceOf(KeyedRequest.Resumed.class));
     }
 
@@ -215,7 +220,7 @@ class IdempotencyKeyTest {
 
     @Test
     void theNumberOfKeysHasALimit() {
-        IdempotencyConfig one = new IdempotencyConfig(1, 2, 86_400_000, 10, 5_000);
+        IdempotencyConfig one = new IdempotencyConfig(1, 2, 86_400_000, 86_400_000, 10, 5_000);
         try (DataServer small = new DataServer(DataLimits.defaults(), new MemoryImages(), new MemoryLog(), one)) {
             small.topic("t", 1);
             assertThat(post(small, "a", BODY).statusCode(), is(200));
@@ -229,7 +234,7 @@ class IdempotencyKeyTest {
 
     @Test
     void keysExpire() {
-        IdempotencyConfig brief = new IdempotencyConfig(1, 2, -1, 10, 5_000);
+        IdempotencyConfig brief = new IdempotencyConfig(1, 2, -1, 1_000, 10, 5_000);
         try (DataServer small = new DataServer(DataLimits.defaults(), new MemoryImages(), new MemoryLog(), brief)) {
             small.topic("t", 1);
             assertThat(post(small, "a", BODY).statusCode(), is(200));
@@ -249,5 +254,51 @@ class IdempotencyKeyTest {
                 "/topics/t/records", "{\"value\":1}", "Idempotency-Key", "k", "Content-Type", "application/x-ndjson");
         assertThat(lines.statusCode(), is(400));
         assertThat(lines.body(), not(containsString("summary")));
+    }
+
+    private KeyedRequest begin(DataServer at, String principal, String key) {
+        return at.idempotency.begin(new IdempotencyKey(principal, key), new byte[32], 4, System.currentTimeMillis());
+    }
+
+    @Test
+    void aKeyBelongsToItsPrincipalUnlessAnEarlierVersionHasStoredIt() {
+        for (String owner : List.of("User:ann", "")) {
+            server.idempotency.finish(((KeyedRequest.Fresh) begin(server, owner, "of-" + owner)).ticket(), List.of());
+        }
+        assertThat(begin(server, "User:ann", "of-User:ann"), instanceOf(KeyedRequest.Replay.class));
+        assertThat(begin(server, "User:bob", "of-User:ann"), instanceOf(KeyedRequest.Fresh.class));
+        assertThat(begin(server, "User:bob", "of-"), instanceOf(KeyedRequest.Replay.class));
+    }
+
+    @Test
+    void finishedRequestsPassTheirProducerOnAndOvertakeThoseThatResumedThem() {
+        KeyedRequest.Ticket first = ((KeyedRequest.Fresh) begin(server, "User:ann", "first")).ticket();
+        try (DataServer other = new DataServer(server)) {
+            KeyedRequest.Ticket resumed = ((KeyedRequest.Resumed) begin(other, "User:ann", "first")).ticket();
+            assertThat(other.idempotency.overtaken(resumed), is(Optional.empty()));
+            server.idempotency.finish(first, List.of());
+            assertThat(other.idempotency.overtaken(resumed).orElseThrow(), instanceOf(KeyedRequest.Replay.class));
+            other.idempotency.finish(resumed, List.of());
+            KeyEntry elsewhere = ((KeyedRequest.Fresh) begin(other, "User:ann", "elsewhere"))
+                    .ticket()
+                    .entry();
+            assertThat(elsewhere.producerId(), not(first.entry().producerId()));
+        }
+        KeyEntry next = ((KeyedRequest.Fresh) begin(server, "User:ann", "next"))
+                .ticket()
+                .entry();
+        assertThat(next.producerId() + "/" + next.epoch(), is(first.entry().producerId() + "/1"));
+    }
+
+    @Test
+    void anUnfinishedRequestThatThePartitionsMayHaveForgottenIsNotRepeated() {
+        server.idempotency.release(((KeyedRequest.Fresh) begin(server, "User:ann", "old")).ticket());
+        try (DataServer later = new DataServer(
+                DataLimits.defaults(),
+                server.images,
+                server.log,
+                new IdempotencyConfig(8, 100, 86_400_000, -1, 10, 5_000))) {
+            assertThat(((KeyedRequest.Refused) begin(later, "User:ann", "old")).fault(), is(Fault.DUPLICATE_SEQUENCE));
+        }
     }
 }

@@ -17,7 +17,8 @@ import java.util.UUID;
 /** Metadata that a test writes by hand. */
 final class MemoryImages implements MetadataImages {
     /** Where all partitions are: internal topics wait for a node to be put on. */
-    private static final NodeImage NODE = new NodeImage(1, new UUID(0, 1), true, true, false, "", Map.of(), List.of());
+    private static final NodeImage NODE =
+            new NodeImage(1, new UUID(0, 1), true, true, false, "", NodeImage.withLevel(Map.of()), List.of());
 
     private volatile Map<String, TopicImage> topics = Map.of();
     private volatile Map<String, String> clusterConfigs = Map.of();

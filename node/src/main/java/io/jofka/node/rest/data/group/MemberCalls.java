@@ -31,12 +31,16 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** Requests to the group coordinator on behalf of a member. Thread-safe; blocks. */
 final class MemberCalls {
     private static final Client NO_CLIENT = new Client("", "");
     /** Maximum time to wait until this node knows a topic that the coordinator already knows. */
     private static final int TOPICS_WAIT_MS = 200;
+
+    private static final int PENDING_RETRIES = 4;
+    private static final long PENDING_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
     private final GroupCalls groups;
     private final MetadataImages images;
@@ -188,26 +192,30 @@ final class MemberCalls {
                 NO_CLIENT);
     }
 
-    /** Finds start positions for assigned partitions that have none. */
+    /**
+     * Finds start positions for assigned partitions that have none. Those with offsets in an open transaction get
+     * theirs from a later call.
+     */
     List<Unavailable> initializePositions(MemberSession session) {
-        PartitionSet missing = session.assigned().minus(session.partitions());
+        PartitionSet missing = session.withoutPosition();
         if (missing.isEmpty()) {
             return List.of();
         }
         awaitTopics(missing);
         MemberId memberId = session.memberId();
-        return starts.find(
-                session,
-                missing,
-                ask(
-                                memberId,
-                                new FetchOffsets(
-                                        memberId.group(),
-                                        Optional.of(memberId.member()),
-                                        session.epoch(),
-                                        Optional.of(missing.toList()),
-                                        WhilePending.REFUSE))
-                        .positions());
+        FetchOffsets request = new FetchOffsets(
+                memberId.group(),
+                Optional.of(memberId.member()),
+                session.epoch(),
+                Optional.of(missing.toList()),
+                WhilePending.REPORT);
+        GroupAnswer.Offsets found = ask(memberId, request);
+        // the previous owner has often just committed, and its markers are on their way
+        for (int left = PENDING_RETRIES; left > 0 && !found.unstable().isEmpty(); left--) {
+            LockSupport.parkNanos(PENDING_PAUSE_NANOS);
+            found = ask(memberId, request);
+        }
+        return starts.find(session, missing.minus(found.unstable()), found.positions());
     }
 
     private void awaitTopics(PartitionSet partitions) {

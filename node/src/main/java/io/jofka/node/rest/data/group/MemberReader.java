@@ -79,6 +79,9 @@ final class MemberReader {
                 missing = calls.settle(session);
                 changed = !session.assigned().equals(oldAssignment);
                 listens = true;
+            } else if (session.withoutPosition().size() > missing.size()) {
+                // their offsets were pending
+                missing = calls.initializePositions(session);
             }
         }
     }
@@ -112,7 +115,8 @@ final class MemberReader {
         if (partitions > 0 && unavailable.size() == partitions && result.records() == 0) {
             throw new ProblemException(unavailable.getFirst().problem());
         }
-        boolean atEnd = positions.stream().allMatch(position -> position.isAtEnd(options.isolation()));
+        boolean atEnd = session.withoutPosition().size() <= missing.size()
+                && positions.stream().allMatch(position -> position.isAtEnd(options.isolation()));
         return new Page(result.records(), atEnd, lags, unavailable);
     }
 

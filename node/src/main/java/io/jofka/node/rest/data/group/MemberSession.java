@@ -174,4 +174,9 @@ final class MemberSession {
         spots.forEach((partition, spot) -> all.add(new At(partition, spot.mark(), spot.position.next())));
         return new MemberCursor(epoch, turn, reset, all).encode(memberId);
     }
+
+    /** The assigned partitions whose start position is not known yet. */
+    PartitionSet withoutPosition() {
+        return assigned().minus(partitions());
+    }
 }

@@ -37,7 +37,8 @@ final class BatchProduce {
         this.answers = context.answers();
     }
 
-    void serve(ProduceCall call) {
+    /** @param hasGaps whether the batch may have offsets without records */
+    void serve(ProduceCall call, boolean hasGaps) {
         if (call.producer() != null) {
             throw new ProblemException(
                     Fault.INVALID_PARAMETER,
@@ -51,6 +52,9 @@ final class BatchProduce {
                         Fault.CORRUPT_BATCH, "The body is empty; it must be one or more record batches.");
             }
             ByteBuffer batches = ByteBuffer.wrap(body.array(), 0, body.length());
+            if (hasGaps) {
+                SparseBatch.check(batches);
+            }
             outcome = options.transaction().isPresent()
                     ? appendInTransaction(call, batches, options)
                     : BatchAppends.await(appends.start(call.target(), call.partition(), batches, options), options);

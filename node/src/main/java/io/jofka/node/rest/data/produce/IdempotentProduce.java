@@ -10,12 +10,14 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceOutcome.Appended;
 import io.jofka.node.broker.ProduceService.Acks;
+import io.jofka.node.broker.idempotency.IdempotencyKey;
 import io.jofka.node.broker.idempotency.IdempotencyService;
 import io.jofka.node.broker.idempotency.KeyEntry;
 import io.jofka.node.broker.idempotency.KeyEntry.PartitionResult;
 import io.jofka.node.broker.idempotency.KeyedRequest;
 import io.jofka.node.broker.idempotency.KeyedRequest.Ticket;
 import io.jofka.node.common.Clock;
+import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.HeaderText;
 import io.jofka.node.rest.data.exchange.MediaTypes;
@@ -25,6 +27,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A produce request with an {@code Idempotency-Key}. The partition and timestamp of each record and the producer id
@@ -56,7 +59,7 @@ final class IdempotentProduce {
         BatchCollector records = records(call, key, target.partitions(), now);
         // Read the records before storing the key: a rejected request must leave no trace.
         source.read(body, records);
-        switch (idempotency.begin(key, digest(call, body), target.partitions(), now)) {
+        switch (idempotency.begin(ofCaller(key), digest(call, body), target.partitions(), now)) {
             case KeyedRequest.Fresh(Ticket ticket) -> append(call, records, ticket);
             case KeyedRequest.Resumed(Ticket ticket) -> {
                 boolean read = false;
@@ -86,6 +89,11 @@ final class IdempotentProduce {
         return key;
     }
 
+    static IdempotencyKey ofCaller(String key) {
+        return new IdempotencyKey(
+                CallerAccess.current().caller().login().principal().toString(), key);
+    }
+
     private static void check(ProduceCall call) {
         if (call.producer() != null) {
             throw new ProblemException(
@@ -112,14 +120,24 @@ final class IdempotentProduce {
     private void append(ProduceCall call, BatchCollector records, Ticket ticket) {
         boolean ended = false;
         try {
-            records.writtenBy(new Producer(ticket.entry().producerId(), (short) 0, 0));
+            records.writtenBy(
+                    new Producer(ticket.entry().producerId(), ticket.entry().epoch(), 0));
             List<ProduceOutcome> outcomes = appends.append(call.target(), records, call.options());
             List<PartitionResult> results = results(records, outcomes);
-            ended = true;
             if (results.size() == outcomes.size()) {
+                ended = true;
                 idempotency.finish(ticket, results);
             } else {
+                Optional<KeyedRequest> overtaken = idempotency.overtaken(ticket);
+                ended = true;
                 idempotency.release(ticket);
+                if (overtaken.orElse(null) instanceof KeyedRequest.Replay(KeyEntry done)) {
+                    replay(call, records, done);
+                    return;
+                }
+                if (overtaken.orElse(null) instanceof KeyedRequest.Refused(Fault fault, String detail)) {
+                    throw new ProblemException(fault, detail);
+                }
             }
             answer.send(call, records, outcomes);
         } finally {

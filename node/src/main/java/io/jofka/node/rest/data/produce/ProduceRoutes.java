@@ -2,11 +2,14 @@ package io.jofka.node.rest.data.produce;
 
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.ResourceType;
 import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.broker.ProducerIds;
 import io.jofka.node.broker.idempotency.IdempotencyService;
 import io.jofka.node.common.Clock;
 import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.data.exchange.DataContext;
@@ -111,10 +114,14 @@ public final class ProduceRoutes {
     public void batches(ServerRequest request, ServerResponse response, String topic, int partition) {
         MediaTypes.ofResponse(request.headers(), JSON_ONLY);
         MediaTypes.ofBody(request.headers(), BATCH_BODIES);
-        Parameters params = Parameters.of(request.query(), RECORD_PARAMETERS);
+        Parameters params = Parameters.of(request.query(), "acks", "timeoutMs", "gaps");
+        boolean hasGaps = params.flag("gaps").orElse(false);
+        if (hasGaps) {
+            CallerAccess.current().require(AclOperation.ALTER, ResourceType.TOPIC, topic);
+        }
         TopicTarget target = topics.find(topic);
-        ProduceCall call = ProduceCall.of(request, response, target, partition, params, false);
-        requests.admit(() -> batches.serve(call));
+        ProduceCall call = ProduceCall.of(request, response, target, partition, params, hasGaps);
+        requests.admit(() -> batches.serve(call, hasGaps));
     }
 
     /** Allocates a producer id for deduplication by sequence number (KIP-98). */

@@ -8,6 +8,7 @@ import io.jofka.node.broker.ProduceService.Acks;
 import io.jofka.node.broker.ProduceService.ProduceOptions;
 import io.jofka.node.broker.ProduceService.Transaction;
 import io.jofka.node.broker.TransactionAdmission;
+import io.jofka.node.broker.idempotency.KeyEntry;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.RandomSource;
 import io.jofka.node.controller.MetadataImages;
@@ -36,6 +37,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /** Carries out requests that are a whole transaction, as the owner of transactional ids of this node. Thread-safe; blocks. */
 public final class RequestTransactions {
@@ -126,6 +128,11 @@ public final class RequestTransactions {
         }
     }
 
+    /** Takes over the transactional id for a new request with a key, before others can learn of it. Returns its epoch. */
+    short prepare(long number) {
+        return takeOver(TransactionFilter.OF_NODES + number).epoch();
+    }
+
     /** Readers would wait for the timeout otherwise. Does not wait for the outcome. */
     private CompletableFuture<Outcome<TransactionAnswer.Owner>> abort(String id, ProducerEpoch producer) {
         return transactions.ask(new End(id, producer, false, true), GroupCalls.PATIENCE_MS);
@@ -136,14 +143,26 @@ public final class RequestTransactions {
      * same time. All use the same transactional id, so that there is one transaction; its epoch stays the same, so that the
      * partitions recognize the records also after its end.
      *
-     * @param number identifies the request
+     * @param isOvertaken whether another node has finished the request, so that the transactional id may serve another
+     *     one; nothing is written then
      */
-    List<Appended> writeOnce(long number, TopicBatches records, int timeoutMs) {
-        String id = TransactionFilter.OF_NODES + number;
+    List<Appended> writeOnce(KeyEntry request, TopicBatches records, int timeoutMs, BooleanSupplier isOvertaken) {
+        String id = TransactionFilter.OF_NODES + request.producerId();
         List<Part> parts = records.parts();
         long deadlineNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         while (true) {
             Optional<Description> known = describe(id);
+            if (isOvertaken.getAsBoolean()) {
+                return List.of();
+            }
+            if (!request.isOfEarlierVersion()
+                    && known.filter(one -> one.head().owner().epoch() >= request.epoch())
+                            .isEmpty()) {
+                // a former coordinator describes the request that had this transactional id before
+                throw new ProblemException(
+                        Fault.COORDINATOR_NOT_AVAILABLE,
+                        "The coordinator does not know the transaction of this request.");
+            }
             ProducerEpoch producer = known.isPresent() ? known.get().head().owner() : takeOver(id);
             boolean committed =
                     known.filter(one -> one.head().state().isCommit()).isPresent();
@@ -156,6 +175,9 @@ public final class RequestTransactions {
                 }
                 return stored;
             } catch (ProblemException e) {
+                if (isOvertaken.getAsBoolean()) {
+                    return List.of();
+                }
                 if (committed && !e.problem().fault().retriable()) {
                     throw new ProblemException(
                             Fault.DUPLICATE_SEQUENCE,

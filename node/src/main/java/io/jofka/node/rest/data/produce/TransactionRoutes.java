@@ -30,7 +30,9 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongFunction;
 
 /** A whole transaction in one request. Thread-safe. */
 public final class TransactionRoutes {
@@ -92,19 +94,25 @@ public final class TransactionRoutes {
         int keyless = Murmur2.hash(key.getBytes(StandardCharsets.UTF_8)) & Integer.MAX_VALUE;
         long now = clock.wallMs();
         TopicBatches records = reader.read(body, keyless, now);
-        switch (idempotency.begin(key, digest(records, body), 1, now)) {
-            case KeyedRequest.Fresh(Ticket ticket) -> write(response, ticket, () -> records, timeoutMs);
-            case KeyedRequest.Resumed(Ticket ticket) ->
-                write(
-                        response,
-                        ticket,
-                        () -> reader.read(body, keyless, ticket.entry().timeMs()),
-                        timeoutMs);
+        KeyedRequest begun = idempotency.begin(
+                IdempotentProduce.ofCaller(key),
+                digest(records, body),
+                1,
+                now,
+                lease -> transactions.prepare(lease.producerId()));
+        serve(response, begun, timeMs -> timeMs == now ? records : reader.read(body, keyless, timeMs), timeoutMs);
+    }
+
+    /** @param request builds the records with a timestamp */
+    private void serve(ServerResponse response, KeyedRequest keyed, LongFunction<TopicBatches> request, int timeoutMs) {
+        switch (keyed) {
+            case KeyedRequest.Fresh(Ticket ticket) -> write(response, ticket, request, timeoutMs);
+            case KeyedRequest.Resumed(Ticket ticket) -> write(response, ticket, request, timeoutMs);
             case KeyedRequest.Replay(KeyEntry entry) -> {
                 response.header(REPLAYED);
                 send(
                         response,
-                        reader.read(body, keyless, entry.timeMs()),
+                        request.apply(entry.timeMs()),
                         entry.results().stream()
                                 .map(one -> new Appended(
                                         one.baseOffset(), one.lastOffset(), one.logAppendTimeMs(), -1, false))
@@ -114,11 +122,22 @@ public final class TransactionRoutes {
         }
     }
 
-    private void write(ServerResponse response, Ticket ticket, Supplier<TopicBatches> request, int timeoutMs) {
+    private void write(ServerResponse response, Ticket ticket, LongFunction<TopicBatches> request, int timeoutMs) {
         boolean done = false;
         try {
-            TopicBatches records = request.get();
-            List<Appended> stored = transactions.writeOnce(ticket.entry().producerId(), records, timeoutMs);
+            TopicBatches records = request.apply(ticket.entry().timeMs());
+            AtomicReference<Optional<KeyedRequest>> overtaken = new AtomicReference<>(Optional.empty());
+            List<Appended> stored = transactions.writeOnce(
+                    ticket.entry(),
+                    records,
+                    timeoutMs,
+                    () -> overtaken
+                            .updateAndGet(_ -> idempotency.overtaken(ticket))
+                            .isPresent());
+            if (overtaken.get().isPresent()) {
+                serve(response, overtaken.get().get(), request, timeoutMs);
+                return;
+            }
             List<PartitionResult> results = new ArrayList<>();
             for (Appended one : stored) {
                 // numbered as the partitions of the request, which may have several topics
