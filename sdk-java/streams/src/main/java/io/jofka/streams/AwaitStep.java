@@ -1,41 +1,49 @@
 package io.jofka.streams;
 
+import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.Serde;
 import io.jofka.streams.engine.Event;
+import io.jofka.streams.engine.HeldRecords;
 import io.jofka.streams.engine.Operation;
-import io.jofka.streams.engine.Outlet;
 import io.jofka.streams.engine.Rows;
 import io.jofka.streams.engine.State;
+import io.jofka.streams.engine.StepOutput;
 import io.jofka.streams.engine.Task;
 import io.jofka.streams.state.Bytes;
 import io.jofka.streams.window.Slice;
 import io.jofka.streams.window.SliceSerde;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** Holds events back until a table has their row. A row of the state has the events of a key in their order. */
-record AwaitStep<K, V>(StreamSteps<K, V> stream, State<List<Slice<V>>> state, TableSteps<K, ?> table, long longestMs)
+record AwaitStep<K, V>(
+        StreamSteps<K, V> stream, State<List<Slice<V>>> state, Serde<V> values, TableSteps<K, ?> table, long longestMs)
         implements Operation<K, V, V> {
     private static final int MAX_WAITING = 10_000;
 
-    static <K, V> Outlet<K, V> add(
-            StreamSteps<K, V> stream, String name, Serde<V> waiting, TableSteps<K, ?> table, long longestMs) {
+    static <K, V> KeyedStream<K, V> add(
+            StreamSteps<K, V> input, String name, Serde<V> waiting, TableSteps<K, ?> table, long longestMs) {
+        StreamSteps<K, V> stream = input.alongside(table.lineage());
         State<List<Slice<V>>> state = stream.state(name, "await", stream.keys(), new SliceSerde<>(waiting));
-        AwaitStep<K, V> step = new AwaitStep<>(stream, state, table, longestMs);
-        Outlet<K, V> out = stream.then(state, step);
-        release(stream, step, table, out);
-        return out;
+        AwaitStep<K, V> step = new AwaitStep<>(stream, state, waiting, table, longestMs);
+        StreamSteps<K, V> released = stream.then(state, step);
+        releaseOnRow(stream, step, table, released.output());
+        return released;
     }
 
-    private static <K, V, T> void release(
-            StreamSteps<K, V> stream, AwaitStep<K, V> step, TableSteps<K, T> table, Outlet<K, V> out) {
-        stream.meet(step.state().name(), table.topics());
-        table.outlet()
+    private static <K, V, T> void releaseOnRow(
+            StreamSteps<K, V> stream, AwaitStep<K, V> step, TableSteps<K, T> table, StepOutput<K, V> out) {
+
+        table.output()
                 .<V>then(step.state().name(), stream.errors(), (event, task, then) -> {
                     if (event.present().after() != null) {
-                        step.letGo(event.row(), Long.MAX_VALUE, event.timeMs(), task, then);
+                        step.release(
+                                event.row(),
+                                Long.MAX_VALUE,
+                                Math.max(event.timeMs(), task.rows(step.state()).timeMs()),
+                                task,
+                                then);
                     }
                 })
                 .into(out);
@@ -71,21 +79,30 @@ record AwaitStep<K, V>(StreamSteps<K, V> stream, State<List<Slice<V>>> state, Ta
 
     @Override
     public void wake(Bytes row, long timeMs, Task task, Consumer<Event<K, V>> out) {
-        letGo(row, timeMs, timeMs, task, out);
+        release(row, timeMs, timeMs, task, out);
     }
 
-    /** Lets the events go that wait no longer than this time. */
-    private void letGo(Bytes row, long untilMs, long nowMs, Task task, Consumer<Event<K, V>> out) {
+    @Override
+    public void resend(ConsumerRecord<byte[], byte[]> held, Task task, Consumer<Event<K, V>> out) {
+        out.accept(HeldRecords.event(held, stream.keys(), HeldRecords.value(held, values)));
+    }
+
+    /** Releases the events whose wait ends no later than {@code untilMs}. */
+    private void release(Bytes row, long untilMs, long nowMs, Task task, Consumer<Event<K, V>> out) {
         Rows<List<Slice<V>>> rows = task.rows(state);
         List<Slice<V>> waiting = rows.get(row);
         if (waiting == null) {
             return;
         }
-        K key = stream.keys().fromBytes(ByteBuffer.wrap(row.array()));
+
         List<Slice<V>> left = new ArrayList<>();
         for (Slice<V> one : waiting) {
             if (one.lastMs() <= untilMs) {
-                out.accept(new Event<>(key, row, one.value(), nowMs, null));
+                long releasedMs = Math.clamp(nowMs, one.firstMs(), Math.max(one.firstMs(), one.lastMs()));
+                out.accept(HeldRecords.event(
+                        HeldRecords.of(task, state, row, values.toBytes(one.value()), releasedMs, ""),
+                        stream.keys(),
+                        one.value()));
             } else {
                 left.add(one);
             }

@@ -3,7 +3,6 @@ package io.jofka.streams;
 import io.jofka.sdk.Serde;
 import io.jofka.streams.engine.Event;
 import io.jofka.streams.engine.Operation;
-import io.jofka.streams.engine.Outlet;
 import io.jofka.streams.engine.Rows;
 import io.jofka.streams.engine.State;
 import io.jofka.streams.engine.Task;
@@ -22,7 +21,7 @@ record DistinctStep<K, V>(StreamSteps<K, V> stream, State<Long> seen, long withi
         return new String(row, begin, row.length - begin, StandardCharsets.UTF_8);
     });
 
-    static <K, V> Outlet<K, V> add(StreamSteps<K, V> stream, String name, long withinMs, Function<V, String> id) {
+    static <K, V> KeyedStream<K, V> add(StreamSteps<K, V> stream, String name, long withinMs, Function<V, String> id) {
         State<Long> seen = stream.state(name, "distinct", IDS, Serde.int64());
         return stream.then(seen, new DistinctStep<>(stream, seen, withinMs, id));
     }

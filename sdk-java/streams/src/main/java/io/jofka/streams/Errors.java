@@ -22,9 +22,9 @@ public final class Errors {
         return new Errors(ErrorPolicy.DEFAULT);
     }
 
-    /** Counts the record and passes over it. */
+    /** Counts the record and skips it. */
     public static Errors skip() {
-        return new Errors(new ErrorPolicy(ErrorPolicy.Action.SKIP, ErrorPolicy.DEFAULT.aMinute(), 0, 0));
+        return new Errors(new ErrorPolicy(ErrorPolicy.Action.SKIP, ErrorPolicy.DEFAULT.maxPerMinute(), 0, 0));
     }
 
     /** Stops the application. It starts with the same record again. */
@@ -36,8 +36,8 @@ public final class Errors {
      * Stops the application after more errors within a minute, 1,000 by default: a bad release must not turn a whole
      * topic into errors.
      */
-    public Errors atMost(int aMinute) {
-        return new Errors(new ErrorPolicy(policy.action(), aMinute, policy.retries(), policy.pauseMs()));
+    public Errors atMost(int maxPerMinute) {
+        return new Errors(new ErrorPolicy(policy.action(), maxPerMinute, policy.retries(), policy.pauseMs()));
     }
 
     /**
@@ -49,12 +49,12 @@ public final class Errors {
             throw new IllegalArgumentException("A record can be tried again for up to a minute, not " + times
                     + " times with pauses of " + pause + ".");
         }
-        return new Errors(new ErrorPolicy(policy.action(), policy.aMinute(), times, pause.toMillis()));
+        return new Errors(new ErrorPolicy(policy.action(), policy.maxPerMinute(), times, pause.toMillis()));
     }
 
     ErrorPolicy policy(Plan plan) {
         if (policy.retries() > 0) {
-            plan.mayWait();
+            plan.noteBlockingStep();
         }
         return policy;
     }

@@ -3,10 +3,11 @@ package io.jofka.streams;
 import io.jofka.sdk.Serde;
 import io.jofka.streams.engine.ErrorPolicy;
 import io.jofka.streams.engine.Event;
-import io.jofka.streams.engine.Outlet;
+import io.jofka.streams.engine.Lineage;
 import io.jofka.streams.engine.Plan;
 import io.jofka.streams.engine.Rows;
 import io.jofka.streams.engine.State;
+import io.jofka.streams.engine.StepOutput;
 import io.jofka.streams.engine.Task;
 import io.jofka.streams.state.Bytes;
 import java.nio.ByteBuffer;
@@ -16,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -39,30 +39,30 @@ record ForeignJoin<K, V, F, T>(
         Topic<K, byte[]> answered = Topic.own(name + "-answered", mine.keys(), Serde.bytes());
         String askedName = asked.name(plan.application());
         String answeredName = answered.name(plan.application());
-        plan.writes(askedName, true, mine.topics());
-        mine.outlet()
+        plan.writes(askedName, true, mine.lineage());
+        mine.output()
                 .then(name, errors, (event, task, out) -> ask(askedName, event, task))
                 .writing(askedName);
         StreamSteps<F, byte[]> asking = StreamSteps.read(plan, asked, errors);
-        Set<String> both = StreamSteps.union(Set.of(askedName), theirs.topics());
-        plan.meet(name, both);
+        Lineage both = Lineage.of(askedName).and(theirs.lineage());
+        plan.copartition(name, both.topics());
         plan.writes(answeredName, true, both);
         State<List<byte[]>> who = plan.add(new State<>(name, "foreign keys", theirs.keys(), new ListSerde(), both));
-        asking.outlet()
+        asking.output()
                 .then(name, errors, (event, task, out) -> remember(answeredName, who, event, task))
                 .writing(answeredName)
                 .keeping(who);
-        theirs.outlet()
+        theirs.output()
                 .then(name, errors, (event, task, out) -> {
                     List<byte[]> keys = task.rows(who).get(event.row());
                     byte[] answer = answer(event.row(), event.present().after());
                     for (byte[] one : keys == null ? List.<byte[]>of() : keys) {
-                        task.tell(answeredName, one, answer, event);
+                        task.sendRepeatable(answeredName, one, answer, event);
                     }
                 })
                 .writing(answeredName);
         StreamSteps<K, byte[]> answers = StreamSteps.read(plan, answered, errors);
-        plan.meet(name, StreamSteps.union(Set.of(answeredName), mine.topics()));
+        plan.copartition(name, Lineage.of(answeredName).and(mine.lineage()).topics());
         return keep(answers, answeredName, errors);
     }
 
@@ -76,14 +76,14 @@ record ForeignJoin<K, V, F, T>(
         Bytes before = foreign(event.present().before());
         Bytes after = foreign(event.present().after());
         if (before != null && !Objects.equals(before, after)) {
-            task.tell(
+            task.sendRepeatable(
                     topic,
                     before.array(),
                     Bytes.of(WITHDRAWN).plus(event.row().array()).array(),
                     event);
         }
         if (after != null && !Objects.equals(before, after)) {
-            task.tell(
+            task.sendRepeatable(
                     topic,
                     after.array(),
                     Bytes.of(NO_ROW).plus(event.row().array()).array(),
@@ -107,7 +107,7 @@ record ForeignJoin<K, V, F, T>(
         rows.put(event.row(), keys.isEmpty() ? null : keys);
         byte[] answer =
                 isWithdrawn ? answer(event.row(), WITHDRAWN) : answer(event.row(), theirs.find(task, event.row()));
-        task.tell(topic, asker, answer, event);
+        task.sendRepeatable(topic, asker, answer, event);
     }
 
     private byte[] answer(Bytes foreign, @Nullable T row) {
@@ -125,8 +125,8 @@ record ForeignJoin<K, V, F, T>(
 
     private TableSteps<K, Map<Bytes, byte[]>> keep(StreamSteps<K, byte[]> answers, String topic, ErrorPolicy errors) {
         State<List<byte[]>> state =
-                plan.add(new State<>(name + "-answers", "answers", mine.keys(), new ListSerde(), Set.of(topic)));
-        Outlet<K, Change<Map<Bytes, byte[]>>> changes = answers.outlet().then(name, errors, (event, task, out) -> {
+                plan.add(new State<>(name + "-answers", "answers", mine.keys(), new ListSerde(), Lineage.of(topic)));
+        StepOutput<K, Change<Map<Bytes, byte[]>>> changes = answers.output().then(name, errors, (event, task, out) -> {
             Map<Bytes, byte[]> before = map(task.rows(state).get(event.row()));
             List<byte[]> answer = ListSerde.read(event.present());
             Map<Bytes, byte[]> after = new HashMap<>(before);
@@ -141,8 +141,8 @@ record ForeignJoin<K, V, F, T>(
             out.accept(event.with(new Change<>(before, after)));
         });
         changes.keeping(state);
-        return new TableSteps<>(
-                plan, mine.keys(), changes, (task, row) -> map(task.rows(state).get(row)), errors, Set.of(topic));
+        return TableSteps.stored(
+                plan, mine.keys(), changes, (task, row) -> map(task.rows(state).get(row)), errors, Lineage.of(topic));
     }
 
     private static Map<Bytes, byte[]> map(@Nullable List<byte[]> row) {

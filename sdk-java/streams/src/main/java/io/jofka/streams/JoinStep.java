@@ -1,9 +1,10 @@
 package io.jofka.streams;
 
+import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.Serde;
 import io.jofka.streams.engine.Event;
+import io.jofka.streams.engine.HeldRecords;
 import io.jofka.streams.engine.Operation;
-import io.jofka.streams.engine.Outlet;
 import io.jofka.streams.engine.Rows;
 import io.jofka.streams.engine.State;
 import io.jofka.streams.engine.Task;
@@ -11,7 +12,6 @@ import io.jofka.streams.state.Bytes;
 import io.jofka.streams.window.Sides;
 import io.jofka.streams.window.Sides.Held;
 import io.jofka.streams.window.SidesSerde;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -20,24 +20,29 @@ import java.util.function.Consumer;
 /**
  * Puts the events of two streams together. A row has the events of a key, of both sides.
  *
- * @param isLeft whether events of the first stream that found no other go on alone
+ * @param isLeft whether events of the first stream that found no other continue alone
  */
 record JoinStep<K, V, T, R>(
-        StreamSteps<K, V> stream, State<Sides<V, T>> state, long withinMs, boolean isLeft, BiFunction<V, T, R> both)
+        StreamSteps<K, V> stream,
+        State<Sides<V, T>> state,
+        Serde<V> values,
+        long withinMs,
+        boolean isLeft,
+        BiFunction<V, T, R> both)
         implements Operation<K, V, R> {
     private static final int MAX_HELD = 10_000;
 
     /** The events of both streams, and how they are written. */
     record Inputs<K, V, T>(StreamSteps<K, V> mine, Serde<V> values, StreamSteps<K, T> theirs, Serde<T> others) {}
 
-    static <K, V, T, R> Outlet<K, R> add(
+    static <K, V, T, R> KeyedStream<K, R> add(
             String name, Inputs<K, V, T> inputs, long withinMs, boolean isLeft, BiFunction<V, T, R> both) {
         StreamSteps<K, V> stream = inputs.mine();
         State<Sides<V, T>> state = stream.state(
                 name, isLeft ? "leftJoin" : "join", stream.keys(), new SidesSerde<>(inputs.values(), inputs.others()));
-        JoinStep<K, V, T, R> step = new JoinStep<>(stream, state, withinMs, isLeft, both);
-        Outlet<K, R> out = stream.then(state, step);
-        inputs.theirs().outlet().<R>then(name, stream.errors(), step::second).into(out);
+        JoinStep<K, V, T, R> step = new JoinStep<>(stream, state, inputs.values(), withinMs, isLeft, both);
+        StreamSteps<K, R> out = stream.then(state, step);
+        inputs.theirs().output().<R>then(name, stream.errors(), step::second).into(out.output());
         return out;
     }
 
@@ -128,27 +133,38 @@ record JoinStep<K, V, T, R>(
     }
 
     @Override
-    @SuppressWarnings("NullAway") // the function of a left join takes null
     public void wake(Bytes row, long timeMs, Task task, Consumer<Event<K, R>> out) {
         Rows<Sides<V, T>> rows = task.rows(state);
         Sides<V, T> sides = rows.get(row);
         if (sides == null) {
             return;
         }
-        K key = stream.keys().fromBytes(ByteBuffer.wrap(row.array()));
+
         List<Held<V>> mine = new ArrayList<>();
         for (Held<V> held : sides.mine()) {
             if (end(held) > timeMs) {
                 mine.add(held);
             } else if (isLeft && !held.isMatched()) {
-                R alone = both.apply(held.value(), null);
-                if (alone != null) {
-                    out.accept(new Event<>(key, row, alone, timeMs, null));
-                }
+                ConsumerRecord<byte[], byte[]> origin =
+                        HeldRecords.of(task, state, row, values.toBytes(held.value()), timeMs, "");
+                task.attempt(origin, () -> unmatched(origin, held.value(), out));
             }
         }
         List<Held<T>> theirs =
                 sides.theirs().stream().filter(held -> end(held) > timeMs).toList();
         keep(rows, row, new Sides<>(mine, theirs));
+    }
+
+    @Override
+    public void resend(ConsumerRecord<byte[], byte[]> held, Task task, Consumer<Event<K, R>> out) {
+        unmatched(held, HeldRecords.value(held, values), out);
+    }
+
+    @SuppressWarnings("NullAway") // the function of a left join takes null
+    private void unmatched(ConsumerRecord<byte[], byte[]> origin, V value, Consumer<Event<K, R>> out) {
+        R result = both.apply(value, null);
+        if (result != null) {
+            out.accept(HeldRecords.event(origin, stream.keys(), result));
+        }
     }
 }

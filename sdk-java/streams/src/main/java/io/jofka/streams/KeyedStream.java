@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * Events with a key. Only {@link #keyBy} changes the key, so equal keys are always in one task. A step that returns
  * null for a value ends its way.
  *
- * <p>States have names, because their rows outlive a release: a state with the same name goes on with them.
+ * <p>States have names, because their rows outlive a release: a state with the same name continues with them.
  */
 public interface KeyedStream<K, V> {
     <R> KeyedStream<K, R> map(Function<V, R> step);
@@ -44,7 +44,7 @@ public interface KeyedStream<K, V> {
     /** Sends all events through a topic, in which the new key decides about their partition. */
     <K2> KeyedStream<K2, V> keyBy(Topic<K2, V> through, Function<V, K2> key);
 
-    /** Writes all events to a topic and goes on with what is read from it. */
+    /** Writes all events to a topic and continues with what is read from it. */
     KeyedStream<K, V> through(Topic<K, V> topic);
 
     /** Writes all events to a topic. */
@@ -78,7 +78,7 @@ public interface KeyedStream<K, V> {
     <S, R> KeyedStream<K, R> process(String name, Serde<S> state, Processor<K, V, S, R> processor);
 
     /**
-     * Holds events back until the table has a row for their key, but no longer than this time. They go on in their order,
+     * Holds events back until the table has a row for their key, but no longer than this time. They continue in their order,
      * with the time at which they are let go. Follow it with {@code join}, or with {@code leftJoin} for those whose row
      * never came.
      */
@@ -105,7 +105,7 @@ public interface KeyedStream<K, V> {
             Duration within,
             BiFunction<V, T, R> both);
 
-    /** Like {@code join}. Events of this stream that have found no other when the time is over go on with null. */
+    /** Like {@code join}. Events of this stream that have found no other when the time is over continue with null. */
     <T, R> KeyedStream<K, R> leftJoin(
             String name,
             Serde<V> mine,

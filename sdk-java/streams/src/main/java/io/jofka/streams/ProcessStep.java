@@ -4,8 +4,8 @@ import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.Header;
 import io.jofka.sdk.Serde;
 import io.jofka.streams.engine.Event;
+import io.jofka.streams.engine.HeldRecords;
 import io.jofka.streams.engine.Operation;
-import io.jofka.streams.engine.Outlet;
 import io.jofka.streams.engine.Rows;
 import io.jofka.streams.engine.State;
 import io.jofka.streams.engine.Task;
@@ -20,15 +20,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Calls a processor. Changes count only if it returns. */
 record ProcessStep<K, V, S, R>(
-        StreamSteps<K, V> stream, State<ProcessStep.Kept<S>> state, Processor<K, V, S, R> processor)
+        StreamSteps<K, V> stream, State<ProcessStep.Kept<S>> state, Serde<S> values, Processor<K, V, S, R> processor)
         implements Operation<K, V, R> {
+    /** Marks a held record whose timer has run: its value is the state from before, from which the results follow again. */
+    private static final String EMITTED = "emitted";
+
     /** The row of a key, which is also there if it only has a time. */
     record Kept<S>(@Nullable S state) {}
 
-    static <K, V, S, R> Outlet<K, R> add(
+    static <K, V, S, R> KeyedStream<K, R> add(
             StreamSteps<K, V> stream, String name, Serde<S> rows, Processor<K, V, S, R> processor) {
         State<Kept<S>> state = stream.state(name, "process", stream.keys(), new KeptSerde<>(rows));
-        return stream.then(state, new ProcessStep<>(stream, state, processor));
+        return stream.then(state, new ProcessStep<>(stream, state, rows, processor));
     }
 
     private record KeptSerde<S>(Serde<S> states) implements Serde<Kept<S>> {
@@ -65,11 +68,29 @@ record ProcessStep<K, V, S, R>(
     @Override
     public void wake(Bytes row, long timeMs, Task task, Consumer<Event<K, R>> out) {
         Rows<Kept<S>> rows = task.rows(state);
-        K key = stream.keys().fromBytes(ByteBuffer.wrap(row.array()));
-        Event<K, V> event = new Event<>(key, row, null, timeMs, null);
-        Call<K, S, R> call = new Call<>(event, rows.get(row), Rows.NEVER);
+        rows.put(row, rows.get(row));
+        ConsumerRecord<byte[], byte[]> timer = HeldRecords.of(task, state, row, null, timeMs, "");
+        task.attempt(timer, () -> resend(timer, task, out));
+    }
+
+    @Override
+    public void resend(ConsumerRecord<byte[], byte[]> held, Task task, Consumer<Event<K, R>> out) {
+        Event<K, V> event = HeldRecords.event(held, stream.keys(), null);
+        if (HeldRecords.detail(held).equals(EMITTED)) {
+            Call<K, S, R> again = new Call<>(
+                    event, new Kept<>(held.value() == null ? null : HeldRecords.value(held, values)), Rows.NEVER);
+            processor.wake(again);
+            again.emitted.forEach(value -> out.accept(event.with(value)));
+            return;
+        }
+        Rows<Kept<S>> rows = task.rows(state);
+        Call<K, S, R> call = new Call<>(event, rows.get(event.row()), rows.wakeAt(event.row()));
+        S before = call.state;
         processor.wake(call);
-        end(call, event, rows, out);
+        byte[] bytes = before == null || call.emitted.isEmpty() ? null : values.toBytes(before);
+        ConsumerRecord<byte[], byte[]> origin =
+                HeldRecords.of(task, state, event.row(), bytes, event.timeMs(), EMITTED);
+        end(call, new Event<>(event.key(), event.row(), null, event.timeMs(), origin), rows, out);
     }
 
     private static <K, V, S, R> void end(
@@ -104,7 +125,7 @@ record ProcessStep<K, V, S, R>(
         @Override
         public List<Header> headers() {
             ConsumerRecord<byte[], byte[]> origin = event.origin();
-            return origin == null ? List.of() : origin.headers();
+            return origin == null || origin.offset() < 0 ? List.of() : origin.headers();
         }
 
         @Override

@@ -3,15 +3,14 @@ package io.jofka.streams;
 import io.jofka.sdk.Serde;
 import io.jofka.streams.engine.ErrorPolicy;
 import io.jofka.streams.engine.Event;
+import io.jofka.streams.engine.Lineage;
 import io.jofka.streams.engine.Operation;
-import io.jofka.streams.engine.Outlet;
 import io.jofka.streams.engine.Plan;
 import io.jofka.streams.engine.Rows;
 import io.jofka.streams.engine.State;
+import io.jofka.streams.engine.StepOutput;
 import io.jofka.streams.engine.Task;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
@@ -25,17 +24,16 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
 
     private final Plan plan;
     private final Serde<K> keys;
-    private final Outlet<K, V> outlet;
+    private final StepOutput<K, V> output;
     private final ErrorPolicy errors;
-    /** The topics whose records come here; their partitions are those of the stream. */
-    private final Set<String> topics;
+    private final Lineage lineage;
 
-    StreamSteps(Plan plan, Serde<K> keys, Outlet<K, V> outlet, ErrorPolicy errors, Set<String> topics) {
+    StreamSteps(Plan plan, Serde<K> keys, StepOutput<K, V> output, ErrorPolicy errors, Lineage lineage) {
         this.plan = plan;
         this.keys = keys;
-        this.outlet = outlet;
+        this.output = output;
         this.errors = errors;
-        this.topics = topics;
+        this.lineage = lineage;
     }
 
     static <K, V> StreamSteps<K, V> read(Plan plan, Topic<K, V> topic, ErrorPolicy errors) {
@@ -45,7 +43,7 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
                 topic.keys(),
                 plan.source(name).read(topic.keys(), topic.values(), topic.time(), false, errors),
                 errors,
-                Set.of(name));
+                Lineage.of(name));
     }
 
     private static <K, V, R> void pass(Event<K, V> event, R value, Consumer<Event<K, R>> out) {
@@ -56,18 +54,18 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
 
     @Override
     public <R> KeyedStream<K, R> map(Function<V, R> step) {
-        return next(outlet.then("map", errors, (event, task, out) -> pass(event, step.apply(event.present()), out)));
+        return next(output.then("map", errors, (event, task, out) -> pass(event, step.apply(event.present()), out)));
     }
 
     @Override
     public <R> KeyedStream<K, R> mapWithKey(BiFunction<K, V, R> step) {
-        return next(outlet.then(
+        return next(output.then(
                 "map", errors, (event, task, out) -> pass(event, step.apply(event.key(), event.present()), out)));
     }
 
     @Override
     public <R> KeyedStream<K, R> flatMap(Function<V, Iterable<R>> step) {
-        return next(outlet.then(
+        return next(output.then(
                 "flatMap",
                 errors,
                 (event, task, out) -> step.apply(event.present()).forEach(value -> pass(event, value, out))));
@@ -79,12 +77,12 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
             throw new IllegalArgumentException(
                     "A task makes 1 to " + MAX_CALLS + " calls at the same time, not " + atOnce + ".");
         }
-        return next(outlet.thenCall(plan.nextCall(), atOnce, errors, blocking));
+        return next(output.thenCall(plan.nextCall(), atOnce, errors, blocking));
     }
 
     @Override
     public KeyedStream<K, V> filter(Predicate<V> wanted) {
-        return next(outlet.then("filter", errors, (event, task, out) -> {
+        return next(output.then("filter", errors, (event, task, out) -> {
             if (wanted.test(event.present())) {
                 out.accept(event);
             }
@@ -95,7 +93,7 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
 
     @Override
     public KeyedStream<K, V> branch(Predicate<V> wanted, Consumer<KeyedStream<K, V>> then) {
-        Outlet<K, Sorted<V>> sorted = outlet.then("branch", errors, (event, task, out) -> {
+        StepOutput<K, Sorted<V>> sorted = output.then("branch", errors, (event, task, out) -> {
             V value = event.present();
             out.accept(event.with(new Sorted<>(wanted.test(value), value)));
         });
@@ -103,7 +101,7 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
         return next(half(sorted, false));
     }
 
-    private Outlet<K, V> half(Outlet<K, Sorted<V>> sorted, boolean isWanted) {
+    private StepOutput<K, V> half(StepOutput<K, Sorted<V>> sorted, boolean isWanted) {
         return sorted.then(isWanted ? "chosen" : "rest", errors, (event, task, out) -> {
             if (event.present().isWanted() == isWanted) {
                 out.accept(event.with(event.present().value()));
@@ -114,21 +112,15 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
     @Override
     public KeyedStream<K, V> merge(KeyedStream<K, V> other) {
         StreamSteps<K, V> second = (StreamSteps<K, V>) other;
-        Outlet<K, V> both = new Outlet<>();
-        outlet.into(both);
-        second.outlet.into(both);
-        return new StreamSteps<>(plan, keys, both, errors, union(topics, second.topics));
-    }
-
-    static Set<String> union(Set<String> some, Set<String> others) {
-        Set<String> all = new HashSet<>(some);
-        all.addAll(others);
-        return all;
+        StepOutput<K, V> both = new StepOutput<>();
+        output.into(both);
+        second.output.into(both);
+        return new StreamSteps<>(plan, keys, both, errors, lineage.and(second.lineage));
     }
 
     @Override
     public KeyedStream<K, V> onError(Errors policy) {
-        return new StreamSteps<>(plan, keys, outlet, policy.policy(plan), topics);
+        return new StreamSteps<>(plan, keys, output, policy.policy(plan), lineage);
     }
 
     @Override
@@ -155,8 +147,8 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
 
     private <K2> void write(String step, Topic<K2, V> topic, BiFunction<Event<K, V>, Task, K2> key) {
         String name = topic.name(plan.application());
-        plan.writes(name, topic.isOwn(), topics);
-        outlet.then(step + " " + topic, errors, (event, task, out) -> {
+        plan.writes(name, topic.isOwn(), lineage);
+        output.then(step + " " + topic, errors, (event, task, out) -> {
                     K2 other = key.apply(event, task);
                     if (other == null && topic.isOwn()) {
                         throw new IllegalArgumentException("The key is null, and " + name + " needs one.");
@@ -192,7 +184,7 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
 
     private <A> Table<K, A> fold(String name, String kind, Serde<A> rows, BiFunction<A, V, A> add) {
         State<A> state = state(name, kind, keys, rows);
-        Outlet<K, Change<A>> changes = outlet.then(name, errors, (event, task, out) -> {
+        StepOutput<K, Change<A>> changes = output.then(name, errors, (event, task, out) -> {
             Rows<A> all = task.rows(state);
             A before = all.get(event.row());
             A after = add.apply(before, event.present());
@@ -200,8 +192,8 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
             out.accept(event.with(new Change<>(before, after)));
         });
         changes.keeping(state);
-        return new TableSteps<>(
-                plan, keys, changes, (task, key) -> task.rows(state).get(key), errors, topics);
+        return TableSteps.stored(
+                plan, keys, changes, (task, key) -> task.rows(state).get(key), errors, lineage);
     }
 
     @Override
@@ -211,37 +203,37 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
 
     @Override
     public KeyedStream<K, V> distinct(String name, Duration within, Function<V, String> id) {
-        return next(DistinctStep.add(this, name, within.toMillis(), id));
+        return DistinctStep.add(this, name, within.toMillis(), id);
     }
 
     @Override
     public <S, R> KeyedStream<K, R> process(String name, Serde<S> rows, Processor<K, V, S, R> processor) {
-        return next(ProcessStep.add(this, name, rows, processor));
+        return ProcessStep.add(this, name, rows, processor);
     }
 
     @Override
     public KeyedStream<K, V> await(String name, Serde<V> waiting, Table<K, ?> table, Duration longest) {
-        return next(AwaitStep.add(this, name, waiting, (TableSteps<K, ?>) table, longest.toMillis()));
+        return AwaitStep.add(this, name, waiting, (TableSteps<K, ?>) table, longest.toMillis());
     }
 
     /** Adds a state of this stream. */
     <S> State<S> state(String name, String kind, Serde<?> rowKeys, Serde<S> rows) {
-        plan.meet(name, topics);
-        return plan.add(new State<>(name, kind, rowKeys, rows, topics));
+        plan.copartition(name, lineage.topics());
+        return plan.add(new State<>(name, kind, rowKeys, rows, lineage));
     }
 
-    /** Says that equal keys of this stream and of these topics have to be in one task. */
-    void meet(String step, Set<String> others) {
-        plan.meet(step, union(topics, others));
+    /** The same events, for a step that also depends on others. */
+    StreamSteps<K, V> alongside(Lineage other) {
+        return new StreamSteps<>(plan, keys, output, errors, lineage.and(other));
     }
 
     /** Adds a step that is woken by the rows of a state. */
-    <R> Outlet<K, R> then(State<?> state, Operation<K, V, R> operation) {
-        return outlet.then(state, errors, operation);
+    <R> StreamSteps<K, R> then(State<?> state, Operation<K, V, R> operation) {
+        return new StreamSteps<>(plan, keys, output.then(state, errors, operation), errors, Lineage.after(state));
     }
 
-    <R> KeyedStream<K, R> next(Outlet<K, R> after) {
-        return new StreamSteps<>(plan, keys, after, errors, topics);
+    private <R> KeyedStream<K, R> next(StepOutput<K, R> after) {
+        return new StreamSteps<>(plan, keys, after, errors, lineage);
     }
 
     Serde<K> keys() {
@@ -264,12 +256,12 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
 
     private <T, R> KeyedStream<K, R> join(String step, Table<K, T> table, BiFunction<V, T, R> both) {
         TableSteps<K, T> rows = (TableSteps<K, T>) table;
-        plan.meet(step, union(topics, rows.topics()));
-        Outlet<K, R> joined = outlet.then(step, errors, (event, task, out) -> {
+        plan.copartition(step, lineage.and(rows.lineage()).topics());
+        StepOutput<K, R> joined = output.then(step, errors, (event, task, out) -> {
             T row = rows.find(task, event.row());
             pass(event, both.apply(event.present(), row), out);
         });
-        return next(joined.reading(rows.outlet()));
+        return next(joined.reading(rows.output()));
     }
 
     @Override
@@ -284,7 +276,7 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
 
     private <G, T, R> KeyedStream<K, R> joinGlobal(
             String step, GlobalTable<G, T> table, Function<V, G> key, BiFunction<V, T, R> both) {
-        Outlet<K, R> joined = outlet.then(step, errors, (event, task, out) -> {
+        StepOutput<K, R> joined = output.then(step, errors, (event, task, out) -> {
             G other = key.apply(event.present());
             T row = other == null ? null : table.find(task, other);
             pass(event, both.apply(event.present(), row), out);
@@ -321,15 +313,13 @@ final class StreamSteps<K, V> implements KeyedStream<K, V> {
         if (within.isNegative()) {
             throw new IllegalArgumentException("The time between two events cannot be negative.");
         }
-        Set<String> all = union(topics, inputs.theirs().topics);
-        plan.meet(name, all);
-        StreamSteps<K, V> stream = new StreamSteps<>(plan, keys, outlet, errors, all);
+        StreamSteps<K, V> stream = alongside(inputs.theirs().lineage);
         JoinStep.Inputs<K, V, T> joined =
                 new JoinStep.Inputs<>(stream, inputs.values(), inputs.theirs(), inputs.others());
-        return stream.next(JoinStep.add(name, joined, within.toMillis(), isLeft, both));
+        return JoinStep.add(name, joined, within.toMillis(), isLeft, both);
     }
 
-    Outlet<K, V> outlet() {
-        return outlet;
+    StepOutput<K, V> output() {
+        return output;
     }
 }

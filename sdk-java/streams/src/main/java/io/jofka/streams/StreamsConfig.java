@@ -69,7 +69,7 @@ public final class StreamsConfig {
         return this;
     }
 
-    /** How long a partition rests at its end until its time goes on with the clock; 1 s by default. */
+    /** How long a partition rests at its end until its time continues with the clock; 1 s by default. */
     public StreamsConfig idle(Duration rest) {
         idle = positive(rest);
         return this;

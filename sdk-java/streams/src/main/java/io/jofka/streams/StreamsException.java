@@ -2,7 +2,7 @@ package io.jofka.streams;
 
 import org.jspecify.annotations.Nullable;
 
-/** An application cannot start or go on. The message says why and what to do. */
+/** An application cannot start or continue. The message says why and what to do. */
 public final class StreamsException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -2,24 +2,30 @@ package io.jofka.streams;
 
 import io.jofka.sdk.Serde;
 import io.jofka.streams.engine.ErrorPolicy;
-import io.jofka.streams.engine.Outlet;
+import io.jofka.streams.engine.Event;
+import io.jofka.streams.engine.Lineage;
 import io.jofka.streams.engine.Plan;
+import io.jofka.streams.engine.StepOutput;
 import io.jofka.streams.engine.Task;
 import io.jofka.streams.state.Bytes;
-import java.util.Set;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A table as a way to find a row, and the changes of its rows. */
 final class TableSteps<K, V> implements Table<K, V> {
     private final Plan plan;
     private final Serde<K> keys;
-    private final Outlet<K, Change<V>> changes;
-    private final Lookup<V> lookup;
+    private final StepOutput<K, Change<V>> changes;
+    private final Derivation<K, V> derivation;
     private final ErrorPolicy errors;
-    private final Set<String> topics;
+    private final Lineage lineage;
 
     /** Finds the row of a key; null if there is none. */
     @FunctionalInterface
@@ -28,27 +34,60 @@ final class TableSteps<K, V> implements Table<K, V> {
         V find(Task task, Bytes key);
     }
 
-    TableSteps(
+    /** A stored table with the row that it had before the change that is being processed. */
+    private record Previous(
+            StepOutput<?, ?> table, @Nullable Object row) {}
+
+    /** Finds the current row of a key, or the one that follows from a previous row. */
+    @FunctionalInterface
+    private interface VersionedLookup<V> {
+        @Nullable
+        V find(Task task, Bytes key, @Nullable Previous previous);
+    }
+
+    /** How the rows follow from stored tables, which are given as their changes. */
+    private record Derivation<K, V>(List<StepOutput<K, ? extends Change<?>>> stored, VersionedLookup<V> lookup) {}
+
+    private TableSteps(
             Plan plan,
             Serde<K> keys,
-            Outlet<K, Change<V>> changes,
-            Lookup<V> lookup,
+            StepOutput<K, Change<V>> changes,
+            Derivation<K, V> derivation,
             ErrorPolicy errors,
-            Set<String> topics) {
+            Lineage lineage) {
         this.plan = plan;
         this.keys = keys;
         this.changes = changes;
-        this.lookup = lookup;
+        this.derivation = derivation;
         this.errors = errors;
-        this.topics = topics;
+        this.lineage = lineage;
+    }
+
+    /** A table whose rows are in a state. */
+    @SuppressWarnings("unchecked")
+    static <K, V> TableSteps<K, V> stored(
+            Plan plan,
+            Serde<K> keys,
+            StepOutput<K, Change<V>> changes,
+            Lookup<V> lookup,
+            ErrorPolicy errors,
+            Lineage lineage) {
+        VersionedLookup<V> versioned = (task, key, previous) ->
+                previous != null && previous.table().equals(changes) ? (V) previous.row() : lookup.find(task, key);
+        return new TableSteps<>(plan, keys, changes, new Derivation<>(List.of(changes), versioned), errors, lineage);
     }
 
     @Nullable
     V find(Task task, Bytes key) {
-        return lookup.find(task, key);
+        return derivation.lookup().find(task, key, null);
     }
 
-    Outlet<K, Change<V>> outlet() {
+    /** A row that cannot be computed is absent; its own step has reported the error. */
+    private @Nullable V findQuietly(Task task, Bytes key, @Nullable Previous previous) {
+        return Task.orNull(() -> derivation.lookup().find(task, key, previous));
+    }
+
+    StepOutput<K, Change<V>> output() {
         return changes;
     }
 
@@ -56,8 +95,8 @@ final class TableSteps<K, V> implements Table<K, V> {
         return keys;
     }
 
-    Set<String> topics() {
-        return topics;
+    Lineage lineage() {
+        return lineage;
     }
 
     @Override
@@ -71,14 +110,37 @@ final class TableSteps<K, V> implements Table<K, V> {
     }
 
     private <R> Table<K, R> view(String name, Function<V, R> step) {
-        Outlet<K, Change<R>> after = changes.then(name, errors, (event, task, out) -> {
-            Change<V> change = event.present();
-            Change<R> seen = new Change<>(step.apply(change.before()), step.apply(change.after()));
-            if (seen.before() != null || seen.after() != null) {
-                out.accept(event.with(seen));
+        StepOutput<K, Change<R>> after = changes.then(
+                name,
+                errors,
+                (event, task, out) -> emit(
+                        event,
+                        task,
+                        () -> step.apply(event.present().before()),
+                        () -> step.apply(event.present().after()),
+                        out));
+        VersionedLookup<R> lookup =
+                (task, key, previous) -> step.apply(derivation.lookup().find(task, key, previous));
+        return new TableSteps<>(plan, keys, after, new Derivation<>(derivation.stored(), lookup), errors, lineage);
+    }
+
+    /** A row for which a function throws is absent, so that the next change of its key is processed as usual. */
+    private static <K, R> void emit(
+            Event<K, ?> event,
+            Task task,
+            Supplier<@Nullable R> before,
+            Supplier<@Nullable R> after,
+            Consumer<Event<K, Change<R>>> out) {
+        R old = Task.orNull(before);
+        boolean isComputed = task.attempt(event.origin(), () -> {
+            R row = after.get();
+            if (old != null || row != null) {
+                out.accept(event.with(new Change<>(old, row)));
             }
         });
-        return new TableSteps<>(plan, keys, after, (task, key) -> step.apply(find(task, key)), errors, topics);
+        if (!isComputed && old != null) {
+            out.accept(event.with(new Change<>(old, null)));
+        }
     }
 
     @Override
@@ -104,16 +166,48 @@ final class TableSteps<K, V> implements Table<K, V> {
 
     private <T, R> Table<K, R> join(String name, Table<K, T> other, BiFunction<V, T, R> both) {
         TableSteps<K, T> second = (TableSteps<K, T>) other;
-        Set<String> all = StreamSteps.union(topics, second.topics);
-        plan.meet(name, all);
-        Outlet<K, Change<R>> joined = new Outlet<>();
-        this.<V, R>side(name, changes, joined, (row, task, key) -> both.apply(row, second.find(task, key)));
-        this.<T, R>side(name, second.changes, joined, (row, task, key) -> both.apply(find(task, key), row));
-        return new TableSteps<>(
-                plan, keys, joined, (task, key) -> both.apply(find(task, key), second.find(task, key)), errors, all);
+        Lineage all = lineage.and(second.lineage);
+        plan.copartition(name, all.topics());
+        List<StepOutput<K, ? extends Change<?>>> stored = Stream.concat(
+                        derivation.stored().stream(), second.derivation.stored().stream())
+                .distinct()
+                .toList();
+        StepOutput<K, Change<R>> joined = new StepOutput<>();
+        if (Collections.disjoint(derivation.stored(), second.derivation.stored())) {
+            this.<V, R>side(
+                    name, changes, joined, (row, task, key) -> both.apply(row, second.findQuietly(task, key, null)));
+            this.<T, R>side(
+                    name, second.changes, joined, (row, task, key) -> both.apply(findQuietly(task, key, null), row));
+        } else {
+            // one change reaches both sides, each of which would see the other's new row
+            VersionedLookup<R> quiet = (task, key, previous) ->
+                    both.apply(findQuietly(task, key, previous), second.findQuietly(task, key, previous));
+            stored.forEach(table -> follow(name, table, joined, quiet));
+        }
+        VersionedLookup<R> lookup = (task, key, previous) -> both.apply(
+                derivation.lookup().find(task, key, previous),
+                second.derivation.lookup().find(task, key, previous));
+        return new TableSteps<>(plan, keys, joined, new Derivation<>(stored, lookup), errors, all);
     }
 
-    /** Puts a row of one side together with that of the other. */
+    private <C extends Change<?>, R> void follow(
+            String name, StepOutput<K, C> table, StepOutput<K, Change<R>> joined, VersionedLookup<R> lookup) {
+        table.<Change<R>>then(
+                        name,
+                        errors,
+                        (event, task, out) -> emit(
+                                event,
+                                task,
+                                () -> lookup.find(
+                                        task,
+                                        event.row(),
+                                        new Previous(table, event.present().before())),
+                                () -> lookup.find(task, event.row(), null),
+                                out))
+                .into(joined);
+    }
+
+    /** Joins a row of one side with that of the other. */
     @FunctionalInterface
     private interface Match<S, R> {
         @Nullable
@@ -121,27 +215,28 @@ final class TableSteps<K, V> implements Table<K, V> {
     }
 
     private <S, R> void side(
-            String name, Outlet<K, Change<S>> changed, Outlet<K, Change<R>> joined, Match<S, R> match) {
-        changed.<Change<R>>then(name, errors, (event, task, out) -> {
-                    Change<S> change = event.present();
-                    R before = match.of(change.before(), task, event.row());
-                    R after = match.of(change.after(), task, event.row());
-                    if (before != null || after != null) {
-                        out.accept(event.with(new Change<>(before, after)));
-                    }
-                })
+            String name, StepOutput<K, Change<S>> changed, StepOutput<K, Change<R>> joined, Match<S, R> match) {
+        changed.<Change<R>>then(
+                        name,
+                        errors,
+                        (event, task, out) -> emit(
+                                event,
+                                task,
+                                () -> match.of(event.present().before(), task, event.row()),
+                                () -> match.of(event.present().after(), task, event.row()),
+                                out))
                 .into(joined);
     }
 
     @Override
     public KeyedStream<K, Change<V>> changes() {
-        return new StreamSteps<>(plan, keys, changes, errors, topics);
+        return new StreamSteps<>(plan, keys, changes, errors, lineage);
     }
 
     @Override
     public void to(Topic<K, V> topic) {
         String name = topic.name(plan.application());
-        plan.writes(name, topic.isOwn(), topics);
+        plan.writes(name, topic.isOwn(), lineage);
         changes.atCommit()
                 .then("to " + topic, errors, (event, task, out) -> {
                     K key = event.key();

@@ -1,10 +1,10 @@
 package io.jofka.streams;
 
 import io.jofka.streams.engine.ErrorPolicy;
-import io.jofka.streams.engine.Outlet;
+import io.jofka.streams.engine.Lineage;
 import io.jofka.streams.engine.Plan;
 import io.jofka.streams.engine.State;
-import java.util.Set;
+import io.jofka.streams.engine.StepOutput;
 
 /**
  * What an application does with the records of its topics. Build it once, then give it to {@link Streams}. Not
@@ -22,7 +22,7 @@ public final class Topology {
         plan = new Plan(application);
     }
 
-    /** Begins a stream with the records of a topic. It passes over those without a value. */
+    /** Begins a stream with the records of a topic. It skips those without a value. */
     public <K, V> KeyedStream<K, V> stream(Topic<K, V> topic) {
         return StreamSteps.read(plan, topic, errors);
     }
@@ -33,16 +33,16 @@ public final class Topology {
      */
     public <K, V> Table<K, V> table(Topic<K, V> topic) {
         String name = topic.name(plan.application());
-        Outlet<K, V> records = plan.source(name).read(topic.keys(), topic.values(), topic.time(), true, errors);
-        State<V> state = plan.add(new State<>(name, "table", topic.keys(), topic.values(), Set.of(name)));
-        Outlet<K, Change<V>> changes = records.then(name, errors, (event, task, out) -> {
+        StepOutput<K, V> records = plan.source(name).read(topic.keys(), topic.values(), topic.time(), true, errors);
+        State<V> state = plan.add(new State<>(name, "table", topic.keys(), topic.values(), Lineage.of(name)));
+        StepOutput<K, Change<V>> changes = records.then(name, errors, (event, task, out) -> {
             V before = task.rows(state).get(event.row());
             task.rows(state).put(event.row(), event.value());
             out.accept(event.with(new Change<>(before, event.value())));
         });
         changes.keeping(state);
-        return new TableSteps<>(
-                plan, topic.keys(), changes, (task, key) -> task.rows(state).get(key), errors, Set.of(name));
+        return TableSteps.stored(
+                plan, topic.keys(), changes, (task, key) -> task.rows(state).get(key), errors, Lineage.of(name));
     }
 
     /**

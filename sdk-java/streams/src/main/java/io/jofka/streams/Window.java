@@ -9,7 +9,7 @@ import java.time.Duration;
 /**
  * Which events of a key belong together. A window gives one result, when time has reached its end, unless it is asked for
  * {@link #early} ones. Time is that of the
- * events; where a topic rests, it goes on with the clock. Immutable.
+ * events; where a topic is idle, it continues with the clock. Immutable.
  */
 public final class Window {
     private final WindowRule rule;

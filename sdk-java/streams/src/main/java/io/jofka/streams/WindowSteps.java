@@ -1,18 +1,21 @@
 package io.jofka.streams;
 
+import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.Serde;
 import io.jofka.streams.engine.Event;
+import io.jofka.streams.engine.HeldRecords;
 import io.jofka.streams.engine.Operation;
 import io.jofka.streams.engine.Rows;
 import io.jofka.streams.engine.State;
 import io.jofka.streams.engine.Task;
 import io.jofka.streams.state.Bytes;
 import io.jofka.streams.window.FixedWindows;
+import io.jofka.streams.window.SessionWindows;
 import io.jofka.streams.window.Slice;
 import io.jofka.streams.window.SliceSerde;
 import io.jofka.streams.window.WindowRule;
-import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
@@ -35,13 +38,15 @@ record WindowSteps<K, V>(StreamSteps<K, V> stream, Window window) implements Win
         // slices of other windows would not fit
         String windows = kind + " in windows: " + window.rule();
         State<List<Slice<A>>> state = stream.state(name, windows, stream.keys(), new SliceSerde<>(values));
-        return stream.next(stream.then(state, new Fold<>(stream, window, state, first, both)));
+        state.delay(window.graceMs() + (window.rule() instanceof SessionWindows sessions ? sessions.gapMs() : 0));
+        return stream.then(state, new Fold<>(stream, window, state, values, first, both));
     }
 
     private record Fold<K, V, A>(
             StreamSteps<K, V> stream,
             Window window,
             State<List<Slice<A>>> state,
+            Serde<A> values,
             Function<V, A> first,
             BinaryOperator<A> both)
             implements Operation<K, V, Result<A>> {
@@ -90,19 +95,31 @@ record WindowSteps<K, V>(StreamSteps<K, V> stream, Window window) implements Win
                 return;
             }
             long endMs = timeMs - window.graceMs();
-            K key = stream.keys().fromBytes(ByteBuffer.wrap(row.array()));
             WindowRule rule = window.rule();
-            if (window.earlyMs() > 0 && rule.nextEnd(slices, endMs - 1) != endMs) {
-                for (Slice<A> open : rule.open(slices, endMs, both)) {
-                    out.accept(new Event<>(key, row, result(open, false), timeMs, null));
-                }
+            boolean isFinal = window.earlyMs() == 0 || rule.nextEnd(slices, endMs - 1) == endMs;
+            if (isFinal) {
+                keep(rows, row, rule.left(slices, endMs), endMs, nextEarly(timeMs, timeMs));
+            } else {
                 keep(rows, row, slices, endMs, Rows.NEVER);
-                return;
             }
-            for (Slice<A> ended : rule.ending(slices, endMs, both)) {
-                out.accept(new Event<>(key, row, result(ended, true), timeMs, null));
-            }
-            keep(rows, row, rule.left(slices, endMs), endMs, nextEarly(timeMs, timeMs));
+            task.attempt(HeldRecords.of(task, state, row, null, timeMs, ""), () -> {
+                List<Event<K, Result<A>>> results = new ArrayList<>(1);
+                for (Slice<A> one : isFinal ? rule.ending(slices, endMs, both) : rule.open(slices, endMs, both)) {
+                    String bounds = one.firstMs() + " " + one.lastMs() + " " + isFinal;
+                    ConsumerRecord<byte[], byte[]> origin = HeldRecords.of(
+                            task, state, row, values.toBytes(one.value()), isFinal ? one.lastMs() : timeMs, bounds);
+                    results.add(HeldRecords.event(origin, stream.keys(), result(one, isFinal)));
+                }
+                results.forEach(out);
+            });
+        }
+
+        @Override
+        public void resend(ConsumerRecord<byte[], byte[]> held, Task task, Consumer<Event<K, Result<A>>> out) {
+            A value = HeldRecords.value(held, values);
+            String[] bounds = HeldRecords.detail(held).split(" ", -1);
+            Slice<A> one = new Slice<>(Long.parseLong(bounds[0]), Long.parseLong(bounds[1]), value);
+            out.accept(HeldRecords.event(held, stream.keys(), result(one, Boolean.parseBoolean(bounds[2]))));
         }
 
         private Result<A> result(Slice<A> window, boolean isFinal) {

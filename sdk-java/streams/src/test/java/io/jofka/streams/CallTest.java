@@ -11,9 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.Serde;
-import io.jofka.streams.engine.Outside;
 import io.jofka.streams.engine.Task;
 import io.jofka.streams.engine.Task.TimeSettings;
+import io.jofka.streams.engine.TaskEnvironment;
 import io.jofka.streams.engine.Workers;
 import io.jofka.streams.state.HeapStore;
 import io.jofka.streams.test.TopologyTest;
@@ -123,7 +123,7 @@ class CallTest {
                 Map.of("in", 1),
                 new HeapStore(),
                 new TimeSettings(1000, 1000),
-                new Outside(held, (topic, key) -> null));
+                new TaskEnvironment(held, (topic, key) -> null));
         for (int i = 0; i < 100; i++) {
             String key = i < 3 ? "a" : "b" + i;
             task.add(new ConsumerRecord<>("in", 0, i, 0, bytes(key), bytes(key + i), List.of()));

@@ -139,7 +139,8 @@ class PipelineTest {
                 .count("count")
                 .to(COUNTS);
         TopologyTest.always(topology, test -> {
-            test.send(IN, null, "to be or not to be")
+            test.exactlyOnce(false)
+                    .send(IN, null, "to be or not to be")
                     .send(IN, "k", "that is the question")
                     .send(IN, null, "to do");
             assertThat(test.rows("count"), hasEntry("to", 3L));

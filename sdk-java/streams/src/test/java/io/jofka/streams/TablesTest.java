@@ -11,9 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.Serde;
-import io.jofka.streams.engine.Outside;
 import io.jofka.streams.engine.Task;
 import io.jofka.streams.engine.Task.TimeSettings;
+import io.jofka.streams.engine.TaskEnvironment;
 import io.jofka.streams.engine.TaskFailure;
 import io.jofka.streams.state.HeapStore;
 import io.jofka.streams.state.Row;
@@ -74,7 +74,7 @@ class TablesTest {
                 Map.of("orders", 1, "customers", 1),
                 new HeapStore(),
                 new TimeSettings(1000, 1000),
-                Outside.NONE);
+                TaskEnvironment.NONE);
         task.add(record("orders", 0, 100, "k", "o"));
         task.atEnd("orders", true, 0);
         task.add(record("customers", 0, 200, "k", "1"));
@@ -221,6 +221,7 @@ class TablesTest {
     }
 
     private static Task task(Topology topology, HeapStore store) {
-        return new Task(topology.plan(), 0, 1, Map.of("orders", 1), store, new TimeSettings(1000, 1000), Outside.NONE);
+        return new Task(
+                topology.plan(), 0, 1, Map.of("orders", 1), store, new TimeSettings(1000, 1000), TaskEnvironment.NONE);
     }
 }

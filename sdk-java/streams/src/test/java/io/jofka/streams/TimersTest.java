@@ -7,12 +7,12 @@ import static org.hamcrest.Matchers.lessThan;
 
 import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.Serde;
-import io.jofka.streams.engine.Outside;
 import io.jofka.streams.engine.Task;
 import io.jofka.streams.engine.Task.TimeSettings;
+import io.jofka.streams.engine.TaskEnvironment;
 import io.jofka.streams.state.FileStore;
 import io.jofka.streams.state.HeapStore;
-import io.jofka.streams.state.Room;
+import io.jofka.streams.state.MemoryBudget;
 import io.jofka.streams.test.TopologyTest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -38,18 +38,24 @@ class TimersTest {
     void aLongSessionUsesNoMoreMemoryThanAShortOne() {
         Topology topology = new Topology("app");
         topology.stream(CLICKS).window(Window.session(Duration.ofMinutes(30))).count("visits");
-        Room room = new Room(1 << 20);
-        try (FileStore rows = new FileStore(folder, room)) {
+        MemoryBudget budget = new MemoryBudget(1 << 20);
+        try (FileStore rows = new FileStore(folder, budget)) {
             Task task = new Task(
-                    topology.plan(), 0, 1, Map.of("clicks", 1), rows, new TimeSettings(1000, 60_000), Outside.NONE);
-            long before = room.used();
+                    topology.plan(),
+                    0,
+                    1,
+                    Map.of("clicks", 1),
+                    rows,
+                    new TimeSettings(1000, 60_000),
+                    TaskEnvironment.NONE);
+            long before = budget.used();
             byte[] key = "visitor".getBytes(StandardCharsets.UTF_8);
             for (int i = 0; i < 20_000; i++) {
                 long timeMs = NOON.toEpochMilli() + i;
                 task.add(new ConsumerRecord<>("clicks", 0, i, timeMs, key, key, List.of()));
                 task.run(timeMs, 10);
             }
-            assertThat(room.used() - before, lessThan(1000L));
+            assertThat(budget.used() - before, lessThan(1000L));
         }
     }
 
@@ -96,8 +102,8 @@ class TimersTest {
 
     /** Runs a task with one record and commits. Returns how many records came too late. */
     private static long play(Topology topology, HeapStore rows, String topic, Instant time) {
-        Task task =
-                new Task(topology.plan(), 0, 1, Map.of(topic, 1), rows, new TimeSettings(1000, 60_000), Outside.NONE);
+        Task task = new Task(
+                topology.plan(), 0, 1, Map.of(topic, 1), rows, new TimeSettings(1000, 60_000), TaskEnvironment.NONE);
         task.add(new ConsumerRecord<>(topic, 0, 0, time.toEpochMilli(), new byte[1], new byte[1], List.of()));
         task.run(NOON.toEpochMilli(), 10);
         task.committed(task.prepare(), 1);

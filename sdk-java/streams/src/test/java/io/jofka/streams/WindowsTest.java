@@ -60,7 +60,7 @@ class WindowsTest {
         assertThat(test.values(OUT), empty());
         test.at(noon(60)).send(CLICKS, "a", "3");
         assertThat(test.values(OUT), contains("a 0-60=12"));
-        // input rests, and time goes on
+        // input rests, and time continues
         test.advance(Duration.ofSeconds(62));
         assertThat(test.values(OUT), contains("a 0-60=12", "a 60-120=3"));
         assertThat(test.rows("all"), anEmptyMap());

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Functions that {@link Workers} call for a task. Those for one key follow each other, and what they return goes on in the
+ * Functions that {@link Workers} call for a task. Those for one key follow each other, and what they return continues in the
  * order of the events.
  */
 final class Calls {
@@ -60,22 +60,23 @@ final class Calls {
             for (int left = step.errors().retries(); answer == null; left--) {
                 try {
                     answer = new Answer<>(step.function().apply(event.present()), null);
-                } catch (RuntimeException e) {
+                } catch (RuntimeException | StackOverflowError e) {
                     if (left > 0) {
                         workers.pause(step.errors().pauseMs());
                     } else {
-                        answer = new Answer<>(null, e);
+                        answer = new Answer<>(
+                                null, e instanceof RuntimeException known ? known : new IllegalStateException(e));
                     }
                 }
             }
         }
 
-        void goOn(Task task) {
+        void resume(Task task) {
             Answer<R> given = answer;
             if (given == null) {
                 throw new TaskFailure("The function of a call ended with an error of the program. See its log.", null);
             }
-            task.goOn(cause, () -> step.outlet().pass(event.with(given), task));
+            task.resume(cause, () -> step.output().pass(event.with(given), task));
         }
     }
 
@@ -114,8 +115,8 @@ final class Calls {
         }
     }
 
-    /** Lets the next event go on whose function has returned. Returns whether there was one. */
-    boolean goOn(Task task) {
+    /** Lets the next event continue whose function has returned. Returns whether there was one. */
+    boolean resume(Task task) {
         if (lanes.isEmpty()) {
             return false;
         }
@@ -124,7 +125,7 @@ final class Calls {
             Call<?, ?, ?> first = lane.all.peek();
             if (first != null && first.hasEnded) {
                 lane.all.remove();
-                first.goOn(task);
+                first.resume(task);
                 return true;
             }
         }
@@ -144,7 +145,7 @@ final class Calls {
         return lanes.values().stream().allMatch(lane -> lane.all.isEmpty());
     }
 
-    /** Time of the oldest event that has yet to go on; {@code otherwise} if that is less. */
+    /** Time of the oldest event that has yet to continue; {@code otherwise} if that is less. */
     long time(long otherwise) {
         long least = otherwise;
         for (Lane lane : lanes.values()) {

@@ -14,8 +14,8 @@ public final class Diagram {
     private final Set<Arrow> arrows = new LinkedHashSet<>();
     private final Map<String, Integer> topics = new HashMap<>();
     private final Set<Node<?, ?, ?>> seen = new LinkedHashSet<>();
-    /** Which points the events of an outlet come from. */
-    private final Map<Outlet<?, ?>, Set<Integer>> origins = new HashMap<>();
+    /** Which points the events of an output come from. */
+    private final Map<StepOutput<?, ?>, Set<Integer>> origins = new HashMap<>();
 
     /** What a point stands for. */
     public enum Kind {
@@ -42,13 +42,13 @@ public final class Diagram {
             }
             int topic = topic(name);
             source.number(topic);
-            source.readers().forEach(reader -> follow(reader.outlet(), topic));
+            source.readers().forEach(reader -> follow(reader.output(), topic));
         });
         for (Node<?, ?, ?> node : seen) {
-            for (Outlet<?, ?> table : node.outlet().tables()) {
+            for (StepOutput<?, ?> table : node.output().tables()) {
                 origins.getOrDefault(table, Set.of()).forEach(from -> arrows.add(new Arrow(from, node.number(), true)));
             }
-            node.outlet().globals().forEach(name -> arrows.add(new Arrow(topic(name), node.number(), true)));
+            node.output().globals().forEach(name -> arrows.add(new Arrow(topic(name), node.number(), true)));
         }
     }
 
@@ -61,13 +61,13 @@ public final class Diagram {
         return topics.computeIfAbsent(name, any -> add(new Point(Kind.TOPIC, name, name)));
     }
 
-    private void follow(Outlet<?, ?> outlet, int from) {
-        origins.computeIfAbsent(outlet, any -> new HashSet<>()).add(from);
-        for (Step<?, ?> step : outlet.steps()) {
+    private void follow(StepOutput<?, ?> output, int from) {
+        origins.computeIfAbsent(output, any -> new HashSet<>()).add(from);
+        for (Step<?, ?> step : output.steps()) {
             if (step instanceof Node<?, ?, ?> node) {
                 boolean isNew = seen.add(node);
                 if (isNew) {
-                    State<?> state = node.outlet().state();
+                    State<?> state = node.output().state();
                     node.number(add(
                             state == null
                                     ? new Point(Kind.STEP, node.name(), node.name())
@@ -75,14 +75,14 @@ public final class Diagram {
                 }
                 arrows.add(new Arrow(from, node.number(), false));
                 if (isNew) {
-                    String written = node.outlet().topic();
+                    String written = node.output().topic();
                     if (written != null) {
                         arrows.add(new Arrow(node.number(), topic(written), false));
                     }
-                    follow(node.outlet(), node.number());
+                    follow(node.output(), node.number());
                 }
             } else {
-                follow(step.outlet(), from);
+                follow(step.output(), from);
             }
         }
     }

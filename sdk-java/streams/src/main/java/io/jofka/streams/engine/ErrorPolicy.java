@@ -3,11 +3,11 @@ package io.jofka.streams.engine;
 /**
  * What becomes of a record that a step cannot handle.
  *
- * @param aMinute with more errors within a minute, the application stops
+ * @param maxPerMinute with more errors within a minute, the application stops
  * @param retries how often the step is tried again before that
  * @param pauseMs how long to wait before each time
  */
-public record ErrorPolicy(Action action, int aMinute, int retries, long pauseMs) {
+public record ErrorPolicy(Action action, int maxPerMinute, int retries, long pauseMs) {
     /** What to do with the record. */
     public enum Action {
         DEAD_LETTER,
@@ -19,6 +19,6 @@ public record ErrorPolicy(Action action, int aMinute, int retries, long pauseMs)
 
     /** Returns the policy for a step that was tried often enough. */
     ErrorPolicy withoutRetries() {
-        return new ErrorPolicy(action, aMinute, 0, 0);
+        return new ErrorPolicy(action, maxPerMinute, 0, 0);
     }
 }

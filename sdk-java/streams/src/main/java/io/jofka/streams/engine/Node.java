@@ -1,5 +1,6 @@
 package io.jofka.streams.engine;
 
+import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.streams.state.Bytes;
@@ -10,11 +11,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A step with its operation. Passes on what comes out of it, and handles its errors. */
-final class Node<K, V, R> implements Step<K, V>, Sleeper {
+final class Node<K, V, R> implements Step<K, V>, TimerCallback {
     private final String name;
     private final ErrorPolicy errors;
     private final Operation<K, V, R> operation;
-    private final Outlet<K, R> outlet = new Outlet<>();
+    private final StepOutput<K, R> output = new StepOutput<>();
     private int number;
 
     Node(String name, ErrorPolicy errors, Operation<K, V, R> operation) {
@@ -45,7 +46,7 @@ final class Node<K, V, R> implements Step<K, V>, Sleeper {
             others = null;
         }
 
-        void pass(Outlet<K, R> to, int number, Task task) {
+        void pass(StepOutput<K, R> to, int number, Task task) {
             Event<K, R> one = first;
             List<Event<K, R>> more = others;
             if (one == null) {
@@ -75,63 +76,82 @@ final class Node<K, V, R> implements Step<K, V>, Sleeper {
     }
 
     @Override
-    public Outlet<K, R> outlet() {
-        return outlet;
+    public StepOutput<K, R> output() {
+        return output;
     }
 
     @Override
     public void accept(Event<K, V> event, Task task) {
         task.counts().in(number);
+        task.enter(this);
         Result<K, R> out = new Result<>();
         try {
             operation.apply(event, task, out);
-        } catch (RuntimeException e) {
-            if (!again(event, e, out, task, () -> operation.apply(event, task, out))) {
+        } catch (RuntimeException | StackOverflowError e) {
+            if (!retry(event.origin(), e, task, () -> {
+                out.clear();
+                operation.apply(event, task, out);
+            })) {
                 return;
             }
         }
-        out.pass(outlet, number, task);
+        out.pass(output, number, task);
     }
 
     @Override
     public void wake(Bytes row, long timeMs, Task task) {
-        Result<K, R> out = new Result<>();
-        try {
-            operation.wake(row, timeMs, task, out);
-        } catch (RuntimeException e) {
-            if (!again(null, e, out, task, () -> operation.wake(row, timeMs, task, out))) {
-                return;
-            }
-        }
-        out.pass(outlet, number, task);
+        run(null, task, out -> operation.wake(row, timeMs, task, out));
     }
 
-    /** Tries the operation again as often as the policy says. Returns whether it succeeded. */
-    private boolean again(
-            @Nullable Event<K, V> event, RuntimeException first, Result<K, R> out, Task task, Runnable attempt) {
-        RuntimeException why = first;
-        for (int i = 0; i < errors.retries(); i++) {
-            throwIfOfTask(why);
-            task.pause(errors.pauseMs());
+    @Override
+    public void resend(ConsumerRecord<byte[], byte[]> held, Task task) {
+        run(held, task, out -> operation.resend(held, task, out));
+    }
+
+    private void run(@Nullable ConsumerRecord<byte[], byte[]> origin, Task task, Consumer<Result<K, R>> work) {
+        task.enter(this);
+        Result<K, R> out = new Result<>();
+        if (attempt(origin, task, () -> {
             out.clear();
+            work.accept(out);
+        })) {
+            out.pass(output, number, task);
+        }
+    }
+
+    /** Runs the work under the error policy of this step. Returns whether it succeeded. */
+    boolean attempt(@Nullable ConsumerRecord<byte[], byte[]> origin, Task task, Runnable work) {
+        try {
+            work.run();
+            return true;
+        } catch (RuntimeException | StackOverflowError e) {
+            return retry(origin, e, task, work);
+        }
+    }
+
+    private boolean retry(@Nullable ConsumerRecord<byte[], byte[]> origin, Throwable first, Task task, Runnable work) {
+        Throwable why = first;
+        for (int i = 0; i < errors.retries(); i++) {
+            throwIfFatal(why);
+            task.pause(errors.pauseMs());
             try {
-                attempt.run();
+                work.run();
                 return true;
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | StackOverflowError e) {
                 why = e;
             }
         }
-        throwIfOfTask(why);
+        throwIfFatal(why);
         task.counts().failed(number);
-        task.errors().failed(name, errors, event == null ? null : event.origin(), why);
+        task.errors().failed(name, errors, origin, why);
         return false;
     }
 
-    /** Errors of the cluster and of the whole task are none of a record. */
-    private static void throwIfOfTask(RuntimeException why) {
+    /** Errors of the cluster and of the whole task are not caused by a record. */
+    static void throwIfFatal(Throwable why) {
         boolean isOfCluster = why instanceof JofkaException && !(why instanceof DataException);
         if (isOfCluster || why instanceof TaskFailure || why instanceof StoreFullException) {
-            throw why;
+            throw (RuntimeException) why;
         }
     }
 }

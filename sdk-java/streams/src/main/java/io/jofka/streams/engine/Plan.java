@@ -15,20 +15,20 @@ public final class Plan {
     private final String application;
     private final Map<String, Source> sources = new LinkedHashMap<>();
     private final Map<String, State<?>> states = new LinkedHashMap<>();
-    private final Map<String, Set<String>> own = new LinkedHashMap<>();
+    private final Map<String, Lineage> own = new LinkedHashMap<>();
     private final Set<String> written = new LinkedHashSet<>();
-    private final List<Meeting> meetings = new ArrayList<>();
+    private final List<Copartitioning> copartitionings = new ArrayList<>();
     private final Set<String> dropped = new LinkedHashSet<>();
     private final Set<String> globals = new LinkedHashSet<>();
     /** Several members may run the same topology. */
-    private volatile Map<String, Long> aheadMs = Map.of();
+    private volatile Map<String, TopicLimits> limits = Map.of();
 
     private int calls;
-    private boolean isPatient;
+    private boolean mayBlock;
     private @Nullable Diagram diagram;
 
     /** Topics whose equal keys have to be in partitions of the same number, and the step that needs it. */
-    public record Meeting(String step, Set<String> topics) {}
+    public record Copartitioning(String step, Set<String> topics) {}
 
     public Plan(String application) {
         if (!application.matches("[A-Za-z0-9._-]{1,100}")) {
@@ -37,7 +37,7 @@ public final class Plan {
         }
         this.application = application;
         sources.put(resentTopic(), new Source(resentTopic()));
-        own.put(resentTopic(), new LinkedHashSet<>());
+        own.put(resentTopic(), Lineage.NONE);
     }
 
     public String application() {
@@ -85,18 +85,21 @@ public final class Plan {
         return states;
     }
 
+    /** Whether a step depends on the passing of time. */
+    public boolean hasTimers() {
+        return states.values().stream().anyMatch(state -> state.callback() != null);
+    }
+
     /** Notes that records of these topics lead to records in another one. */
-    public void writes(String topic, boolean isOwn, Set<String> from) {
+    public void writes(String topic, boolean isOwn, Lineage from) {
         written.add(topic);
         if (isOwn) {
-            Set<String> upstream = own.computeIfAbsent(topic, any -> new LinkedHashSet<>());
-            upstream.addAll(from);
-            upstream.remove(topic);
+            own.merge(topic, from.without(topic), Lineage::and);
         }
     }
 
     /** Topics that the application creates, each with the topics that its records come from. */
-    public Map<String, Set<String>> own() {
+    public Map<String, Lineage> own() {
         return own;
     }
 
@@ -105,16 +108,16 @@ public final class Plan {
         return written;
     }
 
-    /** Notes how far ahead of the clock the time of a record in this topic may be. */
-    public synchronized void takesAhead(String topic, long ms) {
-        Map<String, Long> all = new LinkedHashMap<>(aheadMs);
-        all.put(topic, ms);
-        aheadMs = all;
+    /** Notes which records a topic accepts. */
+    public synchronized void limit(String topic, TopicLimits accepted) {
+        Map<String, TopicLimits> all = new LinkedHashMap<>(limits);
+        all.put(topic, accepted);
+        limits = all;
     }
 
-    /** How far ahead of the clock the time of a record in this topic may be. */
-    long aheadMs(String topic) {
-        return aheadMs.getOrDefault(topic, Long.MAX_VALUE);
+    /** Which records a topic is known to accept. */
+    public TopicLimits limits(String topic) {
+        return limits.getOrDefault(topic, TopicLimits.UNKNOWN);
     }
 
     /** Adds a topic that every member reads whole. */
@@ -128,27 +131,27 @@ public final class Plan {
     }
 
     /** Notes that a step may wait for minutes: for other servers, or before it is tried again. */
-    public void mayWait() {
-        isPatient = true;
+    public void noteBlockingStep() {
+        mayBlock = true;
     }
 
     /** Whether steps may wait for minutes, and a commit with them. */
-    public boolean isPatient() {
-        return isPatient;
+    public boolean mayBlock() {
+        return mayBlock;
     }
 
     /** Returns the number of a new call. */
     public int nextCall() {
-        mayWait();
+        noteBlockingStep();
         return calls++;
     }
 
-    public void meet(String step, Set<String> topics) {
-        meetings.add(new Meeting(step, Set.copyOf(topics)));
+    public void copartition(String step, Set<String> topics) {
+        copartitionings.add(new Copartitioning(step, Set.copyOf(topics)));
     }
 
-    public List<Meeting> meetings() {
-        return meetings;
+    public List<Copartitioning> copartitionings() {
+        return copartitionings;
     }
 
     /** Lets a state that is no longer in the topology be deleted. */

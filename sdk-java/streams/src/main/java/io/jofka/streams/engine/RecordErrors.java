@@ -25,6 +25,7 @@ public final class RecordErrors {
     private int inMinute;
     private long failed;
     private long late;
+    private long lateLoggedMs;
 
     RecordErrors(Plan plan, Consumer<ProducerRecord<byte[], byte[]>> outputs) {
         this.application = plan.application();
@@ -37,8 +38,7 @@ public final class RecordErrors {
     }
 
     /** Handles an error as the policy of its step says. */
-    void failed(
-            String step, ErrorPolicy policy, @Nullable ConsumerRecord<byte[], byte[]> record, RuntimeException why) {
+    void failed(String step, ErrorPolicy policy, @Nullable ConsumerRecord<byte[], byte[]> record, Throwable why) {
         String what = "Step '" + step + "' failed" + (record == null ? "" : " for " + place(record)) + ": " + text(why);
         if (policy.action() == ErrorPolicy.Action.STOP) {
             throw new TaskFailure(what, why);
@@ -48,9 +48,10 @@ public final class RecordErrors {
             minuteBeganMs = nowMs;
             inMinute = 0;
         }
-        if (++inMinute > policy.aMinute()) {
+        if (++inMinute > policy.maxPerMinute()) {
             throw new TaskFailure(
-                    application + " stops after " + policy.aMinute() + " errors within a minute. The last one: " + what,
+                    application + " stops after " + policy.maxPerMinute() + " errors within a minute. The last one: "
+                            + what,
                     why);
         }
         LOG.log(inMinute == 1 ? Level.WARNING : Level.DEBUG, what);
@@ -62,18 +63,34 @@ public final class RecordErrors {
     /** Handles a record whose result is already final. It never stops the application. */
     public void late(String step, ErrorPolicy policy, Event<?, ?> event, long timeMs) {
         late++;
+        String text = "The record is dated " + Instant.ofEpochMilli(event.timeMs()) + ", and results are final up to "
+                + Instant.ofEpochMilli(timeMs) + ".";
+        if (late == 1 || nowMs - lateLoggedMs >= MINUTE_MS) {
+            lateLoggedMs = nowMs;
+            LOG.log(
+                    Level.WARNING,
+                    "Step ''{0}'' drops a late record ({1} so far). {2} Allow more with grace or StreamsConfig.idle.",
+                    step,
+                    late,
+                    text);
+        }
         if (policy.action() == ErrorPolicy.Action.DEAD_LETTER) {
-            String text = "The record is of " + Instant.ofEpochMilli(event.timeMs()) + ", and results are final up to "
-                    + Instant.ofEpochMilli(timeMs) + ".";
             deadLetter(step, "late", text, event.origin());
         }
+    }
+
+    /** Reports input that the task will never read. */
+    public void skipped(String input, String text) {
+        failed++;
+        LOG.log(Level.WARNING, "{0}: {1}", application, text);
+        deadLetter("read " + input, "skipped", text, null);
     }
 
     private void deadLetter(String step, String kind, String text, @Nullable ConsumerRecord<byte[], byte[]> record) {
         List<Header> headers = new ArrayList<>();
         if (record != null) {
             headers.addAll(record.headers());
-            headers.removeIf(OwnTopic::isInternal);
+            headers.removeIf(RepartitionTopic::isInternal);
             headers.add(Header.of("jofka-topic", record.topic()));
             headers.add(Header.of("jofka-partition", Integer.toString(record.partition())));
             headers.add(Header.of("jofka-offset", Long.toString(record.offset())));
@@ -98,7 +115,8 @@ public final class RecordErrors {
             throw new IllegalArgumentException("The record does not say which topic it comes from.");
         }
         List<Header> headers = new ArrayList<>(resent.headers());
-        headers.removeIf(header -> header.name().startsWith("jofka-"));
+        headers.removeIf(
+                header -> header.name().startsWith("jofka-") && !header.name().equals(HeldRecords.DETAIL));
         return new ConsumerRecord<>(
                 topic,
                 (int) number(resent, "jofka-partition", resent.partition()),
@@ -115,10 +133,12 @@ public final class RecordErrors {
     }
 
     private static String place(ConsumerRecord<?, ?> record) {
-        return "offset " + record.offset() + " of " + record.topicPartition();
+        return HeldRecords.state(record)
+                .map(state -> "an event of '" + state + "'")
+                .orElseGet(() -> "offset " + record.offset() + " of " + record.topicPartition());
     }
 
-    private static String text(RuntimeException why) {
+    private static String text(Throwable why) {
         String message = why.getMessage();
         String text = message == null || !(why instanceof IllegalArgumentException) ? why.toString() : message;
         return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT) + "...";

@@ -74,12 +74,14 @@ public final class Rows<V> {
         return state;
     }
 
-    void elapse(long toMs) {
-        timers.elapse(toMs);
+    void advanceTime(long toMs) {
+        timers.advanceTime(toMs);
     }
 
-    boolean isDue() {
-        return timers.isDue();
+    /** The watermark for the following steps: no result that is still to come is dated before it. */
+    long outputTimeMs() {
+        long completeMs = timers.completeMs();
+        return completeMs < RecordQueue.UNKNOWN + state.delayMs() ? RecordQueue.UNKNOWN : completeMs - state.delayMs();
     }
 
     /** Wakes the step of the next row whose time has come. Returns whether there was a time. */
@@ -88,12 +90,12 @@ public final class Rows<V> {
         if (timer == null) {
             return false;
         }
-        Sleeper sleeper = state.sleeper();
+        TimerCallback callback = state.callback();
         Entry<V> entry = entry(timer.row());
-        if (!timers.follow(timer, entry.wakeAt) && sleeper != null && entry.wakeAt == timer.atMs()) {
+        if (!timers.follow(timer, entry.wakeAt) && callback != null && entry.wakeAt == timer.atMs()) {
             // the step may ask for the same time again
             entry.wakeAt = NEVER;
-            sleeper.wake(timer.row(), timer.atMs(), task);
+            callback.wake(timer.row(), timer.atMs(), task);
         }
         return true;
     }
@@ -130,13 +132,22 @@ public final class Rows<V> {
 
     private Entry<V> load(Bytes key) {
         Entry<V> entry = new Entry<>(state.prefix().plus(key.array()));
-        byte[] bytes = store.get(entry.row);
+        byte[] bytes;
+        try {
+            bytes = store.get(entry.row);
+        } catch (RuntimeException e) {
+            // not an error of the record that is being processed
+            throw new TaskFailure(
+                    "The local files of state '" + state.name() + "' cannot be read. Delete them, and start again: "
+                            + e.getMessage(),
+                    e);
+        }
         if (bytes != null) {
             readBytes += bytes.length;
             usedBytes += bytes.length;
             ByteBuffer buffer = ByteBuffer.wrap(bytes);
             entry.isStored = true;
-            entry.wakeAt = state.sleeper() == null ? NEVER : buffer.getLong();
+            entry.wakeAt = state.callback() == null ? NEVER : buffer.getLong();
             entry.value = read(buffer.slice());
         }
         used.put(key, entry);
@@ -158,13 +169,13 @@ public final class Rows<V> {
     void restoreTime() {
         byte[] stored = store.get(timeRow());
         if (stored != null) {
-            timers.elapse(ByteBuffer.wrap(stored).getLong());
+            timers.advanceTime(ByteBuffer.wrap(stored).getLong());
         }
     }
 
     /** Adds the timers of the stored rows. */
     void restore(Bytes key, byte[] value) {
-        if (state.sleeper() != null && key.startsWith(state.prefix())) {
+        if (state.callback() != null && key.startsWith(state.prefix())) {
             long wakeAt = ByteBuffer.wrap(value).getLong();
             if (wakeAt != NEVER) {
                 timers.add(wakeAt, key.from(state.prefix().length()));
@@ -178,7 +189,7 @@ public final class Rows<V> {
         store.forEach((row, value) -> {
             if (row.startsWith(state.prefix())) {
                 ByteBuffer bytes = ByteBuffer.wrap(value);
-                if (state.sleeper() != null) {
+                if (state.callback() != null) {
                     bytes.getLong();
                 }
                 byte[] key = row.from(state.prefix().length()).array();
@@ -201,7 +212,7 @@ public final class Rows<V> {
                 rows.add(new Row(entry.row, bytes));
             }
         }
-        if (state.sleeper() != null) {
+        if (state.callback() != null) {
             byte[] time =
                     ByteBuffer.allocate(Long.BYTES).putLong(timers.timeMs()).array();
             rows.add(new Row(timeRow(), time));
@@ -224,7 +235,7 @@ public final class Rows<V> {
         } catch (RuntimeException e) {
             throw new TaskFailure("The Serde of state '" + state.name() + "' cannot write a row: " + e.getMessage(), e);
         }
-        if (state.sleeper() == null) {
+        if (state.callback() == null) {
             return row;
         }
         return ByteBuffer.allocate(Long.BYTES + row.length)

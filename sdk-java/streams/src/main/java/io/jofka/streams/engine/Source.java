@@ -50,12 +50,12 @@ public final class Source {
      * @param time when an event happened; null for the timestamp of its record
      * @param table whether deletions are read too
      */
-    public <K, V> Outlet<K, V> read(
+    public <K, V> StepOutput<K, V> read(
             Serde<K> keys, Serde<V> values, @Nullable Function<V, Instant> time, boolean table, ErrorPolicy errors) {
         isTable |= table;
-        Reader<K, V> reader = new Reader<>(keys, values, time, table, errors, new Outlet<>());
+        Reader<K, V> reader = new Reader<>(keys, values, time, table, errors, new StepOutput<>());
         readers.add(reader);
-        return reader.outlet();
+        return reader.output();
     }
 
     /** Turns the records of a topic into events. */
@@ -65,7 +65,7 @@ public final class Source {
             @Nullable Function<V, Instant> time,
             boolean isTable,
             ErrorPolicy errors,
-            Outlet<K, V> outlet) {
+            StepOutput<K, V> output) {
         /** Returns null if there is nothing to pass on. */
         @Nullable
         Event<K, V> event(ConsumerRecord<byte[], byte[]> record, long nowMs, Task task) {
@@ -86,7 +86,7 @@ public final class Source {
                         read,
                         timeMs,
                         record);
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | StackOverflowError e) {
                 task.errors().failed("read " + record.topic(), errors, record, e);
                 return null;
             }
@@ -94,7 +94,7 @@ public final class Source {
 
         /** Lets the event go through the steps. */
         void pass(Event<K, V> event, Task task) {
-            outlet.pass(event, task);
+            output.pass(event, task);
         }
     }
 

@@ -3,7 +3,6 @@ package io.jofka.streams.engine;
 import io.jofka.sdk.Serde;
 import io.jofka.streams.state.Bytes;
 import java.nio.charset.StandardCharsets;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,16 +17,17 @@ public final class State<V> {
     private final String kind;
     private final Serde<V> rows;
     private final Serde<?> keys;
-    private final Set<String> topics;
+    private final Lineage lineage;
     private final Bytes prefix;
-    private @Nullable Sleeper sleeper;
+    private @Nullable TimerCallback callback;
+    private long delayMs;
 
     /**
      * @param kind the operation; a state of another kind cannot continue with these rows
      * @param keys how the rows' keys are written
-     * @param topics what its events come from, which decides about its time
+     * @param lineage where its events come from, which determines its time
      */
-    public State(String name, String kind, Serde<?> keys, Serde<V> rows, Set<String> topics) {
+    public State(String name, String kind, Serde<?> keys, Serde<V> rows, Lineage lineage) {
         byte[] text = name.getBytes(StandardCharsets.UTF_8);
         if (text.length == 0 || text.length > MAX_NAME || !name.matches("[A-Za-z0-9._-]+")) {
             throw new IllegalArgumentException("The name of a state has 1 to " + MAX_NAME
@@ -37,7 +37,7 @@ public final class State<V> {
         this.kind = kind;
         this.keys = keys;
         this.rows = rows;
-        this.topics = Set.copyOf(topics);
+        this.lineage = lineage;
         this.prefix = prefix(text);
     }
 
@@ -66,21 +66,30 @@ public final class State<V> {
         return rows;
     }
 
-    Set<String> topics() {
-        return topics;
+    Lineage lineage() {
+        return lineage;
+    }
+
+    /** Says that the results of the step may be dated this much before the time at which it emits them. */
+    public void delay(long ms) {
+        delayMs = ms;
+    }
+
+    long delayMs() {
+        return delayMs;
     }
 
     Bytes prefix() {
         return prefix;
     }
 
-    void wakes(Sleeper step) {
-        sleeper = step;
+    void onTimer(TimerCallback step) {
+        callback = step;
     }
 
     /** The step that is woken by rows of this state; null if they have no times. */
     @Nullable
-    Sleeper sleeper() {
-        return sleeper;
+    TimerCallback callback() {
+        return callback;
     }
 }

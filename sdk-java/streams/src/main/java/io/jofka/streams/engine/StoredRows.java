@@ -18,7 +18,7 @@ public final class StoredRows {
     }
 
     private int head() {
-        return state.sleeper() == null ? 0 : Long.BYTES;
+        return state.callback() == null ? 0 : Long.BYTES;
     }
 
     /** Returns the row of a key, null if there is none. */

@@ -6,15 +6,16 @@ import io.jofka.sdk.ProducerRecord;
 import io.jofka.streams.state.Bytes;
 import io.jofka.streams.state.Row;
 import io.jofka.streams.state.RowStore;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,16 +29,14 @@ public final class Task {
     /** The row that names the task's owner. No state has an empty name, so it is the task's own. */
     public static final Bytes OWNER = Bytes.of(new byte[] {0, 'o'});
 
-    private static final long MIN_MARK_MS = 1000;
-    private static final long MAX_MARK_MS = 10_000;
-    /** Between this member and a node. */
-    private static final long CLOCKS_DIFFER_MS = 60_000;
+    /** For {@link #atEnd}. */
+    public static final long NOT_CAUGHT_UP = RecordQueue.UNKNOWN;
 
     private final Plan plan;
     private final int number;
-    private final int tasks;
+
     private final RowStore store;
-    private final Inlets inlets;
+    private final InputPartitions inputs;
     private final RecordErrors errors;
     private final Counts counts;
     private final Map<State<?>, Rows<?>> states = new LinkedHashMap<>();
@@ -46,31 +45,32 @@ public final class Task {
     /** Takes turns with the other one, so that each keeps the size that a commit needs. */
     private Map<Deferral, Event<?, ?>> due = new LinkedHashMap<>();
 
-    private final Map<String, Long> marks = new HashMap<>();
+    private final WatermarkSender watermarks;
     private final StateList stateList;
     private List<ProducerRecord<byte[], byte[]>> outputs = new ArrayList<>();
     private @Nullable Arrival arrival;
-    private final Outside outside;
+    private final TaskEnvironment environment;
     private final Calls calls;
     /** How many records were made from the last record of each path. */
     private final Map<Integer, Made> madeOnPaths = new HashMap<>();
 
     private @Nullable Cause cause;
+    private @Nullable Node<?, ?, ?> step;
     private int made;
     private long nowMs;
-    private long markedMs;
-    private final long markEveryMs;
+
     private long handledBytes;
 
-    /** When a partition that rests goes on with the clock, and how far ahead of it a record may be to move time. */
+    /** When a partition that is idle continues with the clock, and how far ahead of it a record may be to move time. */
     public record TimeSettings(long idleMs, long aheadMs) {}
 
-    private record Deferral(Outlet<?, ?> place, Bytes key) {}
+    private record Deferral(StepOutput<?, ?> place, Bytes key) {}
 
     private record Made(ConsumerRecord<byte[], byte[]> record, int number) {}
 
     /** A record that has moved time and is handled after everything that was due before it. */
-    private record Arrival(Inlet inlet, ConsumerRecord<byte[], byte[]> record, boolean isNews, List<Runnable> events) {}
+    private record Arrival(
+            RecordQueue queue, ConsumerRecord<byte[], byte[]> record, boolean isNew, List<Runnable> events) {}
 
     /**
      * Continues where the rows of the store end.
@@ -86,81 +86,92 @@ public final class Task {
             Map<String, Integer> partitions,
             RowStore store,
             TimeSettings time,
-            Outside outside) {
+            TaskEnvironment environment) {
         this.plan = plan;
         this.number = number;
-        this.tasks = tasks;
-        // each task tells all others, so that many tell each other less often
-        this.markEveryMs = Math.clamp(2L * tasks * tasks, MIN_MARK_MS, MAX_MARK_MS);
+        this.watermarks = new WatermarkSender(plan, number, tasks);
         this.store = store;
-        this.outside = outside;
-        this.calls = new Calls(outside.workers());
+        this.environment = environment;
+        this.calls = new Calls(environment.workers());
         this.errors = new RecordErrors(plan, output -> outputs.add(output));
         this.counts = new Counts(plan.diagram().points().size());
-        this.inlets = new Inlets(plan, number, tasks, partitions, time);
+        this.inputs = new InputPartitions(plan, number, tasks, partitions, time);
         plan.states().values().forEach(state -> states.put(state, new Rows<>(state, store)));
         this.timed = states.values().stream()
-                .filter(rows -> rows.state().sleeper() != null)
+                .filter(rows -> rows.state().callback() != null)
                 .toList();
         this.stateList = new StateList(plan, store);
         timed.forEach(Rows::restoreTime);
         if (!timed.isEmpty()) {
             store.forEach((key, value) -> timed.forEach(rows -> rows.restore(key, value)));
         }
-        inlets.restore(store);
+        inputs.restore(store);
     }
 
     /** The topics that the task reads, with the offset to continue at; -1 for the earliest one. */
     public Map<String, Long> positions() {
-        return inlets.positions();
+        return inputs.positions();
     }
 
     /** Adds a record. Records of a topic come in their order. */
     public void add(ConsumerRecord<byte[], byte[]> record) {
-        inlets.of(record.topic()).add(record);
+        inputs.of(record.topic()).add(record);
     }
 
     /** About how much memory the records of a topic use that wait here. */
     public long waitingBytes(String topic) {
-        return inlets.of(topic).waitingBytes();
+        return inputs.of(topic).waitingBytes();
     }
 
-    /** Says whether all records that the topic has were added, and if so, since when it has had no more. */
-    public void atEnd(String topic, boolean isRead, long sinceMs) {
-        inlets.of(topic).atEnd(isRead, sinceMs);
+    /**
+     * Says how far a topic has been read.
+     *
+     * @param isRead whether all records that can be read now were added
+     * @param caughtUpMs when the partition last had no others, not even in open transactions; or {@link #NOT_CAUGHT_UP}
+     */
+    public void atEnd(String topic, boolean isRead, long caughtUpMs) {
+        inputs.of(topic).atEnd(isRead, caughtUpMs);
+    }
+
+    /** Says when the last record of a topic arrived, or reading began. The topic is not idle for a while after that. */
+    public void received(String topic, long clockMs) {
+        inputs.of(topic).received(clockMs);
+    }
+
+    /** Continues at another offset, after all records that were added, because those in between no longer exist. */
+    public void skipTo(String topic, long offset) {
+        if (inputs.of(topic).isEmpty() && arrival == null) {
+            inputs.of(topic).skipTo(offset);
+        }
     }
 
     /** Whether all tables have been read to their end. */
     public boolean isLoaded() {
-        return inlets.isLoaded();
+        return inputs.isLoaded();
     }
 
     /** Handles up to {@code most} records and rows whose time has come. Returns how many there were. */
     public int run(long clockMs, int most) {
         nowMs = clockMs;
         errors.now(clockMs);
-        elapse();
+        advanceTime();
         int done = 0;
         while (done < most && handleNext()) {
             done++;
         }
-        markIfDue();
+        sendWatermarksIfDue();
         return done;
     }
 
-    /** What belongs to a time comes before its mark: rows that are due, and events that wait for the commit. */
-    private void markIfDue() {
-        if (!timed.isEmpty()
-                && deferred.isEmpty()
-                && nowMs - markedMs >= markEveryMs
-                && timed.stream().noneMatch(Rows::isDue)) {
-            markedMs = nowMs;
-            mark();
+    /** Events that wait for the commit must precede the watermark. */
+    private void sendWatermarksIfDue() {
+        if (!timed.isEmpty() && deferred.isEmpty()) {
+            watermarks.send(nowMs, this::time, outputs);
         }
     }
 
     private boolean handleNext() {
-        if (wakeNext() || calls.goOn(this)) {
+        if (wakeNext() || calls.resume(this)) {
             return true;
         }
         if (calls.isFull()) {
@@ -173,41 +184,47 @@ public final class Task {
             made = 0;
             next.events().forEach(Runnable::run);
             cause = null;
-            next.inlet().passed(next.record(), next.isNews());
+            next.queue().passed(next.record(), next.isNew());
             return true;
         }
-        Inlet inlet = inlets.next();
-        if (inlet == null) {
+        RecordQueue queue = inputs.next();
+        if (queue == null) {
             return false;
         }
-        arrival = arrival(inlet, inlet.take());
-        elapse();
+        arrival = arrival(queue, queue.take());
+        advanceTime();
         return true;
     }
 
+    /** Later steps come first, so that no result reaches a step that has a timer due. Their time waits for the earlier steps. */
     private boolean wakeNext() {
-        for (int i = 0; i < timed.size(); i++) {
+        for (int i = timed.size() - 1; i >= 0; i--) {
             if (timed.get(i).wakeNext(this)) {
+                advanceTime();
                 return true;
             }
         }
         return false;
     }
 
-    private void elapse() {
+    private void advanceTime() {
         for (int i = 0; i < timed.size(); i++) {
             Rows<?> rows = timed.get(i);
-            rows.elapse(time(rows.state().topics()));
+            rows.advanceTime(time(rows.state().lineage()));
         }
     }
 
-    /** The time of these topics; events that wait for a function hold it back. */
-    private long time(Set<String> topics) {
-        return calls.time(inlets.time(topics, nowMs));
+    /** The watermark of a stream. Events that are still in a call or in an earlier step hold it back. */
+    private long time(Lineage lineage) {
+        long least = calls.time(inputs.time(lineage.topics(), nowMs));
+        for (int i = 0; i < lineage.timedStates().size(); i++) {
+            least = Math.min(least, rows(lineage.timedStates().get(i)).outputTimeMs());
+        }
+        return least;
     }
 
-    /** Lets an event go on whose function has returned. */
-    void goOn(@Nullable Cause after, Runnable work) {
+    /** Lets an event continue whose function has returned. */
+    void resume(@Nullable Cause after, Runnable work) {
         cause = after;
         if (after == null) {
             work.run();
@@ -220,75 +237,90 @@ public final class Task {
         cause = null;
     }
 
-    private Arrival arrival(Inlet inlet, ConsumerRecord<byte[], byte[]> record) {
+    private Arrival arrival(RecordQueue queue, ConsumerRecord<byte[], byte[]> record) {
         List<Runnable> events = new ArrayList<>(1);
-        boolean isNews = inlet.isNews(record);
-        if (isNews) {
-            handledBytes += Inlet.size(record);
-            if (inlet.source().topic().equals(plan.resentTopic())) {
-                readAgain(inlet, record, events);
+        boolean isNew = queue.isNew(record);
+        if (isNew) {
+            handledBytes += RecordQueue.size(record);
+            if (queue.source().topic().equals(plan.resentTopic())) {
+                readAgain(queue, record, events);
             } else {
-                read(inlet.source(), inlet, record, events);
+                read(queue.source(), queue, record, events);
             }
         }
-        return new Arrival(inlet, record, isNews, events);
+        return new Arrival(queue, record, isNew, events);
     }
 
     /** Reads a record that could not be handled before, as if it came from its topic again. */
-    private void readAgain(Inlet inlet, ConsumerRecord<byte[], byte[]> record, List<Runnable> events) {
+    private void readAgain(RecordQueue queue, ConsumerRecord<byte[], byte[]> record, List<Runnable> events) {
         try {
             ConsumerRecord<byte[], byte[]> original = RecordErrors.original(record);
+            TimerCallback holder = HeldRecords.state(original)
+                    .map(plan.states()::get)
+                    .map(State::callback)
+                    .orElse(null);
+            if (holder != null) {
+                events.add(() -> holder.resend(original, this));
+                return;
+            }
             Source source = plan.sources().get(original.topic());
             if (source == null || source.readers().isEmpty()) {
                 throw new IllegalArgumentException("The application does not read " + original.topic() + ".");
             }
-            read(source, inlet, original, events);
+            read(source, queue, original, events);
         } catch (IllegalArgumentException e) {
             errors.failed("resend", ErrorPolicy.DEFAULT, record, e);
         }
     }
 
-    private void read(Source source, Inlet inlet, ConsumerRecord<byte[], byte[]> record, List<Runnable> events) {
+    private void read(Source source, RecordQueue queue, ConsumerRecord<byte[], byte[]> record, List<Runnable> events) {
         counts.out(source.number(), 1);
         for (Source.Reader<?, ?> reader : source.readers()) {
-            add(reader, inlet, record, events);
+            add(reader, queue, record, events);
         }
     }
 
     private <K, V> void add(
-            Source.Reader<K, V> reader, Inlet inlet, ConsumerRecord<byte[], byte[]> record, List<Runnable> events) {
+            Source.Reader<K, V> reader,
+            RecordQueue queue,
+            ConsumerRecord<byte[], byte[]> record,
+            List<Runnable> events) {
         long failed = errors.failedCount();
         Event<K, V> event = reader.event(record, nowMs, this);
         if (errors.failedCount() > failed) {
-            counts.failed(inlet.source().number());
+            counts.failed(queue.source().number());
         }
         if (event != null) {
-            inlets.reached(inlet, event.timeMs(), nowMs);
+            inputs.reached(queue, event.timeMs(), nowMs);
             events.add(() -> reader.pass(event, this));
         }
     }
 
-    /** Tells the readers of the application's own topics how far this task is. */
-    private void mark() {
-        plan.own().forEach((topic, upstream) -> {
-            long time = upstream.isEmpty() ? Inlet.UNKNOWN : time(upstream);
-            if (time > marks.getOrDefault(topic, Inlet.UNKNOWN)) {
-                marks.put(topic, time);
-                for (int partition = 0; partition < tasks; partition++) {
-                    outputs.add(new ProducerRecord<>(
-                            topic,
-                            partition,
-                            Instant.ofEpochMilli(Math.max(0, time)),
-                            null,
-                            null,
-                            List.of(OwnTopic.mark(number, time))));
-                }
-            }
-        });
-    }
-
     public RecordErrors errors() {
         return errors;
+    }
+
+    int number() {
+        return number;
+    }
+
+    void enter(Node<?, ?, ?> node) {
+        step = node;
+    }
+
+    /** Runs a part of the current step under its error policy, so that the step continues if it fails. Returns whether it succeeded. */
+    public boolean attempt(@Nullable ConsumerRecord<byte[], byte[]> origin, Runnable part) {
+        return Objects.requireNonNull(step).attempt(origin, this, part);
+    }
+
+    /** Returns null if the function fails for a record; for errors that were reported before. */
+    public static <T> @Nullable T orNull(Supplier<@Nullable T> function) {
+        try {
+            return function.get();
+        } catch (RuntimeException | StackOverflowError e) {
+            Node.throwIfFatal(e);
+            return null;
+        }
     }
 
     Calls calls() {
@@ -303,12 +335,12 @@ public final class Task {
 
     /** The newest value of a key in a topic that every member reads whole; null if there is none. */
     public byte @Nullable [] globalRow(String topic, Bytes key) {
-        return outside.globals().find(topic, key);
+        return environment.globals().find(topic, key);
     }
 
     /** Waits before a step is tried again. */
     void pause(long ms) {
-        outside.workers().pause(ms);
+        environment.workers().pause(ms);
     }
 
     public Counts counts() {
@@ -318,7 +350,7 @@ public final class Task {
     /** How many committed rows the states have. The store also has some of the task's own. */
     public int rows() {
         List<Bytes> own = new ArrayList<>(List.of(OWNER, StateList.ROW));
-        plan.sources().keySet().forEach(topic -> own.add(Inlets.row(topic)));
+        plan.sources().keySet().forEach(topic -> own.add(InputPartitions.row(topic)));
         timed.forEach(rows -> own.add(rows.timeRow()));
         own.removeIf(key -> store.get(key) == null);
         return store.size() - own.size();
@@ -328,8 +360,8 @@ public final class Task {
     public OptionalLong eventTime() {
         Set<String> external = new HashSet<>(plan.sources().keySet());
         external.removeAll(plan.own().keySet());
-        long time = inlets.time(external, nowMs);
-        return time == Inlet.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(time);
+        long time = inputs.time(external, nowMs);
+        return time == RecordQueue.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(time);
     }
 
     /** The rows of a state of the topology. */
@@ -344,51 +376,36 @@ public final class Task {
 
     /** Sends a record. The headers of the one that it was made from go along. */
     public void send(String topic, byte @Nullable [] key, byte @Nullable [] value, Event<?, ?> event) {
-        List<Header> headers = headers(event);
+        List<Header> headers = RepartitionTopic.headers(event);
         Cause from = cause;
         if (from != null && plan.own().containsKey(topic)) {
-            Header made = inlets.of(from.record().topic()).from(number, from, this.made++);
-            headers = headers.isEmpty() ? List.of(made) : with(headers, made);
+            Header made = inputs.of(from.record().topic()).from(number, from, this.made++);
+            headers = headers.isEmpty() ? List.of(made) : RepartitionTopic.with(headers, made);
         }
-        outputs.add(new ProducerRecord<>(topic, null, timestamp(topic, event), key, value, headers));
+        output(topic, key, value, event, headers);
     }
 
-    /** The time of an event, or the closest one that the topic takes: events may be dated in any year. */
-    private Instant timestamp(String topic, Event<?, ?> event) {
-        long aheadMs = Math.max(0, plan.aheadMs(topic) - CLOCKS_DIFFER_MS);
-        long latestMs = aheadMs > Long.MAX_VALUE - nowMs ? Long.MAX_VALUE : nowMs + aheadMs;
-        return Instant.ofEpochMilli(Math.clamp(event.timeMs(), 0, latestMs));
+    private void output(
+            String topic, byte @Nullable [] key, byte @Nullable [] value, Event<?, ?> event, List<Header> headers) {
+        TopicLimits limits = plan.limits(topic);
+        ProducerRecord<byte[], byte[]> record =
+                new ProducerRecord<>(topic, null, limits.timestamp(event.timeMs(), nowMs), key, value, headers);
+        limits.check(record);
+        outputs.add(record);
     }
 
-    private static List<Header> headers(Event<?, ?> event) {
-        ConsumerRecord<byte[], byte[]> origin = event.origin();
-        List<Header> headers = origin == null ? List.of() : origin.headers();
-        if (headers.isEmpty() || (headers.size() == 1 && OwnTopic.isInternal(headers.getFirst()))) {
-            return List.of();
-        }
-        List<Header> external = new ArrayList<>(headers);
-        external.removeIf(OwnTopic::isInternal);
-        return external;
+    /** Sends a record to a repartition topic, whose readers do not skip it if it is repeated after a crash. */
+    public void sendRepeatable(String topic, byte[] key, byte[] value, Event<?, ?> event) {
+        output(topic, key, value, event, RepartitionTopic.headers(event));
     }
 
-    private static List<Header> with(List<Header> headers, Header one) {
-        List<Header> more = new ArrayList<>(headers);
-        more.add(one);
-        return more;
-    }
-
-    /** Sends a record to a topic of the application, whose readers do not pass over it if it is repeated after a crash. */
-    public void tell(String topic, byte[] key, byte[] value, Event<?, ?> event) {
-        outputs.add(new ProducerRecord<>(topic, null, timestamp(topic, event), key, value, headers(event)));
-    }
-
-    /** Lets an event come out of an outlet at the next commit, unless that has another one for its key by then. */
-    <K, V> void atCommit(Outlet<K, V> place, Event<K, V> event) {
+    /** Lets an event come out of an output at the next commit, unless that has another one for its key by then. */
+    <K, V> void atCommit(StepOutput<K, V> place, Event<K, V> event) {
         deferred.put(new Deferral(place, event.row()), event);
     }
 
     @SuppressWarnings("unchecked")
-    private <K, V> void pass(Outlet<K, V> place, Event<?, ?> event) {
+    private <K, V> void pass(StepOutput<K, V> place, Event<?, ?> event) {
         place.pass((Event<K, V>) event, this);
     }
 
@@ -416,10 +433,10 @@ public final class Task {
         return !calls.isEmpty();
     }
 
-    /** Lets all events go on whose functions have returned. Returns whether none is left, as a commit needs it. */
+    /** Lets all events continue whose functions have returned. Returns whether none is left, as a commit needs it. */
     public boolean settle() {
-        while (isCalling() && (wakeNext() || calls.goOn(this))) {
-            elapse();
+        while (isCalling() && (wakeNext() || calls.resume(this))) {
+            advanceTime();
         }
         return calls.isEmpty();
     }
@@ -432,11 +449,11 @@ public final class Task {
         if (!events.isEmpty()) {
             events.forEach((later, event) -> pass(later.place(), event));
             events.clear();
-            markIfDue();
+            sendWatermarksIfDue();
         }
         List<Row> changed = new ArrayList<>();
         states.values().forEach(rows -> rows.collect(changed));
-        inlets.collect(changed);
+        inputs.collect(changed);
         if (!changed.isEmpty()) {
             stateList.collect(changed);
         }
@@ -447,7 +464,7 @@ public final class Task {
     public void committed(List<Row> rows, long nextOffset) {
         store.apply(rows, nextOffset);
         states.values().forEach(Rows::committed);
-        inlets.committed();
+        inputs.committed();
         stateList.committed();
         handledBytes = 0;
     }

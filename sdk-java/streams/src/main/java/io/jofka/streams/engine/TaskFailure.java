@@ -2,7 +2,7 @@ package io.jofka.streams.engine;
 
 import org.jspecify.annotations.Nullable;
 
-/** The application cannot go on; the message says why and what to do. */
+/** The application cannot continue; the message says why and what to do. */
 public final class TaskFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -21,7 +21,7 @@ final class Timers {
     private final Map<Bytes, Long> early = new HashMap<>();
 
     private final RowStore store;
-    private long timeMs = Inlet.UNKNOWN;
+    private long timeMs = RecordQueue.UNKNOWN;
 
     /** The store counts the memory. */
     Timers(RowStore store) {
@@ -77,7 +77,7 @@ final class Timers {
     }
 
     /** Time never goes back. */
-    void elapse(long toMs) {
+    void advanceTime(long toMs) {
         timeMs = Math.max(timeMs, toMs);
     }
 
@@ -85,7 +85,13 @@ final class Timers {
         return timeMs;
     }
 
-    boolean isDue() {
+    /** The time up to which all timers have fired. */
+    long completeMs() {
+        Timer first = queue.peek();
+        return first == null || first.atMs() > timeMs ? timeMs : Math.max(first.atMs(), RecordQueue.UNKNOWN + 1) - 1;
+    }
+
+    private boolean isDue() {
         Timer first = queue.peek();
         return first != null && first.atMs() <= timeMs;
     }

@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 public final class Application implements AutoCloseable {
     private static final Logger LOG = System.getLogger("io.jofka.streams");
     private static final Duration TURN = Duration.ofMillis(500);
-    private static final Duration TELL_EVERY = Duration.ofSeconds(2);
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration CHECK_EVERY = Duration.ofSeconds(10);
     private static final Duration TASK_END = Duration.ofSeconds(30);
     /** A record that is given up could not be told from one that was sent, so it is tried for as long as possible. */
     private static final Duration DELIVERY = Duration.ofDays(1);
@@ -42,21 +43,24 @@ public final class Application implements AutoCloseable {
     private static final long MAX_UNSENT_BYTES = 64L << 20;
 
     private final Plan plan;
+    private final TopicSetup setup;
     private final Producer<byte[], byte[]> producer;
     private final Consumer<byte[], byte[]> member;
-    private final Surroundings surroundings;
+    private final MemberContext context;
     private final MemberExchange exchange;
-    private final Copies copies;
+    private final StandbyTasks standbys;
     private final Map<Integer, TaskRunner> tasks = new ConcurrentHashMap<>();
     private final AtomicReference<@Nullable TaskFailure> failure = new AtomicReference<>();
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile boolean isClosing;
-    private long toldNanos = System.nanoTime();
+    private long reportedNanos = System.nanoTime();
+    private long checkedNanos = System.nanoTime();
 
     /** Checks the topics and joins the group. */
     public Application(JofkaClient client, Plan plan, Settings settings) {
         this.plan = plan;
-        TopicSetup.Layout layout = new TopicSetup(client.admin().topics(), plan).prepare();
+        this.setup = new TopicSetup(client.admin().topics(), plan);
+        TopicSetup.Layout layout = setup.prepare();
         this.producer = client.producer(
                 new ProducerConfig()
                         .deliveryTimeout(DELIVERY)
@@ -78,11 +82,11 @@ public final class Application implements AutoCloseable {
         folders.deleteOld();
         Reports reports = new Reports(this::failed);
         GlobalTables globals = new GlobalTables(client, plan.globals(), reports);
-        this.surroundings = new Surroundings(
-                client, producer, plan, layout, settings, new Surroundings.LocalRows(folders, globals), reports);
+        this.context = new MemberContext(
+                client, producer, plan, layout, settings, new MemberContext.LocalRows(folders, globals), reports);
         this.exchange = new MemberExchange(
-                client.admin().streams(), plan, surroundings.reports().watch(), layout.tasks(), name);
-        this.copies = new Copies(surroundings, name, tasks::containsKey);
+                client.admin().streams(), plan, context.reports().watch(), layout.tasks(), name);
+        this.standbys = new StandbyTasks(context, name, tasks::containsKey);
         Thread.ofPlatform().name(plan.application()).start(this::run);
     }
 
@@ -91,18 +95,20 @@ public final class Application implements AutoCloseable {
             LOG.log(Level.ERROR, "{0} stops: {1}", plan.application(), why.getMessage());
         }
         isClosing = true;
-        copies.stop();
+        standbys.stop();
         member.wakeUp();
     }
 
     private void run() {
         try {
-            copies.warmUp();
+            standbys.warmUp();
             member.subscribe(List.of(plan.stateTopic()), new Assignment());
             while (!isClosing) {
                 attempt();
             }
-        } catch (RuntimeException e) {
+        } catch (TaskFailure e) {
+            failed(e);
+        } catch (RuntimeException | Error e) {
             failed(new TaskFailure("The member failed: " + e, e));
         } finally {
             leave();
@@ -113,11 +119,15 @@ public final class Application implements AutoCloseable {
     private void attempt() {
         try {
             member.poll(TURN);
-            if (System.nanoTime() - toldNanos >= TELL_EVERY.toNanos()) {
-                tell();
+            if (System.nanoTime() - reportedNanos >= REPORT_INTERVAL.toNanos()) {
+                reportOffsets();
+            }
+            if (System.nanoTime() - checkedNanos >= CHECK_EVERY.toNanos()) {
+                checkedNanos = System.nanoTime();
+                setup.checkChanges();
             }
         } catch (JofkaException e) {
-            if (!e.isRetriable()) {
+            if (!e.isRetriable() && !e.isOutcomeUnknown()) {
                 throw e;
             }
             LOG.log(Level.INFO, "The group of {0} did not answer: {1}", plan.application(), e.getMessage());
@@ -125,14 +135,14 @@ public final class Application implements AutoCloseable {
     }
 
     /** Tells the group how far the tasks are. */
-    private void tell() {
-        toldNanos = System.nanoTime();
-        Map<TopicPartition, Long> offsets = surroundings.reports().takeOffsets();
+    private void reportOffsets() {
+        reportedNanos = System.nanoTime();
+        Map<TopicPartition, Long> offsets = context.reports().takeOffsets();
         if (!offsets.isEmpty()) {
             try {
                 member.commit(offsets);
             } catch (JofkaException e) {
-                surroundings.reports().notTold(offsets);
+                context.reports().notReported(offsets);
                 LOG.log(Level.DEBUG, "The lag is not up to date: {0}", e.getMessage());
             }
         }
@@ -140,14 +150,14 @@ public final class Application implements AutoCloseable {
 
     private void leave() {
         exchange.close();
-        copies.close();
+        standbys.close();
         try {
             member.close();
         } catch (RuntimeException e) {
-            LOG.log(Level.INFO, "{0} left its group without a word: {1}", plan.application(), e.toString());
+            LOG.log(Level.INFO, "{0} could not leave its group: {1}", plan.application(), e.toString());
         }
         end(Set.copyOf(tasks.keySet()));
-        surroundings.globals().close();
+        context.globals().close();
         producer.close(Duration.ofSeconds(1));
     }
 
@@ -158,9 +168,8 @@ public final class Application implements AutoCloseable {
             // tasks read their state themselves
             member.pause(partitions);
             Map<Integer, TaskRunner> added = numbers(partitions).stream()
-                    .collect(
-                            Collectors.toMap(number -> number, number -> new TaskRunner(surroundings, number, copies)));
-            surroundings.client().metrics().count(Meter.STREAMS_MOVES, added.size());
+                    .collect(Collectors.toMap(number -> number, number -> new TaskRunner(context, number, standbys)));
+            context.client().metrics().count(Meter.STREAMS_MOVES, added.size());
             tasks.putAll(added);
             added.values().forEach(TaskRunner::start);
         }
@@ -169,15 +178,15 @@ public final class Application implements AutoCloseable {
         public void onRevoked(Set<TopicPartition> partitions) {
             Set<Integer> numbers = numbers(partitions);
             end(numbers);
-            tell();
-            surroundings.reports().forget(numbers);
+            reportOffsets();
+            context.reports().forget(numbers);
         }
 
         @Override
         public void onLost(Set<TopicPartition> partitions) {
             Set<Integer> numbers = numbers(partitions);
             end(numbers);
-            surroundings.reports().forget(numbers);
+            context.reports().forget(numbers);
         }
 
         private static Set<Integer> numbers(Set<TopicPartition> partitions) {
@@ -207,9 +216,9 @@ public final class Application implements AutoCloseable {
     public ClusterRows allRows() {
         return new ClusterRows(
                 plan,
-                surroundings.client().admin().streams(),
-                surroundings.reports().watch(),
-                surroundings.layout().tasks());
+                context.client().admin().streams(),
+                context.reports().watch(),
+                context.layout().tasks());
     }
 
     /** Whether all tasks of this member have their rows and tables. */
@@ -235,7 +244,7 @@ public final class Application implements AutoCloseable {
     @Override
     public void close() {
         isClosing = true;
-        copies.stop();
+        standbys.stop();
         member.wakeUp();
         boolean isInterrupted = false;
         while (!hasEnded()) {

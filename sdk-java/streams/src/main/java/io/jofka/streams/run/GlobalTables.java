@@ -78,9 +78,9 @@ final class GlobalTables implements GlobalRows, AutoCloseable {
             }
         } catch (TaskFailure e) {
             reports.failed(e);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             if (!isClosed) {
-                reports.failed(new TaskFailure("The global tables cannot be read: " + e.getMessage(), e));
+                reports.failed(new TaskFailure("The global tables cannot be read: " + e, e));
             }
         }
     }

@@ -46,7 +46,7 @@ final class Reports {
     }
 
     /** The group could not be told. Where nothing follows, the lag would stay wrong. */
-    synchronized void notTold(Map<TopicPartition, Long> taken) {
+    synchronized void notReported(Map<TopicPartition, Long> taken) {
         taken.forEach(offsets::putIfAbsent);
     }
 

@@ -3,7 +3,7 @@ package io.jofka.streams.run;
 import io.jofka.streams.engine.TaskFailure;
 import io.jofka.streams.state.Bytes;
 import io.jofka.streams.state.FileStore;
-import io.jofka.streams.state.Room;
+import io.jofka.streams.state.MemoryBudget;
 import io.jofka.streams.state.Row;
 import io.jofka.streams.state.RowStore;
 import java.io.IOException;
@@ -33,7 +33,7 @@ final class StateFolders {
 
     private final Path application;
     private final Path folder;
-    private final Room room = new Room(Runtime.getRuntime().maxMemory() / 4);
+    private final MemoryBudget budget = new MemoryBudget(Runtime.getRuntime().maxMemory() / 4);
 
     StateFolders(Path dir, String application, String stateId) {
         this.application = dir.resolve(application);
@@ -83,7 +83,7 @@ final class StateFolders {
     private RowStore open(Path own, FolderLock lock) throws IOException {
         try {
             deleteOld(own);
-            return new LockedStore(new FileStore(own, room), lock);
+            return new LockedStore(new FileStore(own, budget), lock);
         } catch (IOException | RuntimeException e) {
             lock.close();
             throw e;

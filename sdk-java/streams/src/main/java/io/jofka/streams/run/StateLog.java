@@ -1,5 +1,7 @@
 package io.jofka.streams.run;
 
+import static io.jofka.streams.engine.TopicLimits.MAX_BATCH_BYTES;
+
 import io.jofka.api.batch.BatchBuilder;
 import io.jofka.api.batch.Compression;
 import io.jofka.api.fault.Fault;
@@ -35,8 +37,6 @@ import java.util.function.BooleanSupplier;
  * before. The first record of an owner is also the last one that it has to read.
  */
 final class StateLog {
-    /** Below what nodes accept as the body of a request. */
-    static final int MAX_BATCH_BYTES = 31 << 20;
 
     /**
      * Producers are known by partition, so the id is the same in all of them. It is far above those that the cluster
@@ -154,8 +154,7 @@ final class StateLog {
                 throw new TaskFailure(
                         "The records of " + topic + "-" + first.partition() + " before offset " + offset
                                 + " were deleted, and this member does not have their rows. Start a member with the files"
-                                + " of the last one, or begin from nothing: stop all members and delete the topics"
-                                + " whose names begin with that of the application.",
+                                + " of the last one, or " + reset(topic.substring(0, topic.lastIndexOf('.'))),
                         null);
             }
         }
@@ -178,5 +177,11 @@ final class StateLog {
         long first = client.admin().topics().append(partition.topic(), partition.partition(), batch.build(0, -1));
         sequence = (sequence + rows.size()) & Integer.MAX_VALUE;
         return first + rows.size();
+    }
+
+    /** The advice for an application that cannot continue. */
+    static String reset(String application) {
+        return "reset it: stop all members and delete the topics whose names begin with '" + application
+                + ".', including the dot.";
     }
 }

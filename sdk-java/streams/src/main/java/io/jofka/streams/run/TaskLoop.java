@@ -1,20 +1,23 @@
 package io.jofka.streams.run;
 
+import io.jofka.api.fault.Fault;
 import io.jofka.sdk.Consumer;
 import io.jofka.sdk.ConsumerConfig;
 import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.Serde;
 import io.jofka.sdk.TopicPartition;
 import io.jofka.sdk.error.JofkaException;
+import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.metrics.ClientMetrics.Meter;
-import io.jofka.streams.engine.Outside;
 import io.jofka.streams.engine.Task;
+import io.jofka.streams.engine.TaskEnvironment;
 import io.jofka.streams.state.Row;
 import io.jofka.streams.state.RowStore;
 import io.jofka.streams.watch.TaskWatch;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,9 +39,12 @@ final class TaskLoop implements AutoCloseable {
 
     private static final long MAX_COMMIT_BYTES = 8L << 20;
     private static final Duration IDLE = Duration.ofMillis(100);
-    private static final long CUT_EVERY_NANOS = Duration.ofSeconds(30).toNanos();
+    /** An idle partition is known to be empty only as of the start of its last fetch. */
+    private static final Duration FETCH_WAIT = Duration.ofMillis(500);
 
-    private final Surroundings surroundings;
+    private static final long PURGE_INTERVAL_NANOS = Duration.ofSeconds(30).toNanos();
+
+    private final MemberContext context;
     private final int number;
     private final RowStore store;
     private final Outbox outbox;
@@ -49,40 +55,40 @@ final class TaskLoop implements AutoCloseable {
     private final List<TopicPartition> partitions = new ArrayList<>();
     private final Set<TopicPartition> paused = new HashSet<>();
     private final Map<TopicPartition, Long> ends = new HashMap<>();
-    /** Since when each partition has been at its end. */
-    private final Map<TopicPartition, Long> resting = new HashMap<>();
-
     private long committedNanos = System.nanoTime();
-    private long cutNanos = System.nanoTime();
+    private long purgedNanos = System.nanoTime();
     /** Whether there may be more to do at once, as in the beginning. */
     private boolean isBusy = true;
 
     private final StepSize stepSize = new StepSize();
 
     /** Continues from rows that are complete. */
-    TaskLoop(Surroundings surroundings, int number, RowStore rows, Outbox outbox) {
-        this.surroundings = surroundings;
+    TaskLoop(MemberContext context, int number, RowStore rows, Outbox outbox) {
+        this.context = context;
         this.number = number;
         this.store = rows;
         this.outbox = outbox;
         this.task = new Task(
-                surroundings.plan(),
+                context.plan(),
                 number,
-                surroundings.layout().tasks(),
-                surroundings.layout().partitions(),
+                context.layout().tasks(),
+                context.layout().partitions(),
                 rows,
-                surroundings.settings().time(),
-                new Outside(workers, surroundings.globals()));
+                context.settings().time(),
+                new TaskEnvironment(workers, context.globals()));
         // in all tasks together, an eighth of the heap may wait for records of other topics
-        long share =
-                Runtime.getRuntime().maxMemory() / 8 / surroundings.layout().tasks();
+        long share = Runtime.getRuntime().maxMemory() / 8 / context.layout().tasks();
         this.bufferBytes = Math.clamp(share, MIN_BUFFER_BYTES, MAX_BUFFER_BYTES);
         long aheadBytes = Math.clamp(share / 8, MIN_AHEAD_BYTES, MAX_AHEAD_BYTES);
         ConsumerConfig config = new ConsumerConfig()
                 .maxRecords(MAX_AT_ONCE)
                 .bufferBytes(aheadBytes)
-                .fetchBytes((int) aheadBytes / 2);
-        this.reader = surroundings.client().consumer(config, Serde.bytes(), Serde.bytes());
+                .fetchBytes((int) aheadBytes / 2)
+                .from(ConsumerConfig.From.NONE);
+        if (context.plan().hasTimers()) {
+            config.fetchWait(FETCH_WAIT);
+        }
+        this.reader = context.client().consumer(config, Serde.bytes(), Serde.bytes());
         task.positions().keySet().forEach(topic -> partitions.add(new TopicPartition(topic, number)));
         try {
             begin();
@@ -98,8 +104,11 @@ final class TaskLoop implements AutoCloseable {
             TopicPartition partition = new TopicPartition(topic, number);
             if (offset >= 0) {
                 reader.seek(partition, offset);
+            } else {
+                reader.seekToBeginning(List.of(partition));
             }
-            surroundings.client().admin().topics().offsets(topic, "latest").offsets().stream()
+            task.received(topic, System.currentTimeMillis());
+            context.client().admin().topics().offsets(topic, "latest").offsets().stream()
                     .filter(end -> end.partition() == number && end.offset() != null)
                     .forEach(end -> ends.put(partition, end.offset()));
         });
@@ -108,18 +117,14 @@ final class TaskLoop implements AutoCloseable {
     /** Handles some records, and commits when it is time. */
     void turn() throws InterruptedException {
         if (!isBusy) {
-            // what is read ahead stays in its batches, which take a fraction of the memory of the records
-            for (ConsumerRecord<byte[], byte[]> record : reader.poll(task.isCalling() ? Duration.ZERO : IDLE)) {
-                task.add(record);
-            }
+            read();
         }
         long nowMs = System.currentTimeMillis();
         for (TopicPartition partition : partitions) {
-            boolean isAtEnd = isAtEnd(partition);
-            if (!isAtEnd) {
-                resting.remove(partition);
-            }
-            task.atEnd(partition.topic(), isAtEnd, isAtEnd ? resting.computeIfAbsent(partition, any -> nowMs) : nowMs);
+            task.atEnd(
+                    partition.topic(),
+                    isAtEnd(partition),
+                    reader.caughtUpAt(partition).map(Instant::toEpochMilli).orElse(Task.NOT_CAUGHT_UP));
             limit(partition);
         }
         int handled = 0;
@@ -138,9 +143,32 @@ final class TaskLoop implements AutoCloseable {
         }
     }
 
+    /** What is read ahead stays in its batches, which take a fraction of the memory of the records. */
+    private void read() {
+        try {
+            List<ConsumerRecord<byte[], byte[]>> records = reader.poll(task.isCalling() ? Duration.ZERO : IDLE);
+            long nowMs = System.currentTimeMillis();
+            for (ConsumerRecord<byte[], byte[]> record : records) {
+                task.add(record);
+                task.received(record.topic(), nowMs);
+            }
+        } catch (ProblemException e) {
+            if (!e.is(Fault.OFFSET_OUT_OF_RANGE)) {
+                throw e;
+            }
+            MissingInput missing = new MissingInput(context.client().admin().topics(), context.plan());
+            for (TopicPartition partition : partitions) {
+                missing.resolve(partition, reader.position(partition), task)
+                        .ifPresent(offset -> reader.seek(partition, offset));
+            }
+            // the partition that has failed is read again, even if its position is valid by now
+            partitions.forEach(partition -> reader.seek(partition, reader.position(partition)));
+        }
+    }
+
     private boolean isCommitDue() {
         return System.nanoTime() - committedNanos
-                        >= surroundings.settings().commitEvery().toNanos()
+                        >= context.settings().commitEvery().toNanos()
                 || task.pendingBytes() >= MAX_COMMIT_BYTES;
     }
 
@@ -201,23 +229,23 @@ final class TaskLoop implements AutoCloseable {
         long applied = outbox.commit(rows);
         if (!rows.isEmpty()) {
             task.committed(rows, Math.max(applied, store.nextOffset()));
-            surroundings.client().metrics().time(Meter.STREAMS_COMMIT, System.nanoTime() - began);
-            surroundings.reports().committed(number, task.positions());
-            cut();
+            context.client().metrics().time(Meter.STREAMS_COMMIT, System.nanoTime() - began);
+            context.reports().committed(number, task.positions());
+            purgeRepartitionTopics();
         }
         committedNanos = System.nanoTime();
     }
 
-    /** Deletes the records of the application's own topics that were read. */
-    private void cut() {
-        if (System.nanoTime() - cutNanos < CUT_EVERY_NANOS) {
+    /** Deletes the records of the repartition topics that were read. */
+    private void purgeRepartitionTopics() {
+        if (System.nanoTime() - purgedNanos < PURGE_INTERVAL_NANOS) {
             return;
         }
-        cutNanos = System.nanoTime();
+        purgedNanos = System.nanoTime();
         try {
             task.positions().forEach((topic, offset) -> {
-                if (offset > 0 && surroundings.plan().own().containsKey(topic)) {
-                    surroundings.client().admin().topics().truncate(topic, number, offset);
+                if (offset > 0 && context.plan().own().containsKey(topic)) {
+                    context.client().admin().topics().truncate(topic, number, offset);
                 }
             });
         } catch (JofkaException e) {

@@ -6,12 +6,14 @@ import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.metrics.ClientMetrics.Meter;
 import io.jofka.streams.engine.TaskFailure;
+import io.jofka.streams.engine.TopicLimits;
 import io.jofka.streams.state.RowStore;
 import io.jofka.streams.state.StoreFullException;
 import io.jofka.streams.watch.TaskWatch;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
@@ -19,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread of a task while it belongs to this member. After an error of the cluster, the task begins again from its
+ * The thread of a task while it belongs to this member. After an error of the cluster, the task restarts from its
  * last commit.
  */
 final class TaskRunner implements Runnable {
@@ -36,9 +38,9 @@ final class TaskRunner implements Runnable {
             Fault.TRANSACTION_ABORTABLE,
             Fault.UNKNOWN_PRODUCER_ID);
 
-    private final Surroundings surroundings;
+    private final MemberContext context;
     private final int number;
-    private final Copies copies;
+    private final StandbyTasks standbys;
     /** Rows that were followed before; null once they are in use. */
     private @Nullable RowStore copy;
 
@@ -46,16 +48,16 @@ final class TaskRunner implements Runnable {
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile boolean isReady;
 
-    TaskRunner(Surroundings surroundings, int number, Copies copies) {
-        this.surroundings = surroundings;
+    TaskRunner(MemberContext context, int number, StandbyTasks standbys) {
+        this.context = context;
         this.number = number;
-        this.copies = copies;
+        this.standbys = standbys;
     }
 
     void start() {
-        copy = copies.take(number);
+        copy = standbys.take(number);
         Thread.ofPlatform()
-                .name(surroundings.plan().application() + "-" + number)
+                .name(context.plan().application() + "-" + number)
                 .daemon()
                 .start(this);
     }
@@ -86,21 +88,21 @@ final class TaskRunner implements Runnable {
                 attempt();
             }
         } catch (TaskFailure e) {
-            surroundings.reports().failed(e);
+            context.reports().failed(e);
         } catch (StoreFullException e) {
-            surroundings.reports().failed(new TaskFailure(String.valueOf(e.getMessage()), e));
-        } catch (RuntimeException e) {
-            surroundings.reports().failed(new TaskFailure("Task " + number + " failed: " + e, e));
+            context.reports().failed(new TaskFailure(String.valueOf(e.getMessage()), e));
+        } catch (RuntimeException | Error e) {
+            context.reports().failed(new TaskFailure("Task " + number + " failed: " + e, e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
             isReady = false;
-            closeCopy();
+            closeStandby();
             ended.countDown();
         }
     }
 
-    private void closeCopy() {
+    private void closeStandby() {
         RowStore unused = copy;
         if (unused != null) {
             unused.close();
@@ -110,44 +112,42 @@ final class TaskRunner implements Runnable {
     private RowStore rows() {
         RowStore followed = copy;
         copy = null;
-        return followed == null ? surroundings.folders().open(number) : followed;
+        return followed == null ? context.folders().open(number) : followed;
     }
 
     /** Local rows, and whatever else was read before, belong to the topic that was there at the start. */
     private void checkStateTopic() {
-        String name = surroundings.plan().stateTopic();
-        if (!surroundings
-                .client()
+        String name = context.plan().stateTopic();
+        if (!context.client()
                 .admin()
                 .topics()
                 .get(name)
                 .id()
                 .toString()
-                .equals(surroundings.layout().stateId())) {
+                .equals(context.layout().stateId())) {
             throw new TaskFailure(name + " was deleted and created again. Start the application again.", null);
         }
     }
 
     private void attempt() throws InterruptedException {
-        TopicPartition partition = new TopicPartition(surroundings.plan().stateTopic(), number);
-        StateLog log = new StateLog(surroundings.client(), partition);
+        TopicPartition partition = new TopicPartition(context.plan().stateTopic(), number);
+        StateLog log = new StateLog(context.client(), partition);
         long began = System.nanoTime();
-        try (TaskWatch watch = surroundings.reports().watch().begin(number);
+        List<TopicLimits> limits = limits();
+        try (TaskWatch watch = context.reports().watch().begin(number);
                 RowStore rows = rows();
-                Outbox outbox = surroundings.settings().isExactlyOnce()
+                Outbox outbox = context.settings().isExactlyOnce()
                         ? new TransactionalOutbox(
-                                surroundings.client(),
-                                partition,
-                                surroundings.plan().isPatient())
-                        : new PlainOutbox(surroundings.producer(), log)) {
+                                context.client(), partition, context.plan().mayBlock())
+                        : new PlainOutbox(context.producer(), log)) {
             watch.restoring(log::restored);
             checkStateTopic();
             boolean isOpen = log.open(rows, this::isStopped);
             if (isOpen) {
-                surroundings.client().metrics().time(Meter.STREAMS_RESTORE, System.nanoTime() - began);
+                context.client().metrics().time(Meter.STREAMS_RESTORE, System.nanoTime() - began);
             }
-            if (isOpen && surroundings.globals().awaitLoaded(this::isStopped)) {
-                try (TaskLoop loop = new TaskLoop(surroundings, number, rows, outbox)) {
+            if (isOpen && context.globals().awaitLoaded(this::isStopped)) {
+                try (TaskLoop loop = new TaskLoop(context, number, rows, outbox)) {
                     watch.running(loop::wakeUp);
                     while (!isStopped()) {
                         loop.turn();
@@ -159,22 +159,36 @@ final class TaskRunner implements Runnable {
             }
         } catch (StoreFullException e) {
             isReady = false;
-            if (!copies.giveWay()) {
+            if (!standbys.releaseMemory()) {
                 throw e;
             }
         } catch (CancellationException interrupted) {
             throw new InterruptedException();
         } catch (JofkaException e) {
             isReady = false;
-            if (!mayPass(e)) {
-                throw new TaskFailure("Task " + number + " cannot go on: " + e.getMessage(), e);
+            if (!isTransient(e) && !learnsLimits(e, limits)) {
+                throw new TaskFailure("Task " + number + " cannot continue: " + e.getMessage(), e);
             }
-            LOG.log(Level.INFO, "Task {0} begins again from its last commit: {1}", number, e.getMessage());
+            LOG.log(Level.INFO, "Task {0} restarts from its last commit: {1}", number, e.getMessage());
             stopped.await(PAUSE_MS, TimeUnit.MILLISECONDS);
         }
     }
 
-    private static boolean mayPass(JofkaException why) {
+    private List<TopicLimits> limits() {
+        return context.plan().written().stream().map(context.plan()::limits).toList();
+    }
+
+    /** Whether the next attempt will find the rejected result itself, and treat it as an error of its record. */
+    private boolean learnsLimits(JofkaException why, List<TopicLimits> before) {
+        if (why instanceof ProblemException problem
+                && (problem.is(Fault.RECORD_TOO_LARGE) || problem.is(Fault.INVALID_RECORD))) {
+            new TopicSetup(context.client().admin().topics(), context.plan()).learnLimits();
+            return !limits().equals(before);
+        }
+        return false;
+    }
+
+    private static boolean isTransient(JofkaException why) {
         return why.isRetriable()
                 || why.isOutcomeUnknown()
                 || (why instanceof ProblemException problem

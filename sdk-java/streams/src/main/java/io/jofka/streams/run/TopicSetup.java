@@ -8,6 +8,7 @@ import io.jofka.sdk.admin.TopicAdmin;
 import io.jofka.sdk.error.ProblemException;
 import io.jofka.streams.engine.Plan;
 import io.jofka.streams.engine.TaskFailure;
+import io.jofka.streams.engine.TopicLimits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -25,9 +26,11 @@ final class TopicSetup {
     private static final int MAX_TASKS = 1000;
 
     private static final String AHEAD = "message.timestamp.after.max.ms";
+    private static final String MAX_BYTES = "max.message.bytes";
+    private static final String DEFAULT_MAX_BYTES = "1048588";
     private static final long DEFAULT_AHEAD_MS = Duration.ofHours(1).toMillis();
     /** As large as a record can be, since the topics that are read may have been given any limit. */
-    private static final Map<String, @Nullable Object> LARGE = Map.of("max.message.bytes", StateLog.MAX_BATCH_BYTES);
+    private static final Map<String, @Nullable Object> LARGE = Map.of(MAX_BYTES, TopicLimits.MAX_BATCH_BYTES);
     /** Local copies of rows rely on the time for which deletions are kept. */
     private static final Map<String, @Nullable Object> STATE = with(
             LARGE,
@@ -56,6 +59,8 @@ final class TopicSetup {
     private @Nullable Topic safest;
 
     private final Map<String, Integer> partitions = new HashMap<>();
+    /** The topics that the application does not own, as they were last seen. */
+    private final Map<String, Topic> seen = new HashMap<>();
 
     /**
      * What a task needs to know.
@@ -96,10 +101,10 @@ final class TopicSetup {
                 topic = topics.update(own, new TopicPatch(tasks, null));
             }
             partitions.put(own, topic.partitions());
-            noteAhead(topic);
+            noteLimits(topic);
         }
         create(plan.errorTopic(), tasks, LARGE);
-        plan.meetings().forEach(this::check);
+        plan.copartitionings().forEach(this::check);
         return new Layout(tasks, state.id().toString(), Map.copyOf(partitions));
     }
 
@@ -115,7 +120,8 @@ final class TopicSetup {
                 missing.add(name);
                 continue;
             }
-            noteAhead(topic.get());
+            noteLimits(topic.get());
+            seen.put(name, topic.get());
             if (plan.sources().containsKey(name)) {
                 partitions.put(name, topic.get().partitions());
                 if (safest == null || topic.get().replicationFactor() > safest.replicationFactor()) {
@@ -132,9 +138,66 @@ final class TopicSetup {
         }
     }
 
-    private void noteAhead(Topic topic) {
-        String own = topic.configs().get(AHEAD);
-        plan.takesAhead(topic.name(), own == null ? DEFAULT_AHEAD_MS : Long.parseLong(own));
+    private void noteLimits(Topic topic) {
+        plan.limit(topic.name(), limits(topic.configs()));
+    }
+
+    private static TopicLimits limits(Map<String, String> configs) {
+        return new TopicLimits(
+                Long.parseLong(configs.getOrDefault(AHEAD, Long.toString(DEFAULT_AHEAD_MS))),
+                Math.min(
+                        TopicLimits.MAX_BATCH_BYTES,
+                        Integer.parseInt(configs.getOrDefault(MAX_BYTES, Integer.toString(Integer.MAX_VALUE)))),
+                configs.getOrDefault("cleanup.policy", "").contains("compact"));
+    }
+
+    /**
+     * After a topic has rejected a result: adds the cluster's defaults to the limits of all outputs. That is not done at
+     * the start, since it needs a right that most applications do without.
+     */
+    void learnLimits() {
+        for (String name : plan.written()) {
+            Map<String, String> configs = new HashMap<>(Map.of(MAX_BYTES, DEFAULT_MAX_BYTES));
+            try {
+                topics.configs(name).forEach(config -> configs.put(config.name(), config.value()));
+            } catch (ProblemException e) {
+                find(name).ifPresent(topic -> configs.putAll(topic.configs()));
+            }
+            plan.limit(name, limits(configs));
+        }
+    }
+
+    /** Throws if a topic that is read has got partitions that no task reads. Notes new limits. */
+    void checkChanges() {
+        for (Topic before : List.copyOf(seen.values())) {
+            Topic now = find(before.name()).orElse(before);
+            boolean isRead =
+                    plan.sources().containsKey(now.name()) || plan.globals().contains(now.name());
+            if (isRead && now.partitions() > before.partitions()) {
+                boolean needsNewState = !plan.states().isEmpty()
+                        && plan.sources().containsKey(now.name())
+                        && now.partitions() > topics.get(plan.stateTopic()).partitions();
+                throw needsNewState
+                        ? keysHaveMoved(now.partitions(), before.partitions())
+                        : new TaskFailure(
+                                "Topic " + now.name() + " now has " + now.partitions() + " partitions instead of "
+                                        + before.partitions()
+                                        + ". Start the application again, so that it reads all of them.",
+                                null);
+            }
+            if (now.changedIndex() != before.changedIndex()) {
+                seen.put(now.name(), now);
+                noteLimits(now);
+            }
+        }
+    }
+
+    private TaskFailure keysHaveMoved(int count, int before) {
+        return new TaskFailure(
+                "A topic of " + plan.application() + " now has " + count
+                        + " partitions, but its state is partitioned for " + before
+                        + ", so keys would not find their rows. Start it under another name, which reads all input again.",
+                null);
     }
 
     private Optional<Topic> find(String name) {
@@ -175,27 +238,23 @@ final class TopicSetup {
     /** Without rows, more partitions mean only more tasks. With rows, keys would lose theirs. */
     private Topic grow(Topic state, int count) {
         if (!plan.states().isEmpty()) {
-            throw new TaskFailure(
-                    "A topic of " + plan.application() + " now has " + count + " partitions, but the rows of its states"
-                            + " lie in " + state.partitions() + ", where the keys would not find them. Start under"
-                            + " another name, which reads everything anew.",
-                    null);
+            throw keysHaveMoved(count, state.partitions());
         }
         return topics.update(state.name(), new TopicPatch(count, null));
     }
 
-    private void check(Plan.Meeting meeting) {
-        Set<Integer> counts = meeting.topics().stream()
+    private void check(Plan.Copartitioning copartitioning) {
+        Set<Integer> counts = copartitioning.topics().stream()
                 .map(topic -> partitions.getOrDefault(topic, 0))
                 .collect(Collectors.toSet());
         if (counts.size() > 1) {
-            String found = new TreeSet<>(meeting.topics())
+            String found = new TreeSet<>(copartitioning.topics())
                     .stream()
                             .map(topic -> topic + " has " + partitions.get(topic) + " partitions")
                             .collect(Collectors.joining(" and "));
             throw new TaskFailure(
-                    found + ": equal keys would not meet in '" + meeting.step()
-                            + "'. Send the one with fewer partitions through a topic of this application: through().",
+                    found + ": equal keys would not meet in '" + copartitioning.step()
+                            + "'. Give them the same number of partitions, or repartition the stream with fewer by through(Topic.own(...)).",
                     null);
         }
     }

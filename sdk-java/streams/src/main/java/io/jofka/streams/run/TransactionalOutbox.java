@@ -28,11 +28,11 @@ final class TransactionalOutbox implements Outbox {
     /** The offset after the last row that was stored, as the producer's thread tells it. */
     private final AtomicLong applied = new AtomicLong();
 
-    /** @param isPatient whether steps may wait for minutes between two commits */
-    TransactionalOutbox(JofkaClient client, TopicPartition state, boolean isPatient) {
+    /** @param mayBlock whether steps may wait for minutes between two commits */
+    TransactionalOutbox(JofkaClient client, TopicPartition state, boolean mayBlock) {
         this.client = client;
         this.state = state;
-        this.transactions = isPatient ? patient() : take(new ProducerConfig());
+        this.transactions = mayBlock ? withLongTimeout() : take(new ProducerConfig());
     }
 
     private Transactions<byte[], byte[]> take(ProducerConfig config) {
@@ -40,7 +40,7 @@ final class TransactionalOutbox implements Outbox {
     }
 
     /** A transaction that timed out would be repeated, and time out again. */
-    private Transactions<byte[], byte[]> patient() {
+    private Transactions<byte[], byte[]> withLongTimeout() {
         try {
             return take(new ProducerConfig().transactionTimeout(LONG));
         } catch (ProblemException e) {

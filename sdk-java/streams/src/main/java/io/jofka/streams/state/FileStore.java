@@ -29,7 +29,7 @@ public final class FileStore implements RowStore, RowIndex.Keys {
     private final Path folder;
     private final long segmentBytes;
     private final TreeMap<Integer, Segment> segments = new TreeMap<>();
-    private final Room room;
+    private final MemoryBudget budget;
     private RowIndex index;
     private Segment last;
     private long nextOffset;
@@ -43,15 +43,15 @@ public final class FileStore implements RowStore, RowIndex.Keys {
     private long loaded = RowIndex.NOWHERE;
 
     /** Opens or creates the files of a task. Nothing else may use the folder. */
-    public FileStore(Path folder, Room room) {
-        this(folder, room, SEGMENT_BYTES);
+    public FileStore(Path folder, MemoryBudget budget) {
+        this(folder, budget, SEGMENT_BYTES);
     }
 
-    FileStore(Path folder, Room room, long segmentBytes) {
+    FileStore(Path folder, MemoryBudget budget, long segmentBytes) {
         this.folder = folder;
-        this.room = room;
+        this.budget = budget;
         this.segmentBytes = segmentBytes;
-        this.index = new RowIndex(this, room);
+        this.index = new RowIndex(this, budget);
         try {
             Files.createDirectories(folder);
             try {
@@ -84,7 +84,7 @@ public final class FileStore implements RowStore, RowIndex.Keys {
                 segments.put(segment.number(), segment);
             }
         }
-        Optional<IndexFile.Content> saved = IndexFile.take(folder, segments.values(), this, room);
+        Optional<IndexFile.Content> saved = IndexFile.take(folder, segments.values(), this, budget);
         if (saved.isPresent()) {
             index.close();
             index = saved.get().index();
@@ -138,7 +138,7 @@ public final class FileStore implements RowStore, RowIndex.Keys {
         segments.clear();
         loaded = RowIndex.NOWHERE;
         index.close();
-        index = new RowIndex(this, room);
+        index = new RowIndex(this, budget);
         nextOffset = 0;
     }
 
@@ -295,7 +295,7 @@ public final class FileStore implements RowStore, RowIndex.Keys {
 
     @Override
     public void forEach(BiConsumer<Bytes, byte[]> each) {
-        for (long place : index.places()) {
+        for (long place : index.lastSeen()) {
             load(place);
             each.accept(loadedKey(), loadedValue());
         }
@@ -310,7 +310,7 @@ public final class FileStore implements RowStore, RowIndex.Keys {
     @Override
     public long scan(long from, int most, Visitor each) {
         long to = RowIndex.after(from, most, index.size());
-        for (long place : index.places(from, to)) {
+        for (long place : index.lastSeen(from, to)) {
             load(place);
             Bytes key = loadedKey();
             each.row(RowIndex.number(key), key, loadedValue());
@@ -331,9 +331,9 @@ public final class FileStore implements RowStore, RowIndex.Keys {
     @Override
     public void use(long bytes) {
         if (bytes > 0) {
-            room.take(bytes, index.size());
+            budget.take(bytes, index.size());
         } else {
-            room.give(-bytes);
+            budget.give(-bytes);
         }
         otherBytes += bytes;
     }
@@ -354,7 +354,7 @@ public final class FileStore implements RowStore, RowIndex.Keys {
             isWhole = false;
             saveIndex();
         }
-        room.give(otherBytes);
+        budget.give(otherBytes);
         otherBytes = 0;
         index.close();
         for (Segment segment : segments.values()) {

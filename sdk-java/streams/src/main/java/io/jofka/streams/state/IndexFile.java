@@ -62,14 +62,14 @@ final class IndexFile implements AutoCloseable {
     }
 
     /** Reads the index of these files and deletes it, since they will change. Returns empty if it does not fit them. */
-    static Optional<Content> take(Path folder, Collection<Segment> segments, RowIndex.Keys keys, Room room)
+    static Optional<Content> take(Path folder, Collection<Segment> segments, RowIndex.Keys keys, MemoryBudget budget)
             throws IOException {
         Path path = folder.resolve(NAME);
         if (!Files.exists(path)) {
             return Optional.empty();
         }
         try (IndexFile file = new IndexFile(FileChannel.open(path, StandardOpenOption.READ))) {
-            return file.read(segments, keys, room);
+            return file.read(segments, keys, budget);
         } catch (IOException unreadable) {
             return Optional.empty();
         } finally {
@@ -77,7 +77,8 @@ final class IndexFile implements AutoCloseable {
         }
     }
 
-    private Optional<Content> read(Collection<Segment> segments, RowIndex.Keys keys, Room room) throws IOException {
+    private Optional<Content> read(Collection<Segment> segments, RowIndex.Keys keys, MemoryBudget budget)
+            throws IOException {
         int length = HEADER + segments.size() * SEGMENT;
         if (channel.size() < length + Long.BYTES) {
             return Optional.empty();
@@ -96,7 +97,7 @@ final class IndexFile implements AutoCloseable {
         if (!isSame) {
             return Optional.empty();
         }
-        RowIndex index = new RowIndex(keys, room, slots);
+        RowIndex index = new RowIndex(keys, budget, slots);
         boolean isWhole = false;
         try {
             index.read(this, size);

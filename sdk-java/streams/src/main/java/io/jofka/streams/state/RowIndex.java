@@ -16,8 +16,8 @@ final class RowIndex {
     private static final int FIRST_SLOTS = 1 << 10;
 
     private final Keys keys;
-    private final Room room;
-    private long[] places;
+    private final MemoryBudget budget;
+    private long[] lastSeen;
     private int[] hashes;
     private int size;
 
@@ -26,16 +26,16 @@ final class RowIndex {
         boolean isAt(long place, Bytes key);
     }
 
-    RowIndex(Keys keys, Room room) {
-        this(keys, room, FIRST_SLOTS);
+    RowIndex(Keys keys, MemoryBudget budget) {
+        this(keys, budget, FIRST_SLOTS);
     }
 
     /** An empty index with this many slots, a power of two. */
-    RowIndex(Keys keys, Room room, int slots) {
+    RowIndex(Keys keys, MemoryBudget budget, int slots) {
         this.keys = keys;
-        this.room = room;
-        room.take(bytes(slots), 0);
-        this.places = new long[slots];
+        this.budget = budget;
+        budget.take(bytes(slots), 0);
+        this.lastSeen = new long[slots];
         this.hashes = new int[slots];
     }
 
@@ -45,17 +45,17 @@ final class RowIndex {
     }
 
     int slots() {
-        return places.length;
+        return lastSeen.length;
     }
 
     void write(IndexFile file) throws IOException {
-        file.write(places);
+        file.write(lastSeen);
         file.write(hashes);
     }
 
     /** Fills an empty index of the same number of slots. */
     void read(IndexFile file, int rows) throws IOException {
-        file.read(places);
+        file.read(lastSeen);
         file.read(hashes);
         size = rows;
     }
@@ -77,55 +77,55 @@ final class RowIndex {
     }
 
     private int slot(Bytes key, int hash) {
-        int mask = places.length - 1;
+        int mask = lastSeen.length - 1;
         int slot = hash & mask;
-        while (places[slot] != NOWHERE && !(hashes[slot] == hash && keys.isAt(places[slot], key))) {
+        while (lastSeen[slot] != NOWHERE && !(hashes[slot] == hash && keys.isAt(lastSeen[slot], key))) {
             slot = (slot + 1) & mask;
         }
         return slot;
     }
 
     long get(Bytes key) {
-        return places[slot(key, hash(key))];
+        return lastSeen[slot(key, hash(key))];
     }
 
     /** Returns where the row was before. */
     long put(Bytes key, long place) {
         int hash = hash(key);
         int slot = slot(key, hash);
-        long before = places[slot];
-        places[slot] = place;
+        long before = lastSeen[slot];
+        lastSeen[slot] = place;
         hashes[slot] = hash;
-        if (before == NOWHERE && ++size > places.length / 3 * 2) {
+        if (before == NOWHERE && ++size > lastSeen.length / 3 * 2) {
             grow();
         }
         return before;
     }
 
     private void grow() {
-        long[] oldPlaces = places;
+        long[] oldPlaces = lastSeen;
         int[] oldHashes = hashes;
-        room.take(bytes(oldPlaces.length * 2), size);
-        places = new long[oldPlaces.length * 2];
+        budget.take(bytes(oldPlaces.length * 2), size);
+        lastSeen = new long[oldPlaces.length * 2];
         hashes = new int[oldPlaces.length * 2];
-        int mask = places.length - 1;
+        int mask = lastSeen.length - 1;
         for (int i = 0; i < oldPlaces.length; i++) {
             if (oldPlaces[i] != NOWHERE) {
                 int slot = oldHashes[i] & mask;
-                while (places[slot] != NOWHERE) {
+                while (lastSeen[slot] != NOWHERE) {
                     slot = (slot + 1) & mask;
                 }
-                places[slot] = oldPlaces[i];
+                lastSeen[slot] = oldPlaces[i];
                 hashes[slot] = oldHashes[i];
             }
         }
-        room.give(bytes(oldPlaces.length));
+        budget.give(bytes(oldPlaces.length));
     }
 
     /** Returns where the row was. */
     long remove(Bytes key) {
         int slot = slot(key, hash(key));
-        long before = places[slot];
+        long before = lastSeen[slot];
         if (before != NOWHERE) {
             size--;
             close(slot);
@@ -135,19 +135,19 @@ final class RowIndex {
 
     /** Moves rows that would no longer be found behind an empty slot. */
     private void close(int emptied) {
-        int mask = places.length - 1;
+        int mask = lastSeen.length - 1;
         int gap = emptied;
         int slot = (gap + 1) & mask;
-        while (places[slot] != NOWHERE) {
+        while (lastSeen[slot] != NOWHERE) {
             int wanted = hashes[slot] & mask;
             if (((slot - wanted) & mask) >= ((slot - gap) & mask)) {
-                places[gap] = places[slot];
+                lastSeen[gap] = lastSeen[slot];
                 hashes[gap] = hashes[slot];
                 gap = slot;
             }
             slot = (slot + 1) & mask;
         }
-        places[gap] = NOWHERE;
+        lastSeen[gap] = NOWHERE;
     }
 
     int size() {
@@ -155,22 +155,22 @@ final class RowIndex {
     }
 
     /** Returns the places of the rows whose numbers are in a range. */
-    long[] places(long from, long to) {
-        return IntStream.range(0, places.length)
-                .filter(slot -> places[slot] != NOWHERE)
+    long[] lastSeen(long from, long to) {
+        return IntStream.range(0, lastSeen.length)
+                .filter(slot -> lastSeen[slot] != NOWHERE)
                 .filter(slot -> {
                     long number = Integer.toUnsignedLong(hashes[slot]);
                     return number >= from && number < to;
                 })
-                .mapToLong(slot -> places[slot])
+                .mapToLong(slot -> lastSeen[slot])
                 .toArray();
     }
 
     /** Returns all places, in the order of the files. */
-    long[] places() {
+    long[] lastSeen() {
         long[] all = new long[size];
         int at = 0;
-        for (long place : places) {
+        for (long place : lastSeen) {
             if (place != NOWHERE) {
                 all[at++] = place;
             }
@@ -180,6 +180,6 @@ final class RowIndex {
     }
 
     void close() {
-        room.give(bytes(places.length));
+        budget.give(bytes(lastSeen.length));
     }
 }

@@ -88,7 +88,7 @@ final class Segment {
         return isSame;
     }
 
-    /** Begins to count anew. */
+    /** Begins to count again. */
     void uncount() {
         rows = 0;
         live = 0;

@@ -3,10 +3,10 @@ package io.jofka.streams.test;
 import io.jofka.api.batch.Partitioner;
 import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.ProducerRecord;
-import io.jofka.streams.engine.Outside;
 import io.jofka.streams.engine.Plan;
 import io.jofka.streams.engine.Task;
 import io.jofka.streams.engine.Task.TimeSettings;
+import io.jofka.streams.engine.TaskEnvironment;
 import io.jofka.streams.state.Bytes;
 import io.jofka.streams.state.HeapStore;
 import io.jofka.streams.state.Row;
@@ -42,6 +42,7 @@ final class SimulatedCluster {
     private final long beganMs = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
     private long nowMs = beganMs;
     private int keyless;
+    private boolean isExactlyOnce = true;
 
     SimulatedCluster(Plan plan, int partitions, @Nullable Random random) {
         this.plan = plan;
@@ -59,6 +60,9 @@ final class SimulatedCluster {
         private Task task;
         private final Map<String, Integer> given = new LinkedHashMap<>();
 
+        /** The records of the open transaction. */
+        private final List<ProducerRecord<byte[], byte[]>> uncommitted = new ArrayList<>();
+
         Member(int number) {
             this.number = number;
             this.task = begin();
@@ -67,17 +71,18 @@ final class SimulatedCluster {
         private Task begin() {
             Map<String, Integer> counts = new HashMap<>();
             plan.sources().keySet().forEach(topic -> counts.put(topic, partitions));
-            Task fresh = new Task(plan, number, partitions, counts, store, TIME, outside());
+            Task fresh = new Task(plan, number, partitions, counts, store, TIME, environment());
             given.clear();
             fresh.positions().forEach((topic, offset) -> given.put(topic, Math.max(0, offset.intValue())));
             return fresh;
         }
 
-        private Outside outside() {
-            return new Outside(new SimulatedWorkers(random), SimulatedCluster.this::globalRow);
+        private TaskEnvironment environment() {
+            return new TaskEnvironment(new SimulatedWorkers(random), SimulatedCluster.this::globalRow);
         }
 
         void crash() {
+            uncommitted.clear();
             task = begin();
         }
 
@@ -90,7 +95,8 @@ final class SimulatedCluster {
                 log.subList(at.getValue(), end).forEach(task::add);
                 isGiven |= end > at.getValue();
                 at.setValue(end);
-                task.atEnd(at.getKey(), end == log.size(), written.getOrDefault(at.getKey() + number, beganMs));
+                task.received(at.getKey(), written.getOrDefault(at.getKey() + number, beganMs));
+                task.atEnd(at.getKey(), end == log.size(), end == log.size() ? nowMs : Task.NOT_CAUGHT_UP);
             }
             boolean isRun = task.run(nowMs, random == null ? ALL : 1 + random.nextInt(4)) > 0;
             boolean isWritten = write();
@@ -99,7 +105,7 @@ final class SimulatedCluster {
 
         private boolean write() {
             List<ProducerRecord<byte[], byte[]>> outputs = task.takeOutputs();
-            outputs.forEach(SimulatedCluster.this::append);
+            outputs.forEach(isExactlyOnce ? uncommitted::add : SimulatedCluster.this::append);
             return !outputs.isEmpty();
         }
 
@@ -110,7 +116,9 @@ final class SimulatedCluster {
                 // the functions return at random moments
             }
             List<Row> rows = task.prepare();
-            boolean isWritten = write() || isCalling;
+            boolean isWritten = write() || isCalling || !uncommitted.isEmpty();
+            uncommitted.forEach(SimulatedCluster.this::append);
+            uncommitted.clear();
             if (!rows.isEmpty()) {
                 task.committed(rows, store.nextOffset() + rows.size());
             }
@@ -121,6 +129,11 @@ final class SimulatedCluster {
     /** A random part of what there is; all of it without random numbers. */
     private int some(int available) {
         return random == null || available == 0 ? available : random.nextInt(available + 1);
+    }
+
+    void exactlyOnce(boolean isOn) {
+        settle();
+        isExactlyOnce = isOn;
     }
 
     void clock(long timeMs) {
@@ -228,7 +241,7 @@ final class SimulatedCluster {
                 return;
             }
         }
-        throw new AssertionError("The topology does not come to rest. Does it write to a topic that it reads?");
+        throw new AssertionError("The topology does not finish. Does it write to a topic that it reads?");
     }
 
     private boolean isGiven() {
@@ -246,7 +259,7 @@ final class SimulatedCluster {
                 .toList();
     }
 
-    /** Frees the memory of all records; offsets go on. Global tables keep theirs, since tasks look rows up in them. */
+    /** Frees the memory of all records; offsets continue. Global tables keep theirs, since tasks look rows up in them. */
     void forget() {
         settle();
         topics.forEach((topic, logs) -> {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * assertThat(test.rows("count"), hasEntry("to", 2L));
  * }</pre>
  *
- * <p>Time stands still unless the test moves it. {@link #always} plays a story in many orders.
+ * <p>Time stands still unless the test moves it. {@link #always} runs a test in many orders.
  */
 public final class TopologyTest {
     private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
@@ -45,9 +45,8 @@ public final class TopologyTest {
     }
 
     /**
-     * Plays a story 200 times: with 1 to 5 partitions, and tasks that take turns, commit and crash at random moments.
-     * What the story asserts must hold every time. Like on a cluster, a crash repeats records that were written since the
-     * last commit: assert on {@link #rows} and {@link #latest} rather than on {@link #values}.
+     * Runs the test 200 times: with 1 to 5 partitions, and tasks that take turns, commit and crash at random moments. Its
+     * assertions must hold every time.
      */
     public static void always(Topology topology, Consumer<TopologyTest> story) {
         for (int seed = 1; seed <= SEEDS; seed++) {
@@ -55,7 +54,7 @@ public final class TopologyTest {
         }
     }
 
-    /** Plays the story once, in the order of this seed. */
+    /** Runs the test once, in the order of this seed. */
     public static void always(Topology topology, int seed, Consumer<TopologyTest> story) {
         SimulatedCluster cluster =
                 new SimulatedCluster(topology.plan(), 1 + seed % MAX_PARTITIONS, new java.util.Random(seed));
@@ -66,13 +65,22 @@ public final class TopologyTest {
         }
     }
 
-    /** Begins anew with so many partitions a topic. */
+    /** Begins again with so many partitions a topic. */
     public TopologyTest partitions(int number) {
         cluster = new SimulatedCluster(topology.plan(), number, null);
         return this;
     }
 
-    /** Gives the following records this time. The clock goes on to it, but never back. */
+    /**
+     * With false, results are written at once, as with {@code StreamsConfig.exactlyOnce(false)}. A crash then repeats those
+     * since the last commit: assert on {@link #rows} and {@link #latest} rather than on {@link #values}.
+     */
+    public TopologyTest exactlyOnce(boolean isOn) {
+        cluster.exactlyOnce(isOn);
+        return this;
+    }
+
+    /** Gives the following records this time. The clock continues to it, but never back. */
     public TopologyTest at(Instant time) {
         eventTime = time;
         if (time.isAfter(now)) {

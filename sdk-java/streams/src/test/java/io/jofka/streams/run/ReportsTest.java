@@ -20,7 +20,7 @@ class ReportsTest {
         reports.committed(2, Map.of("lines", 6L));
         Map<TopicPartition, Long> taken = reports.takeOffsets();
         reports.committed(2, Map.of("lines", 7L));
-        reports.notTold(taken);
+        reports.notReported(taken);
         assertThat(reports.takeOffsets(), is(Map.of(FIRST, 5L, SECOND, 7L)));
         assertThat(reports.takeOffsets(), is(Map.of()));
     }

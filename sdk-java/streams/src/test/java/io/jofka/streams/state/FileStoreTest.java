@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class FileStoreTest {
-    private final Room room = new Room(64 << 20);
+    private final MemoryBudget budget = new MemoryBudget(64 << 20);
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -57,7 +57,7 @@ class FileStoreTest {
             Random random = new Random(seed);
             Path own = folder.resolve("s" + seed);
             HeapStore expected = new HeapStore();
-            FileStore store = new FileStore(own, room, 4000);
+            FileStore store = new FileStore(own, budget, 4000);
             for (int commit = 0; commit < 200; commit++) {
                 List<Row> rows = new ArrayList<>();
                 for (int i = random.nextInt(20); i >= 0; i--) {
@@ -74,7 +74,7 @@ class FileStoreTest {
                     if (random.nextBoolean()) {
                         crashed(own);
                     }
-                    store = new FileStore(own, room, 4000);
+                    store = new FileStore(own, budget, 4000);
                     assertThat(store.nextOffset(), is(commit + 1L));
                 }
             }
@@ -82,7 +82,7 @@ class FileStoreTest {
             assertThat(store.size(), is(content(expected).size()));
             store.close();
         }
-        assertThat(room.used(), is(0L));
+        assertThat(budget.used(), is(0L));
     }
 
     /** Files are read in steps that end somewhere in a commit, and some commits are larger than a step. */
@@ -90,7 +90,7 @@ class FileStoreTest {
     void commitsOfAnySizeAreReadAfterACrash() {
         Random random = new Random(1);
         HeapStore expected = new HeapStore();
-        try (FileStore store = new FileStore(folder, room, 4 << 20)) {
+        try (FileStore store = new FileStore(folder, budget, 4 << 20)) {
             for (int commit = 0; commit < 60; commit++) {
                 List<Row> rows = new ArrayList<>();
                 for (int i = 0; i <= commit % 3; i++) {
@@ -103,7 +103,7 @@ class FileStoreTest {
             }
         }
         crashed(folder);
-        try (FileStore store = new FileStore(folder, room)) {
+        try (FileStore store = new FileStore(folder, budget)) {
             assertThat(store.nextOffset(), is(60L));
             assertThat(content(store), is(content(expected)));
         }
@@ -112,7 +112,7 @@ class FileStoreTest {
     /** A crash may leave any beginning of the last block. */
     @Test
     void aTornCommitIsNotThere() throws IOException {
-        try (FileStore store = new FileStore(folder, room)) {
+        try (FileStore store = new FileStore(folder, budget)) {
             store.apply(List.of(new Row(key(1), new byte[] {1})), 10);
             store.apply(List.of(new Row(key(1), new byte[] {2}), new Row(key(2), new byte[] {3})), 20);
         }
@@ -121,7 +121,7 @@ class FileStoreTest {
         int first = 8 + 8 + 8 + 8 + 4 + 1;
         for (int length = whole.length - 1; length >= first; length--) {
             Files.write(file, Arrays.copyOf(whole, length));
-            try (FileStore store = new FileStore(folder, room)) {
+            try (FileStore store = new FileStore(folder, budget)) {
                 assertThat(store.nextOffset(), is(10L));
                 assertThat(store.get(key(1)), is(new byte[] {1}));
                 assertThat(store.get(key(2)), nullValue());
@@ -131,7 +131,7 @@ class FileStoreTest {
 
     @Test
     void damagedFilesAreDeleted() throws IOException {
-        try (FileStore store = new FileStore(folder, room, 100)) {
+        try (FileStore store = new FileStore(folder, budget, 100)) {
             for (int i = 0; i < 20; i++) {
                 store.apply(List.of(new Row(key(i), new byte[50])), i + 1);
             }
@@ -141,7 +141,7 @@ class FileStoreTest {
         bytes[bytes.length - 1]++;
         Files.write(file, bytes);
         crashed(folder);
-        try (FileStore store = new FileStore(folder, room)) {
+        try (FileStore store = new FileStore(folder, budget)) {
             assertThat(store.nextOffset(), is(0L));
             assertThat(store.size(), is(0));
         }
@@ -149,12 +149,12 @@ class FileStoreTest {
 
     @Test
     void anIndexThatIsDamagedOrOfOtherFilesDoesNotCount() throws IOException {
-        try (FileStore store = new FileStore(folder, room)) {
+        try (FileStore store = new FileStore(folder, budget)) {
             store.apply(List.of(new Row(key(1), new byte[] {1})), 10);
         }
         Path file = folder.resolve("index");
         byte[] old = Files.readAllBytes(file);
-        try (FileStore store = new FileStore(folder, room)) {
+        try (FileStore store = new FileStore(folder, budget)) {
             assertThat("it is gone before the rows change", Files.exists(file), is(false));
             store.apply(List.of(new Row(key(1), null), new Row(key(2), new byte[] {2})), 20);
         }
@@ -167,18 +167,18 @@ class FileStoreTest {
         }
         for (byte[] index : bad) {
             Files.write(file, index);
-            try (FileStore store = new FileStore(folder, room)) {
+            try (FileStore store = new FileStore(folder, budget)) {
                 assertThat(store.nextOffset(), is(20L));
                 assertThat(store.get(key(1)), nullValue());
                 assertThat(store.get(key(2)), is(new byte[] {2}));
             }
         }
-        assertThat(room.used(), is(0L));
+        assertThat(budget.used(), is(0L));
     }
 
     @Test
     void aClearedStoreIsAsNew() {
-        try (FileStore store = new FileStore(folder, room, 100)) {
+        try (FileStore store = new FileStore(folder, budget, 100)) {
             for (int i = 0; i < 20; i++) {
                 store.apply(List.of(new Row(key(i), new byte[50])), i + 1);
             }
@@ -187,16 +187,16 @@ class FileStoreTest {
             assertThat(store.get(key(1)), nullValue());
             store.apply(List.of(new Row(key(2), new byte[] {2})), 5);
         }
-        try (FileStore store = new FileStore(folder, room)) {
+        try (FileStore store = new FileStore(folder, budget)) {
             assertThat(store.nextOffset(), is(5L));
             assertThat(store.size(), is(1));
         }
-        assertThat(room.used(), is(0L));
+        assertThat(budget.used(), is(0L));
     }
 
     @Test
     void filesWithoutLiveRowsGoAway() throws IOException {
-        try (FileStore store = new FileStore(folder, room, 10_000)) {
+        try (FileStore store = new FileStore(folder, budget, 10_000)) {
             for (int i = 0; i < 5000; i++) {
                 store.apply(List.of(new Row(key(i % 10), new byte[100])), i + 1);
             }
@@ -213,7 +213,7 @@ class FileStoreTest {
         for (int i = 0; i < 500; i++) {
             staying.add(new Row(key(i), new byte[20]));
         }
-        try (FileStore store = new FileStore(folder, room, 10_000)) {
+        try (FileStore store = new FileStore(folder, budget, 10_000)) {
             store.apply(staying, 1);
             for (int i = 1_000; i < 51_000; i++) {
                 store.apply(List.of(new Row(key(i), new byte[20]), new Row(key(i - 10), null)), i);
@@ -231,7 +231,7 @@ class FileStoreTest {
 
     @Test
     void anIndexThatIsFullSaysSo() {
-        try (FileStore store = new FileStore(folder, new Room(40_000))) {
+        try (FileStore store = new FileStore(folder, new MemoryBudget(40_000))) {
             StoreFullException full = assertThrows(StoreFullException.class, () -> {
                 for (int i = 0; i < 10_000; i++) {
                     store.apply(List.of(new Row(key(i), new byte[1])), i + 1);
@@ -243,7 +243,7 @@ class FileStoreTest {
 
     @Test
     void scansSeeEachRowOnceWhileOthersChange() {
-        for (RowStore store : List.of(new HeapStore(), new FileStore(folder, room))) {
+        for (RowStore store : List.of(new HeapStore(), new FileStore(folder, budget))) {
             List<Row> rows = new ArrayList<>();
             for (int i = 0; i < 5000; i++) {
                 rows.add(new Row(key(i), new byte[] {1}));
@@ -273,13 +273,13 @@ class FileStoreTest {
     /** Such as with too many open files: the others would bring back their rows at the next start. */
     @Test
     void ifAFileCannotBeOpenedNoneIsLeft() throws IOException {
-        try (FileStore store = new FileStore(folder, room, 100)) {
+        try (FileStore store = new FileStore(folder, budget, 100)) {
             for (int i = 0; i < 20; i++) {
                 store.apply(List.of(new Row(key(i), new byte[100])), i + 1);
             }
         }
         Files.createDirectory(folder.resolve("99.rows"));
-        new FileStore(folder, room, 100).close();
+        new FileStore(folder, budget, 100).close();
         try (Stream<Path> left = Files.list(folder)) {
             assertThat(
                     left.map(file -> file.getFileName().toString()).sorted().toList(), is(List.of("1.rows", "index")));

@@ -12,11 +12,11 @@ import io.jofka.api.model.StreamsRow;
 import io.jofka.sdk.Serde;
 import io.jofka.streams.Topic;
 import io.jofka.streams.Topology;
-import io.jofka.streams.engine.Outside;
 import io.jofka.streams.engine.Plan;
 import io.jofka.streams.engine.StoredRows;
 import io.jofka.streams.engine.Task;
 import io.jofka.streams.engine.Task.TimeSettings;
+import io.jofka.streams.engine.TaskEnvironment;
 import io.jofka.streams.state.Bytes;
 import io.jofka.streams.state.HeapStore;
 import io.jofka.streams.state.Row;
@@ -65,7 +65,8 @@ class ReadyAnswersTest {
         MemberWatch member = new MemberWatch();
         CountDownLatch asked = new CountDownLatch(20);
         try (TaskWatch watch = member.begin(0)) {
-            watch.turn(new Task(plan, 0, 1, Map.of(), rows, new TimeSettings(0, 0), Outside.NONE), rows, Map::of);
+            watch.turn(
+                    new Task(plan, 0, 1, Map.of(), rows, new TimeSettings(0, 0), TaskEnvironment.NONE), rows, Map::of);
             watch.running(asked::countDown);
             List<StreamsQuestion> questions = LongStream.range(0, 20)
                     .mapToObj(id -> new StreamsQuestion(id, "count", "k", "text", -1, 1))
@@ -84,7 +85,7 @@ class ReadyAnswersTest {
         Bytes stored = new StoredRows(Objects.requireNonNull(plan.states().get("count"))).storedKey(keys.toBytes(key));
         rows.apply(List.of(new Row(stored, Serde.int64().toBytes(5L))), 1);
         MemberWatch member = new MemberWatch();
-        Task task = new Task(plan, 0, 1, Map.of(), rows, new TimeSettings(0, 0), Outside.NONE);
+        Task task = new Task(plan, 0, 1, Map.of(), rows, new TimeSettings(0, 0), TaskEnvironment.NONE);
         try (TaskWatch watch = member.begin(0)) {
             watch.turn(task, rows, Map::of);
             StreamsQuestion question = new StreamsQuestion(1, "count", typed, "text", -1, 1);

@@ -3,9 +3,9 @@ package io.jofka.streams.engine;
 import org.jspecify.annotations.Nullable;
 
 /** What a task uses besides its records and its own rows. */
-public record Outside(Workers workers, GlobalRows globals) {
+public record TaskEnvironment(Workers workers, GlobalRows globals) {
     /** For topologies that neither call anything, nor try again, nor have global tables. */
-    public static final Outside NONE = new Outside(
+    public static final TaskEnvironment NONE = new TaskEnvironment(
             new Workers() {
                 @Override
                 public void begin(Runnable work) {

@@ -7,17 +7,19 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
- * What a task knows about the writers of a partition of one of the application's own topics. Each record says which
- * record it was made from, so that those that a writer repeats after a crash are passed over. Time marks say how far a
+ * What a task knows about the writers of a partition of one of the repartition topics. Each record says which
+ * record it was made from, so that those that a writer repeats after a crash are skipped. Watermarks say how far a
  * writer is, so that a slow one makes nobody late.
  */
-final class OwnTopic {
-    /** In every record: where it comes from, or, in a mark, the writer's time. */
+final class RepartitionTopic {
+    /** In every record: where it comes from, or, in a watermark, the writer's time. */
     private static final String HEADER = "jofka";
 
     private static final int PATH_STEP = 0x9E3779B9;
@@ -26,14 +28,14 @@ final class OwnTopic {
     /** Of the writer's task and topic, each with 4 bytes, the offset there and the index. */
     private static final int FROM_BYTES = 20;
 
-    private static final int MARK_BYTES = 12;
+    private static final int WATERMARK_BYTES = 12;
 
     private final int writers;
-    private final Map<Long, long[]> places = new HashMap<>();
+    private final Map<Long, long[]> lastSeen = new HashMap<>();
     private final Map<Integer, Long> times = new HashMap<>();
-    private long leastTime = Inlet.UNKNOWN;
+    private long leastTime = RecordQueue.UNKNOWN;
 
-    OwnTopic(int writers) {
+    RepartitionTopic(int writers) {
         this.writers = writers;
     }
 
@@ -41,7 +43,7 @@ final class OwnTopic {
      * Says which record a new one was made from.
      *
      * @param topic hash of the name of its topic
-     * @param restarts how often the offsets of its topic began anew
+     * @param restarts how often the offsets of its topic began again
      * @param index number of the new one among those that were made from it
      */
     static Header from(int task, int topic, int restarts, Cause cause, int index) {
@@ -60,23 +62,26 @@ final class OwnTopic {
         return Arrays.hashCode(topic.getBytes(StandardCharsets.UTF_8));
     }
 
-    static Header mark(int task, long timeMs) {
+    static Header watermark(int task, long timeMs) {
         return new Header(
                 HEADER,
-                ByteBuffer.allocate(MARK_BYTES).putInt(task).putLong(timeMs).array());
+                ByteBuffer.allocate(WATERMARK_BYTES)
+                        .putInt(task)
+                        .putLong(timeMs)
+                        .array());
     }
 
     static boolean isInternal(Header header) {
         return header.name().equals(HEADER);
     }
 
-    /** Whether the record has to be handled: it is no time mark, and none that was handled before. */
-    boolean isNews(ConsumerRecord<byte[], byte[]> record) {
+    /** Whether the record has to be handled: it is no watermark, and none that was handled before. */
+    boolean isNew(ConsumerRecord<byte[], byte[]> record) {
         byte[] header = Source.header(record, HEADER);
         if (header == null) {
             return true;
         }
-        if (header.length == MARK_BYTES) {
+        if (header.length == WATERMARK_BYTES) {
             ByteBuffer bytes = ByteBuffer.wrap(header);
             times.merge(bytes.getInt(), bytes.getLong(), Math::max);
             if (times.size() >= writers) {
@@ -85,16 +90,16 @@ final class OwnTopic {
             }
             return false;
         }
-        long[] last = places.get((long) LONGS.get(header, 0));
+        long[] last = lastSeen.get((long) LONGS.get(header, 0));
         long offset = (long) LONGS.get(header, 8);
         return last == null || offset > last[0] || (offset == last[0] && (int) INTS.get(header, 16) > last[1]);
     }
 
-    /** A record that was news has been handled. */
+    /** A record that was new has been handled. */
     void passed(ConsumerRecord<byte[], byte[]> record) {
         byte[] from = Source.header(record, HEADER);
         if (from != null) {
-            long[] place = places.computeIfAbsent((long) LONGS.get(from, 0), writer -> new long[2]);
+            long[] place = lastSeen.computeIfAbsent((long) LONGS.get(from, 0), writer -> new long[2]);
             place[0] = (long) LONGS.get(from, 8);
             place[1] = (int) INTS.get(from, 16);
         }
@@ -106,7 +111,25 @@ final class OwnTopic {
     }
 
     /** The last record seen of each writer: offset and index. */
-    Map<Long, long[]> places() {
-        return places;
+    Map<Long, long[]> lastSeen() {
+        return lastSeen;
+    }
+
+    /** The headers that a result takes over from the record that it was made from. */
+    static List<Header> headers(Event<?, ?> event) {
+        ConsumerRecord<byte[], byte[]> origin = event.origin();
+        List<Header> headers = origin == null || origin.offset() < 0 ? List.of() : origin.headers();
+        if (headers.isEmpty() || (headers.size() == 1 && RepartitionTopic.isInternal(headers.getFirst()))) {
+            return List.of();
+        }
+        List<Header> external = new ArrayList<>(headers);
+        external.removeIf(RepartitionTopic::isInternal);
+        return external;
+    }
+
+    static List<Header> with(List<Header> headers, Header one) {
+        List<Header> more = new ArrayList<>(headers);
+        more.add(one);
+        return more;
     }
 }

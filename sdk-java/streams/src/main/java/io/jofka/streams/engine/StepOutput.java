@@ -6,38 +6,38 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Where events come out of a step, and the steps that follow. Steps are added before the first task runs. */
-public final class Outlet<K, V> {
+public final class StepOutput<K, V> {
     private final List<Step<K, V>> steps = new ArrayList<>(1);
-    private final List<Outlet<?, ?>> tables = new ArrayList<>(0);
+    private final List<StepOutput<?, ?>> tables = new ArrayList<>(0);
     private final List<String> globals = new ArrayList<>(0);
     private @Nullable String topic;
     private @Nullable State<?> state;
 
-    /** Lets all events also come out of another outlet, at once or at the next commit. */
-    private record Link<K, V>(Outlet<K, V> outlet, boolean isAtCommit) implements Step<K, V> {
+    /** Lets all events also come out of another output, at once or at the next commit. */
+    private record Link<K, V>(StepOutput<K, V> output, boolean isAtCommit) implements Step<K, V> {
         @Override
         public void accept(Event<K, V> event, Task task) {
             if (isAtCommit) {
-                task.atCommit(outlet, event);
+                task.atCommit(output, event);
             } else {
-                outlet.pass(event, task);
+                output.pass(event, task);
             }
         }
     }
 
     /** Adds a step. {@code name} tells users which one failed. */
-    public <R> Outlet<K, R> then(String name, ErrorPolicy errors, Operation<K, V, R> operation) {
+    public <R> StepOutput<K, R> then(String name, ErrorPolicy errors, Operation<K, V, R> operation) {
         Node<K, V, R> node = new Node<>(name, errors, operation);
         steps.add(node);
-        return node.outlet();
+        return node.output();
     }
 
     /** Adds a step that is woken when the time of a row of {@code state} has come. */
-    public <R> Outlet<K, R> then(State<?> state, ErrorPolicy errors, Operation<K, V, R> operation) {
+    public <R> StepOutput<K, R> then(State<?> state, ErrorPolicy errors, Operation<K, V, R> operation) {
         Node<K, V, R> node = new Node<>(state.name(), errors, operation);
         steps.add(node);
-        state.wakes(node);
-        return node.outlet().keeping(state);
+        state.onTimer(node);
+        return node.output().keeping(state);
     }
 
     /**
@@ -45,8 +45,8 @@ public final class Outlet<K, V> {
      *
      * @param number differs from that of other calls of the topology
      */
-    public <R> Outlet<K, R> thenCall(int number, int atOnce, ErrorPolicy errors, Function<V, R> function) {
-        Outlet<K, CallStep.Answer<R>> answers = new Outlet<>();
+    public <R> StepOutput<K, R> thenCall(int number, int atOnce, ErrorPolicy errors, Function<V, R> function) {
+        StepOutput<K, CallStep.Answer<R>> answers = new StepOutput<>();
         steps.add(new CallStep<>(number, atOnce, errors, function, answers));
         return answers.then("call", errors.withoutRetries(), (event, task, out) -> {
             R value = event.present().get();
@@ -56,38 +56,38 @@ public final class Outlet<K, V> {
         });
     }
 
-    /** Lets all events also come out of another outlet. */
-    public void into(Outlet<K, V> other) {
+    /** Lets all events also come out of another output. */
+    public void into(StepOutput<K, V> other) {
         steps.add(new Link<>(other, false));
     }
 
-    /** Returns an outlet for the latest event of each key at every commit. All events need a key. */
-    public Outlet<K, V> atCommit() {
-        Outlet<K, V> later = new Outlet<>();
+    /** Returns an output for the latest event of each key at every commit. All events need a key. */
+    public StepOutput<K, V> atCommit() {
+        StepOutput<K, V> later = new StepOutput<>();
         steps.add(new Link<>(later, true));
         return later;
     }
 
     /** Notes for the {@link Diagram} that the step before this writes a topic. */
-    public Outlet<K, V> writing(String name) {
+    public StepOutput<K, V> writing(String name) {
         topic = name;
         return this;
     }
 
     /** Notes for the {@link Diagram} that the step before this keeps the rows of a state. */
-    public Outlet<K, V> keeping(State<?> rows) {
+    public StepOutput<K, V> keeping(State<?> rows) {
         state = rows;
         return this;
     }
 
     /** Notes for the {@link Diagram} that the step before this looks up rows of a global table. */
-    public Outlet<K, V> readingTopic(String name) {
+    public StepOutput<K, V> readingTopic(String name) {
         globals.add(name);
         return this;
     }
 
     /** Notes for the {@link Diagram} that the step before this looks up rows whose changes come out there. */
-    public Outlet<K, V> reading(Outlet<?, ?> table) {
+    public StepOutput<K, V> reading(StepOutput<?, ?> table) {
         tables.add(table);
         return this;
     }
@@ -112,7 +112,7 @@ public final class Outlet<K, V> {
         return state;
     }
 
-    List<Outlet<?, ?>> tables() {
+    List<StepOutput<?, ?>> tables() {
         return tables;
     }
 

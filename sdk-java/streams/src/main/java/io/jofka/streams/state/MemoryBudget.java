@@ -3,11 +3,11 @@ package io.jofka.streams.state;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Memory that the indexes of all tasks of a member may use together. Thread-safe. */
-public final class Room {
+public final class MemoryBudget {
     private final long limit;
     private final AtomicLong used = new AtomicLong();
 
-    public Room(long limitBytes) {
+    public MemoryBudget(long limitBytes) {
         this.limit = limitBytes;
     }
 

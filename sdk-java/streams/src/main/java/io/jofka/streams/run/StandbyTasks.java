@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe after {@link #warmUp}.
  */
-final class Copies implements AutoCloseable {
+final class StandbyTasks implements AutoCloseable {
     private static final Logger LOG = System.getLogger("io.jofka.streams");
     private static final Duration TURN = Duration.ofMillis(200);
     private static final long LOOK_EVERY_MS = 2000;
@@ -70,13 +70,13 @@ final class Copies implements AutoCloseable {
      * @param member name of this member in the group
      * @param isRunning whether a task belongs to this member now
      */
-    Copies(Surroundings surroundings, String member, IntPredicate isRunning) {
-        this.client = surroundings.client();
-        this.application = surroundings.plan().application();
-        this.topic = surroundings.plan().stateTopic();
-        this.folders = surroundings.folders();
+    StandbyTasks(MemberContext context, String member, IntPredicate isRunning) {
+        this.client = context.client();
+        this.application = context.plan().application();
+        this.topic = context.plan().stateTopic();
+        this.folders = context.folders();
         this.member = member;
-        this.standby = surroundings.settings().standby();
+        this.standby = context.settings().standby();
         this.isRunning = isRunning;
         long buffer = Math.clamp(Runtime.getRuntime().maxMemory() / 16, MIN_BUFFER_BYTES, MAX_BUFFER_BYTES);
         this.reader = client.consumer(
@@ -91,7 +91,7 @@ final class Copies implements AutoCloseable {
 
     /**
      * Before the member joins: copies the tasks that it will get, so that they move when little is left to read. After that,
-     * a thread goes on with the copies for failures.
+     * a thread continues with the copies for failures.
      */
     void warmUp() {
         try {
@@ -125,7 +125,7 @@ final class Copies implements AutoCloseable {
         } catch (InterruptedException | CancellationException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
-            LOG.log(Level.WARNING, application + " goes on without copies of other tasks", e);
+            LOG.log(Level.WARNING, application + " continues without copies of other tasks", e);
         } finally {
             stop();
             reader.close();
@@ -162,7 +162,7 @@ final class Copies implements AutoCloseable {
             if (!e.is(Fault.OFFSET_OUT_OF_RANGE)) {
                 throw e;
             }
-            // records were deleted that the copy has or lacks, so it begins anew if the others are there
+            // records were deleted that the copy has or lacks, so it begins again if the others are there
             StateLog.checkBeginning(client, topic, tasks(reader.assignment()));
             beginAnew();
         }
@@ -201,7 +201,7 @@ final class Copies implements AutoCloseable {
                     positions.put(new TopicPartition(topic, task), store.nextOffset());
                 }
             } catch (StoreFullException e) {
-                giveWay();
+                releaseMemory();
                 positions.clear();
             }
         }
@@ -252,7 +252,7 @@ final class Copies implements AutoCloseable {
 
     private synchronized void apply(List<ConsumerRecord<byte[], byte[]>> records) {
         if (System.currentTimeMillis() - lookedMs > StateFolders.MAX_AGE.toMillis()) {
-            // the machine has slept: the next look begins anew
+            // the machine has slept: the next look begins again
             return;
         }
         Map<Integer, List<Row>> rows = new HashMap<>();
@@ -273,7 +273,7 @@ final class Copies implements AutoCloseable {
                 }
             });
         } catch (StoreFullException e) {
-            giveWay();
+            releaseMemory();
         }
     }
 
@@ -286,9 +286,9 @@ final class Copies implements AutoCloseable {
     }
 
     /** Closes all copies for good if there are any, since the tasks of this member need the memory. */
-    synchronized boolean giveWay() {
+    synchronized boolean releaseMemory() {
         if (!isFull) {
-            LOG.log(Level.WARNING, "{0} has no memory for copies of other tasks, and goes on without", application);
+            LOG.log(Level.WARNING, "{0} has no memory for copies of other tasks, and continues without", application);
         }
         isFull = true;
         if (stores.isEmpty()) {

@@ -6,7 +6,7 @@ import io.jofka.streams.engine.Plan;
 import io.jofka.streams.run.TopicSetup.Layout;
 
 /** What all tasks of a member share. */
-record Surroundings(
+record MemberContext(
         JofkaClient client,
         Producer<byte[], byte[]> producer,
         Plan plan,

@@ -9,14 +9,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The partition of one topic in a task: records that wait, the position, and the time that it has reached. */
-final class Inlet {
+final class RecordQueue {
     static final long UNKNOWN = Long.MIN_VALUE;
     private static final int VERSION = 1;
     /** The objects of a record, without its key and value. */
     private static final long RECORD_BYTES = 100;
 
     private final Source source;
-    private final @Nullable OwnTopic own;
+    private final @Nullable RepartitionTopic own;
     private final int hash;
     private final ArrayDeque<ConsumerRecord<byte[], byte[]>> waiting = new ArrayDeque<>();
     private long waitingBytes;
@@ -27,22 +27,25 @@ final class Inlet {
     private long timeMs = UNKNOWN;
     private boolean isAtEnd;
     private boolean wasAtEnd;
-    private long restingSinceMs;
+    /** When the last record arrived, or the task began. */
+    private long receivedMs;
+    /** When the partition last had no records beyond those that were added. */
+    private long caughtUpMs = UNKNOWN;
     /** Whether a record was taken and has not passed. Its time must not be over before that. */
     private boolean isHandling;
 
     private boolean isChanged;
 
     /** {@code writers} is how many tasks write to the topic; 0 if it is not the application's own. */
-    Inlet(Source source, int writers) {
+    RecordQueue(Source source, int writers) {
         this.source = source;
-        this.own = writers == 0 ? null : new OwnTopic(writers);
-        this.hash = OwnTopic.hash(source.topic());
+        this.own = writers == 0 ? null : new RepartitionTopic(writers);
+        this.hash = RepartitionTopic.hash(source.topic());
     }
 
-    /** Says for a record of an own topic which one of this topic it was made from. */
+    /** Says for a record of a repartition topic which one of this topic it was made from. */
     Header from(int task, Cause cause, int index) {
-        return OwnTopic.from(task, hash, restarts, cause, index);
+        return RepartitionTopic.from(task, hash, restarts, cause, index);
     }
 
     Source source() {
@@ -70,11 +73,24 @@ final class Inlet {
         return position;
     }
 
-    /** Says whether the partition has more records than were added, and if not, since when. */
-    void atEnd(boolean isRead, long sinceMs) {
-        restingSinceMs = sinceMs;
+    /** See {@link Task#atEnd}. */
+    void atEnd(boolean isRead, long newCaughtUpMs) {
+        caughtUpMs = newCaughtUpMs;
         isAtEnd = isRead;
         wasAtEnd |= isRead && waiting.isEmpty();
+    }
+
+    void received(long clockMs) {
+        receivedMs = clockMs;
+    }
+
+    /** Continues at another offset, because records were deleted. */
+    void skipTo(long offset) {
+        if (offset < position) {
+            restarts++;
+        }
+        position = offset;
+        isChanged = true;
     }
 
     /** Whether the rows of a table are complete for the first time. */
@@ -106,21 +122,21 @@ final class Inlet {
         return record;
     }
 
-    /** Whether the record has to go through the steps: it is no time mark, and was not seen before. */
-    boolean isNews(ConsumerRecord<byte[], byte[]> record) {
-        return own == null || own.isNews(record);
+    /** Whether the record has to go through the steps: it is no watermark, and was not seen before. */
+    boolean isNew(ConsumerRecord<byte[], byte[]> record) {
+        return own == null || own.isNew(record);
     }
 
-    /** Moves the time; the application's own topics have marks for that. */
+    /** Moves the time; the repartition topics have watermarks for that. */
     void reached(long eventMs) {
         if (own == null && eventMs > timeMs) {
             timeMs = eventMs;
         }
     }
 
-    /** A record is handled, or was no news. */
-    void passed(ConsumerRecord<byte[], byte[]> record, boolean wasNews) {
-        if (own != null && wasNews) {
+    /** A record is handled, or was a duplicate. */
+    void passed(ConsumerRecord<byte[], byte[]> record, boolean wasNew) {
+        if (own != null && wasNew) {
             own.passed(record);
         }
         isHandling = false;
@@ -129,12 +145,12 @@ final class Inlet {
         wasAtEnd |= isAtEnd && waiting.isEmpty();
     }
 
-    /** The time that the partition has reached. At its end, it goes on with the clock after {@code idleMs}. */
-    long time(long nowMs, long idleMs) {
+    /** The watermark of the partition. After {@code idleMs} without records it follows the clock, as far as the partition is known to be empty. */
+    long time(long idleMs) {
         if (own != null) {
             timeMs = Math.max(timeMs, own.time());
-        } else if (isAtEnd && waiting.isEmpty() && !isHandling && nowMs - restingSinceMs >= idleMs) {
-            return Math.max(timeMs, nowMs - idleMs);
+        } else if (waiting.isEmpty() && !isHandling && caughtUpMs != UNKNOWN && caughtUpMs - receivedMs >= idleMs) {
+            return Math.max(timeMs, caughtUpMs - idleMs);
         }
         return timeMs;
     }
@@ -148,14 +164,14 @@ final class Inlet {
     }
 
     byte[] toBytes() {
-        Map<Long, long[]> places = own == null ? new HashMap<>() : own.places();
-        ByteBuffer bytes = ByteBuffer.allocate(25 + places.size() * 20);
+        Map<Long, long[]> lastSeen = own == null ? new HashMap<>() : own.lastSeen();
+        ByteBuffer bytes = ByteBuffer.allocate(25 + lastSeen.size() * 20);
         bytes.put((byte) VERSION)
                 .putLong(position)
                 .putInt(restarts)
                 .putLong(timeMs)
-                .putInt(places.size());
-        places.forEach(
+                .putInt(lastSeen.size());
+        lastSeen.forEach(
                 (writer, place) -> bytes.putLong(writer).putLong(place[0]).putInt((int) place[1]));
         return bytes.array();
     }
@@ -171,9 +187,9 @@ final class Inlet {
         position = bytes.getLong();
         restarts = bytes.getInt();
         timeMs = bytes.getLong();
-        int places = bytes.getInt();
-        for (int i = 0; i < places && own != null; i++) {
-            own.places().put(bytes.getLong(), new long[] {bytes.getLong(), bytes.getInt()});
+        int lastSeen = bytes.getInt();
+        for (int i = 0; i < lastSeen && own != null; i++) {
+            own.lastSeen().put(bytes.getLong(), new long[] {bytes.getLong(), bytes.getInt()});
         }
     }
 }

@@ -12,37 +12,37 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The topics that a task reads: which record is next, and what time it is. */
-final class Inlets {
+final class InputPartitions {
     /** No state has an empty name, so these rows are the task's own. */
     private static final Bytes POSITION = Bytes.of(new byte[] {0, 'p'});
 
-    private final Map<String, Inlet> inlets = new LinkedHashMap<>();
-    private final List<Inlet> all;
+    private final Map<String, RecordQueue> inputs = new LinkedHashMap<>();
+    private final List<RecordQueue> all;
     private final TimeSettings settings;
 
-    Inlets(Plan plan, int number, int tasks, Map<String, Integer> partitions, TimeSettings settings) {
+    InputPartitions(Plan plan, int number, int tasks, Map<String, Integer> partitions, TimeSettings settings) {
         this.settings = settings;
         plan.sources().forEach((topic, source) -> {
             if (number < partitions.getOrDefault(topic, 0)) {
-                inlets.put(topic, new Inlet(source, plan.own().containsKey(topic) ? tasks : 0));
+                inputs.put(topic, new RecordQueue(source, plan.own().containsKey(topic) ? tasks : 0));
             }
         });
-        all = List.copyOf(inlets.values());
+        all = List.copyOf(inputs.values());
     }
 
-    Inlet of(String topic) {
-        Inlet inlet = inlets.get(topic);
-        if (inlet == null) {
+    RecordQueue of(String topic) {
+        RecordQueue queue = inputs.get(topic);
+        if (queue == null) {
             throw new IllegalArgumentException("the task does not read topic '" + topic + "'");
         }
-        return inlet;
+        return queue;
     }
 
     void restore(RowStore store) {
-        inlets.forEach((topic, inlet) -> {
+        inputs.forEach((topic, queue) -> {
             byte[] stored = store.get(row(topic));
             if (stored != null) {
-                inlet.restore(stored);
+                queue.restore(stored);
             }
         });
     }
@@ -54,7 +54,7 @@ final class Inlets {
 
     Map<String, Long> positions() {
         Map<String, Long> positions = new LinkedHashMap<>();
-        inlets.forEach((topic, inlet) -> positions.put(topic, inlet.position()));
+        inputs.forEach((topic, queue) -> positions.put(topic, queue.position()));
         return positions;
     }
 
@@ -69,23 +69,23 @@ final class Inlets {
     }
 
     /**
-     * The inlet with the oldest record; null if there is none, or if an older one may still come. Tables come first
+     * The queue with the oldest record; null if there is none, or if an older one may still come. Tables come first
      * until they have been read to their end.
      */
     @Nullable
-    Inlet next() {
+    RecordQueue next() {
         boolean isLoading = !isLoaded();
-        Inlet oldest = null;
+        RecordQueue oldest = null;
         long oldestMs = 0;
         for (int i = 0; i < all.size(); i++) {
-            Inlet inlet = all.get(i);
-            if (isLoading && (!inlet.source().isTable() || inlet.isLoaded())) {
+            RecordQueue queue = all.get(i);
+            if (isLoading && (!queue.source().isTable() || queue.isLoaded())) {
                 continue;
             }
-            if (!inlet.isEmpty() && (oldest == null || inlet.headTime() < oldestMs)) {
-                oldest = inlet;
-                oldestMs = inlet.headTime();
-            } else if (inlet.isAwaited() && !isLoading) {
+            if (!queue.isEmpty() && (oldest == null || queue.headTime() < oldestMs)) {
+                oldest = queue;
+                oldestMs = queue.headTime();
+            } else if (queue.isAwaited() && !isLoading) {
                 return null;
             }
         }
@@ -93,9 +93,9 @@ final class Inlets {
     }
 
     /** An event of this time has been read. */
-    void reached(Inlet inlet, long eventMs, long nowMs) {
+    void reached(RecordQueue queue, long eventMs, long nowMs) {
         if (eventMs <= nowMs + settings.aheadMs()) {
-            inlet.reached(eventMs);
+            queue.reached(eventMs);
         }
     }
 
@@ -103,23 +103,23 @@ final class Inlets {
     long time(Set<String> topics, long nowMs) {
         long least = nowMs;
         for (String topic : topics) {
-            Inlet inlet = inlets.get(topic);
-            if (inlet != null) {
-                least = Math.min(least, inlet.time(nowMs, settings.idleMs()));
+            RecordQueue queue = inputs.get(topic);
+            if (queue != null) {
+                least = Math.min(least, queue.time(settings.idleMs()));
             }
         }
         return least;
     }
 
     void collect(List<Row> changed) {
-        inlets.forEach((topic, inlet) -> {
-            if (inlet.isChanged()) {
-                changed.add(new Row(row(topic), inlet.toBytes()));
+        inputs.forEach((topic, queue) -> {
+            if (queue.isChanged()) {
+                changed.add(new Row(row(topic), queue.toBytes()));
             }
         });
     }
 
     void committed() {
-        all.forEach(Inlet::committed);
+        all.forEach(RecordQueue::committed);
     }
 }

@@ -1,0 +1,52 @@
+package io.jofka.streams.engine;
+
+import io.jofka.sdk.ProducerRecord;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+
+/** Tells the readers of the repartition topics how far the time of a task is. */
+final class WatermarkSender {
+    private static final long MIN_INTERVAL_MS = 1000;
+    private static final long MAX_INTERVAL_MS = 10_000;
+
+    private final Plan plan;
+    private final int number;
+    private final int tasks;
+    private final long intervalMs;
+    private final Map<String, Long> sent = new HashMap<>();
+    private long sentMs;
+
+    WatermarkSender(Plan plan, int number, int tasks) {
+        this.plan = plan;
+        this.number = number;
+        this.tasks = tasks;
+        // each task sends to all others, so many tasks send less often
+        this.intervalMs = Math.clamp(2L * tasks * tasks, MIN_INTERVAL_MS, MAX_INTERVAL_MS);
+    }
+
+    /** Adds the watermarks that have advanced to the outputs, unless the last ones are recent. */
+    void send(long nowMs, ToLongFunction<Lineage> watermarks, List<ProducerRecord<byte[], byte[]>> outputs) {
+        if (nowMs - sentMs < intervalMs) {
+            return;
+        }
+        sentMs = nowMs;
+        plan.own().forEach((topic, upstream) -> {
+            long time = upstream.topics().isEmpty() ? RecordQueue.UNKNOWN : watermarks.applyAsLong(upstream);
+            if (time > sent.getOrDefault(topic, RecordQueue.UNKNOWN)) {
+                sent.put(topic, time);
+                for (int partition = 0; partition < tasks; partition++) {
+                    outputs.add(new ProducerRecord<>(
+                            topic,
+                            partition,
+                            Instant.ofEpochMilli(Math.max(0, time)),
+                            null,
+                            null,
+                            List.of(RepartitionTopic.watermark(number, time))));
+                }
+            }
+        });
+    }
+}
