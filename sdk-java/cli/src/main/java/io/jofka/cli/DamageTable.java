@@ -46,7 +46,7 @@ record DamageTable(Output out) {
                         lost -> out.say("Gave up the records at offsets " + offsets(lost) + ": " + lost.cause() + "."));
         if (!report.givenUp().isEmpty() && report.topic().equals("__consumer_offsets")) {
             out.say(
-                    "Groups may have lost commits. If the members of a group cannot start (UNSTABLE_OFFSET_COMMIT), set its offsets with 'jofka group reset'.");
+                    "Groups may have lost commits. If the members of a group do not start, set its offsets with 'jofka group reset'.");
         }
         show(List.of(report));
     }

@@ -241,7 +241,7 @@ final class Main {
     }
 
     private int error(@Nullable String message, ExitCode code) {
-        err.println("jofka: " + String.valueOf(message).lines().findFirst().orElse(""));
+        warn(String.valueOf(message).lines().findFirst().orElse(""));
         return code.number();
     }
 
@@ -295,5 +295,10 @@ final class Main {
 
     Progress progress() {
         return new Progress(err, Terminal.shows());
+    }
+
+    /** Prints a line to standard error. */
+    void warn(String line) {
+        err.println("jofka: " + line);
     }
 }

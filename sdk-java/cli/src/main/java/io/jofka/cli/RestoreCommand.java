@@ -1,13 +1,16 @@
 package io.jofka.cli;
 
 import io.jofka.cli.backup.BackupFolder;
+import io.jofka.cli.backup.BackupResult;
 import io.jofka.cli.backup.ClusterRestore;
-import io.jofka.cli.backup.Manifest;
+import io.jofka.cli.backup.Obstacles;
 import io.jofka.cli.backup.RestoreOptions;
+import io.jofka.cli.backup.TopicSelection;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.http.Nodes;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -46,27 +49,46 @@ final class RestoreCommand implements Callable<Integer> {
             description = "Topic configuration that replaces that of the backup, as retention.ms=-1; can be repeated.")
     private Map<String, String> configs = Map.of();
 
+    @Option(
+            names = {"-t", "--topic"},
+            paramLabel = "NAME",
+            description = "Restore only these topics and the offsets in them; * stands for any text. Can be repeated.")
+    private List<String> topics = List.of();
+
+    @Option(names = "--no-groups", description = "Leave out the offsets of groups.")
+    private boolean withoutGroups;
+
+    @Option(names = "--access", description = "Also add the users, ACLs and quotas that the cluster does not have.")
+    private boolean withAccess;
+
+    @Option(names = "--dry-run", description = "Check the backup and the cluster, and change nothing.")
+    private boolean isDryRun;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
-        BackupFolder files = BackupFolder.open(folder);
-        Manifest restored;
+        BackupResult restored;
         try (Nodes nodes = main.nodes();
                 Progress progress = main.progress()) {
+            progress.show("Checking the backup and the cluster");
             restored = restore(
-                    files,
-                    new ClusterRestore(
-                            main.admin(),
-                            nodes,
-                            main.timeout(),
-                            (topic, records) -> progress.show(NumberFormat.of(records, "record") + ", now " + topic)));
+                    BackupFolder.open(folder), new ClusterRestore(main.admin(), nodes, main.timeout()), progress);
         }
-        BackupCommand.print(main, "Restored", restored);
-        return ExitCode.DONE.number();
+        return BackupCommand.print(main, isDryRun ? "Would restore" : "Restored", restored);
     }
 
-    private Manifest restore(BackupFolder files, ClusterRestore restore) throws IOException, InterruptedException {
+    private BackupResult restore(BackupFolder files, ClusterRestore restore, Progress progress)
+            throws IOException, InterruptedException {
+        RestoreOptions options = new RestoreOptions(
+                new TopicSelection(topics), prefix, replicas, configs, !withoutGroups, withAccess, isDryRun);
         try {
-            return restore.restore(files, new RestoreOptions(prefix, replicas, configs));
+            return restore.restore(
+                    files,
+                    options,
+                    all -> (topic, records) -> progress.show(Math.min(records, all), all, "records, now " + topic));
+        } catch (Obstacles.Found e) {
+            progress.close();
+            e.sentences().forEach(main::warn);
+            throw e;
         } catch (IOException | JofkaException e) {
             if (!restore.hasChanged()) {
                 throw e;

@@ -4,23 +4,21 @@ import io.jofka.cli.backup.Manifest.SavedPartition;
 import io.jofka.cli.backup.Manifest.SavedTopic;
 import io.jofka.sdk.json.Json;
 import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestInputStream;
-import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -30,28 +28,26 @@ import java.util.stream.Stream;
  * thread-safe.
  */
 public final class BackupFolder {
-    static final int FORMAT = 1;
+    static final int FORMAT = 2;
     private static final String MANIFEST = "backup.json";
+    private static final String ACCESS = "access.json";
     private static final String SUMS = "SHA256SUMS";
     private static final int BUFFER = 1 << 16;
 
     private final Path root;
     private final Map<String, String> sums = new TreeMap<>();
 
+    private final Map<String, BatchFile> logs = new HashMap<>();
+
     private BackupFolder(Path root) {
         this.root = root;
-    }
-
-    /** Writes the content of a file. */
-    interface Content {
-        void write(OutputStream out) throws IOException, InterruptedException;
     }
 
     /** Creates the folder for a new backup. */
     static BackupFolder create(Path root) throws IOException {
         Files.createDirectories(root);
         try (Stream<Path> files = Files.list(root)) {
-            if (files.findAny().isPresent()) {
+            if (files.anyMatch(file -> !file.endsWith("lost+found"))) {
                 throw new IOException(root + " is not empty. Choose a new folder for each backup.");
             }
         }
@@ -103,8 +99,8 @@ public final class BackupFolder {
             throw new IOException(root.resolve(SUMS) + " is damaged: it does not list " + MANIFEST + ".");
         }
         Manifest manifest = Json.read(Files.readAllBytes(root.resolve(MANIFEST)), Manifest.class);
-        if (manifest.format() != FORMAT) {
-            throw new IOException(root + " has the backup format " + manifest.format() + "; this version reads "
+        if (manifest.format() < 1 || manifest.format() > FORMAT) {
+            throw new IOException(root + " has the backup format " + manifest.format() + "; this version reads up to "
                     + FORMAT + ". Use a newer jofka.");
         }
         for (SavedTopic topic : manifest.topics()) {
@@ -123,10 +119,25 @@ public final class BackupFolder {
         return "topics/" + topic + "/" + partition + ".batches";
     }
 
-    /** Writes the batches of a partition. */
-    void writeLog(String topic, int partition, Content content) throws IOException, InterruptedException {
-        Files.createDirectories(root.resolve("topics").resolve(topic));
-        write(log(topic, partition), content);
+    /** The file for the batches of a partition. */
+    BatchFile newLog(String topic, int partition) {
+        return logs.computeIfAbsent(log(topic, partition), name -> new BatchFile(root.resolve(name)));
+    }
+
+    /** Only the owner can read the file, since it has hashes of passwords. */
+    void writeAccess(SavedAccess access) throws IOException {
+        Path file = root.resolve(ACCESS);
+        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        }
+        write(ACCESS, Json.write(access));
+    }
+
+    /** Empty if users, ACLs and quotas were not saved. */
+    Optional<SavedAccess> access() throws IOException {
+        return sums.containsKey(ACCESS)
+                ? Optional.of(Json.read(Files.readAllBytes(root.resolve(ACCESS)), SavedAccess.class))
+                : Optional.empty();
     }
 
     /** Opens the batches of a partition, which has none if there is no file. */
@@ -139,29 +150,29 @@ public final class BackupFolder {
     }
 
     /** Completes the backup. */
-    void finish(Manifest manifest) throws IOException, InterruptedException {
-        write(MANIFEST, out -> out.write(Json.write(manifest)));
+    void finish(Manifest manifest) throws IOException {
+        for (Map.Entry<String, BatchFile> log : logs.entrySet()) {
+            log.getValue().finish().ifPresent(sum -> sums.put(log.getKey(), sum));
+        }
+        write(MANIFEST, Json.write(manifest));
         StringBuilder lines = new StringBuilder();
         sums.forEach((name, sum) -> lines.append(sum).append("  ").append(name).append('\n'));
         String unfinished = SUMS + ".new";
-        write(unfinished, out -> out.write(lines.toString().getBytes(StandardCharsets.UTF_8)));
+        write(unfinished, lines.toString().getBytes(StandardCharsets.UTF_8));
         Files.move(root.resolve(unfinished), root.resolve(SUMS), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private void write(String name, Content content) throws IOException, InterruptedException {
-        MessageDigest digest = sha256();
-        try (FileChannel file =
-                        FileChannel.open(root.resolve(name), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-                OutputStream out = new DigestOutputStream(
-                        new BufferedOutputStream(Channels.newOutputStream(file), BUFFER), digest)) {
-            content.write(out);
-            out.flush();
-            file.force(true);
-        }
-        sums.put(name, HexFormat.of().formatHex(digest.digest()));
+    private void write(String name, byte[] content) throws IOException {
+        Files.write(
+                root.resolve(name),
+                content,
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.SYNC);
+        sums.put(name, HexFormat.of().formatHex(sha256().digest(content)));
     }
 
-    private static MessageDigest sha256() {
+    static MessageDigest sha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

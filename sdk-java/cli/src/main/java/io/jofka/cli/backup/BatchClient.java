@@ -2,17 +2,24 @@ package io.jofka.cli.backup;
 
 import io.jofka.api.fault.Problem;
 import io.jofka.api.model.FetchPosition;
+import io.jofka.api.model.PartitionOffset;
+import io.jofka.api.model.TopicOffsets;
 import io.jofka.sdk.consume.FetchedPartition;
 import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.http.HttpRequest;
 import io.jofka.sdk.http.Nodes;
 import io.jofka.sdk.json.Json;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Reads and appends record batches as they are stored. Blocks, and retries temporary problems. */
 final class BatchClient {
@@ -28,7 +35,53 @@ final class BatchClient {
         this.timeout = timeout;
     }
 
-    /** Reads committed batches from this offset on. The problem, if there is one, is not temporary. */
+    Duration timeout() {
+        return timeout;
+    }
+
+    /**
+     * Returns the offsets of all partitions, also those in open transactions.
+     *
+     * @param at earliest or latest
+     */
+    Map<Integer, Long> offsets(String topic, String at) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.get(
+                "/api/v1/topics/" + HttpRequest.encoded(topic) + "/offsets?isolation=readUncommitted&at=" + at);
+        long end = System.nanoTime() + timeout.toNanos();
+        while (true) {
+            List<PartitionOffset> all =
+                    nodes.call(request).as(TopicOffsets.class).offsets();
+            PartitionOffset missing =
+                    all.stream().filter(one -> one.offset() == null).findFirst().orElse(null);
+            if (missing == null) {
+                return all.stream()
+                        .collect(Collectors.toMap(
+                                PartitionOffset::partition, one -> Objects.requireNonNull(one.offset())));
+            }
+            Problem why = missing.problem();
+            if (why == null || !why.retriable() || System.nanoTime() - end > 0) {
+                throw unreadable(topic, missing.partition(), why);
+            }
+            TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
+        }
+    }
+
+    private static IOException unreadable(String topic, int partition, @Nullable Problem why) {
+        return new IOException(
+                "Partition " + topic + "-" + partition + " cannot be read" + (why == null ? "." : ": " + why.detail()));
+    }
+
+    /** Sends a request that changes nothing. Returns its problem, if it has one. */
+    Optional<ProblemException> probe(HttpRequest request) {
+        try {
+            nodes.call(request);
+            return Optional.empty();
+        } catch (ProblemException e) {
+            return Optional.of(e);
+        }
+    }
+
+    /** Reads committed batches from this offset on, and waits briefly if there are none. The problem, if there is one, is not temporary. */
     FetchedPartition read(String topic, int partition, long offset) throws InterruptedException {
         HttpRequest request = HttpRequest.of("POST", "/api/v1/records/fetch")
                 .json(Map.of(
@@ -36,6 +89,8 @@ final class BatchClient {
                         List.of(new FetchPosition(topic, partition, offset)),
                         "maxBytes",
                         FETCH_BYTES,
+                        "waitMs",
+                        PAUSE_MS,
                         "isolation",
                         "readCommitted"))
                 .header("Accept", "application/vnd.jofka.partition-batches")
@@ -61,13 +116,15 @@ final class BatchClient {
     }
 
     /** Appends a batch with a producer id. Returns the offset of its first record. */
-    long append(String topic, int partition, ByteBuffer batch) {
+    long append(String topic, int partition, ByteBuffer batch, boolean hasGaps) {
+        return number("baseOffset", appending(topic, partition, batch, hasGaps));
+    }
+
+    static HttpRequest appending(String topic, int partition, ByteBuffer batch, boolean hasGaps) {
         String path = "/api/v1/topics/" + HttpRequest.encoded(topic) + "/partitions/" + partition + "/batches";
-        return number(
-                "baseOffset",
-                HttpRequest.of("POST", path)
-                        .body("application/vnd.jofka.record-batches", batch)
-                        .asRepeatable());
+        return HttpRequest.of("POST", hasGaps ? path + "?gaps=true" : path)
+                .body("application/vnd.jofka.record-batches", batch)
+                .asRepeatable();
     }
 
     private long number(String member, HttpRequest request) {
@@ -78,10 +135,10 @@ final class BatchClient {
         throw new DataException("A response has no " + member + ".", null);
     }
 
-    /** Throws the problem of a part that has one. */
-    static void check(FetchedPartition part) {
+    /** Throws if the part has a problem. */
+    static void check(String topic, int partition, FetchedPartition part) throws IOException {
         if (part.problem().isPresent()) {
-            throw new ProblemException(part.problem().get());
+            throw unreadable(topic, partition, part.problem().get());
         }
     }
 }

@@ -1,41 +1,35 @@
 package io.jofka.cli.backup;
 
-import io.jofka.api.batch.BatchHeader;
-import io.jofka.api.batch.BatchReader;
-import io.jofka.api.batch.BatchSequence;
-import io.jofka.api.batch.InflationLimits;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.FetchPosition;
 import io.jofka.api.model.Group;
-import io.jofka.api.model.PartitionOffset;
 import io.jofka.api.model.Topic;
 import io.jofka.cli.backup.Manifest.SavedGroup;
-import io.jofka.cli.backup.Manifest.SavedPartition;
-import io.jofka.cli.backup.Manifest.SavedTopic;
 import io.jofka.sdk.admin.Admin;
-import io.jofka.sdk.consume.FetchedPartition;
-import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.ProblemException;
+import io.jofka.sdk.http.HttpRequest;
 import io.jofka.sdk.http.Nodes;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Saves all topics with their records and configurations, and the committed offsets of all groups. Use it once. */
+/** Saves topics with their records and configurations, the committed offsets of groups, and users, ACLs and quotas. Use it once. */
 public final class ClusterBackup {
+    private static final int ATTEMPTS = 10;
+
     private final Admin admin;
     private final BatchClient batches;
     private final ProgressListener progress;
+    private final List<String> notes = new ArrayList<>();
     private long records;
 
     /** @param timeout how long to wait for a partition that cannot be read now */
@@ -45,24 +39,67 @@ public final class ClusterBackup {
         this.progress = progress;
     }
 
-    /** Writes the backup to a new or empty folder. */
-    public Manifest write(Path folder) throws IOException, InterruptedException {
-        BackupFolder files = BackupFolder.create(folder);
+    /** Writes the backup to a new or empty folder. Throws if it cannot be complete. */
+    public BackupResult write(Path folder, TopicSelection selection, boolean withAccess)
+            throws IOException, InterruptedException {
+        checkVisibility(selection);
+        Optional<SavedAccess> access = withAccess && selection.isAll() ? Optional.of(access()) : Optional.empty();
         // first, so that every record that a group has processed is in the backup
         List<SavedGroup> groups = groups();
-        List<SavedTopic> topics = new ArrayList<>();
-        for (Topic topic : admin.topics().list()) {
-            if (!topic.internal()) {
-                topics.add(topic(files, topic));
-            }
+        List<Topic> all = admin.topics().list().stream()
+                .filter(topic -> !topic.internal())
+                .toList();
+        selection.check(all.stream().map(Topic::name).toList(), "The cluster");
+        BackupFolder files = BackupFolder.create(folder);
+        List<TopicBackup> topics = all.stream()
+                .filter(topic -> selection.test(topic.name()))
+                .map(topic -> new TopicBackup(admin, batches, topic, files))
+                .toList();
+        copy(topics);
+        if (access.isPresent()) {
+            files.writeAccess(access.get());
+            access.filter(saved -> !saved.isEmpty()).ifPresent(saved -> notes.add("Saved " + saved.summary() + "."));
         }
         Manifest manifest = new Manifest(
-                BackupFolder.FORMAT,
-                Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
-                topics,
-                ofTopics(groups, topics.stream().map(SavedTopic::name).collect(Collectors.toSet())));
+                        BackupFolder.FORMAT,
+                        Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
+                        topics.stream().map(TopicBackup::saved).toList(),
+                        groups)
+                .select(selection);
         files.finish(manifest);
-        return manifest;
+        return new BackupResult(manifest, notes, false);
+    }
+
+    private void checkVisibility(TopicSelection selection) throws IOException {
+        for (String list : selection.isAll() ? List.of("topics", "groups") : List.of("groups")) {
+            ProblemException refusal = batches.probe(HttpRequest.get("/api/v1/" + list + "?limit=1&complete=true"))
+                    .orElse(null);
+            if (refusal == null
+                    || (refusal.is(Fault.INVALID_PARAMETER)
+                            && selection.isAll()
+                            && admin.acls().list().isEmpty())) {
+                // a node of an earlier version cannot tell, but without ACLs it shows everything or nothing
+                continue;
+            }
+            if (selection.isAll()) {
+                throw new IOException(
+                        "The backup may lack " + list + ": " + refusal.problem().detail()
+                                + " Use a user with the right to all of them, or select topics with --topic.",
+                        refusal);
+            }
+            notes.add("Only the offsets of groups that this user may describe are saved.");
+        }
+    }
+
+    private SavedAccess access() throws IOException {
+        try {
+            return SavedAccess.of(admin);
+        } catch (ProblemException e) {
+            throw new IOException(
+                    "Users, ACLs and quotas cannot be saved: " + e.problem().detail()
+                            + " To save the rest, add --no-access.",
+                    e);
+        }
     }
 
     private List<SavedGroup> groups() {
@@ -84,110 +121,69 @@ public final class ClusterBackup {
         return groups;
     }
 
-    /** Without the offsets of other topics, and without groups that have no others. */
-    private static List<SavedGroup> ofTopics(List<SavedGroup> groups, Set<String> topics) {
-        return groups.stream()
-                .map(group -> new SavedGroup(
-                        group.name(),
-                        group.offsets().stream()
-                                .filter(offset -> topics.contains(offset.topic()))
-                                .toList()))
-                .filter(group -> !group.offsets().isEmpty())
+    /**
+     * The tasks of stream processing must be saved as of one instant. A first pass copies nearly everything, so that the
+     * second one, which leaves out later commits, is over before compaction or deletion gets in its way.
+     */
+    private void copy(List<TopicBackup> topics) throws IOException, InterruptedException {
+        Set<String> states = topics.stream()
+                .filter(TopicBackup::isState)
+                .map(topic -> topic.topic().name())
+                .collect(Collectors.toSet());
+        // without transactions, a state must be older than what it has read and written; repartition topics are newer
+        // than their inputs
+        List<TopicBackup> order = topics.stream()
+                .sorted(Comparator.comparing((TopicBackup topic) -> !topic.isState())
+                        .thenComparing(topic -> -topic.topic().createdIndex()))
                 .toList();
+        for (int attempt = 1; ; attempt++) {
+            pass(order, TaskCommits.NONE);
+            if (states.isEmpty() || lastPass(order, states)) {
+                break;
+            }
+            if (attempt == ATTEMPTS) {
+                throw new IOException("The stream-processing applications with the states " + new TreeSet<>(states)
+                        + " change too fast to be saved as of one instant. Stop them, or repeat the backup.");
+            }
+            order.forEach(topic -> topic.partitions().forEach(PartitionBackup::reset));
+        }
+        for (TopicBackup topic : topics) {
+            long missed = topic.partitions().stream()
+                    .mapToLong(PartitionBackup::missed)
+                    .sum();
+            if (missed > 0 && !isOfApplication(topic, states)) {
+                notes.add(missed + " offsets of " + topic.topic().name()
+                        + " were deleted before the backup had read them.");
+            }
+        }
     }
 
-    private SavedTopic topic(BackupFolder files, Topic topic) throws IOException, InterruptedException {
-        Map<Integer, Long> starts = offsets(topic.name(), "earliest");
-        Map<Integer, Long> ends = offsets(topic.name(), "latest");
-        List<SavedPartition> partitions = new ArrayList<>();
-        for (int i = 0; i < topic.partitions(); i++) {
-            long start = starts.getOrDefault(i, 0L);
-            Copy copy = new Copy(topic.name(), i, start, Math.max(start, ends.getOrDefault(i, start)));
-            if (copy.next < copy.end) {
-                files.writeLog(topic.name(), i, copy);
-            }
-            partitions.add(new SavedPartition(copy.start, copy.next, copy.count));
-        }
-        return new SavedTopic(topic.name(), topic.replicationFactor(), topic.configs(), partitions);
+    /** Returns whether the result is consistent. */
+    private boolean lastPass(List<TopicBackup> topics, Set<String> states) throws IOException, InterruptedException {
+        topics.forEach(topic -> topic.partitions().forEach(PartitionBackup::mark));
+        TaskCommits commits = TaskCommits.now(admin, states);
+        pass(topics, commits);
+        return commits.epochs()
+                        .keySet()
+                        .containsAll(TaskCommits.list(admin, states).epochs().keySet())
+                && topics.stream()
+                        .filter(topic -> isOfApplication(topic, states))
+                        .noneMatch(topic -> topic.partitions().stream()
+                                .anyMatch(partition -> partition.hasMissedRecords()
+                                        || (topic.isState() && partition.mayLackCompactedRecords())));
     }
 
-    private Map<Integer, Long> offsets(String topic, String at) {
-        Map<Integer, Long> offsets = new HashMap<>();
-        for (PartitionOffset one : admin.topics().offsets(topic, at).offsets()) {
-            Long offset = one.offset();
-            if (offset == null) {
-                throw one.problem() == null
-                        ? new DataException("Partition " + topic + "-" + one.partition() + " has no offsets.", null)
-                        : new ProblemException(one.problem());
-            }
-            offsets.put(one.partition(), offset);
-        }
-        return offsets;
+    private static boolean isOfApplication(TopicBackup topic, Set<String> states) {
+        return states.stream()
+                .anyMatch(state -> topic.topic().name().startsWith(state.substring(0, state.lastIndexOf('.') + 1)));
     }
 
-    /** Copies the batches of one partition up to the last stable offset that it had at the beginning. */
-    private final class Copy implements BackupFolder.Content {
-        private final String topic;
-        private final int partition;
-        private final long end;
-        private long start;
-        private long next;
-        private long count;
-
-        Copy(String topic, int partition, long start, long end) {
-            this.topic = topic;
-            this.partition = partition;
-            this.start = start;
-            this.next = start;
-            this.end = end;
-        }
-
-        @Override
-        public void write(OutputStream out) throws IOException, InterruptedException {
-            while (next < end) {
-                FetchedPartition part = read();
-                if (part.nextOffset() <= next && next < end) {
-                    throw new IOException("Partition " + topic + "-" + partition + " has no records at offset " + next
-                            + ", although it ends at " + end + ".");
-                }
-                ByteBuffer bytes = part.bytes();
-                for (BatchReader batch : BatchSequence.of(bytes, InflationLimits.defaults())) {
-                    count += countOf(batch);
-                }
-                out.write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
-                next = Math.max(next, part.nextOffset());
-                progress.copied(topic, records + count);
-            }
-            records += count;
-        }
-
-        private FetchedPartition read() throws InterruptedException {
-            FetchedPartition part = batches.read(topic, partition, next);
-            boolean expired = part.problem()
-                    .map(problem -> problem.code().equals(Fault.OFFSET_OUT_OF_RANGE.name()))
-                    .orElse(false);
-            if (expired && part.logStart() > next) {
-                // retention has deleted the next records
-                next = part.logStart();
-                start = count == 0 ? next : start;
-                part = batches.read(topic, partition, next);
-            }
-            BatchClient.check(part);
-            return part;
-        }
-
-        /** The first batch may begin before the first offset. */
-        private long countOf(BatchReader batch) {
-            BatchHeader header = batch.header();
-            if (header.isControl()) {
-                return 0;
-            }
-            if (header.baseOffset() >= start) {
-                return header.recordCount();
-            }
-            return batch.toList().stream()
-                    .filter(record -> record.offset() >= start)
-                    .count();
+    private void pass(List<TopicBackup> topics, TaskCommits commits) throws IOException, InterruptedException {
+        for (TopicBackup topic : topics) {
+            topic.copy(commits, count -> {
+                records += count;
+                progress.copied(topic.topic().name(), records);
+            });
         }
     }
 }

@@ -1,25 +1,26 @@
 package io.jofka.cli.backup;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.api.model.FetchPosition;
-import io.jofka.api.model.GroupOffset;
-import io.jofka.api.model.OffsetReset;
+import io.jofka.api.model.Quota;
 import io.jofka.api.model.Topic;
 import io.jofka.api.model.TopicSpec;
 import io.jofka.cli.backup.Manifest.SavedGroup;
 import io.jofka.cli.backup.Manifest.SavedTopic;
 import io.jofka.sdk.admin.Admin;
 import io.jofka.sdk.error.ProblemException;
+import io.jofka.sdk.http.HttpRequest;
 import io.jofka.sdk.http.Nodes;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -28,57 +29,148 @@ import org.jspecify.annotations.Nullable;
  * whether a failed restore has changed anything.
  */
 public final class ClusterRestore {
-    /** Maximum number of offsets in a request. */
-    private static final int MAX_OFFSETS = 10_000;
-
     private final Admin admin;
     private final BatchClient batches;
-    private final ProgressListener progress;
+    private final List<String> notes = new ArrayList<>();
     private boolean changed;
     private long records;
 
     /** @param timeout how long to wait for a partition that cannot be read now */
-    public ClusterRestore(Admin admin, Nodes nodes, Duration timeout, ProgressListener progress) {
+    public ClusterRestore(Admin admin, Nodes nodes, Duration timeout) {
         this.admin = admin;
         this.batches = new BatchClient(nodes, timeout);
-        this.progress = progress;
     }
 
     public boolean hasChanged() {
         return changed;
     }
 
-    /** Checks everything first, then restores topics, records and offsets. */
-    public Manifest restore(BackupFolder files, RestoreOptions options) throws IOException, InterruptedException {
-        Manifest backup = files.manifest();
-        String prefix = options.prefix();
-        Map<String, Topic> existing =
-                admin.topics().list(prefix).stream().collect(Collectors.toMap(Topic::name, Function.identity()));
+    /**
+     * Checks everything first, then restores topics, records, offsets and access.
+     *
+     * @param progress gets the number of records to restore
+     */
+    public BackupResult restore(BackupFolder files, RestoreOptions options, LongFunction<ProgressListener> progress)
+            throws IOException, InterruptedException {
+        Manifest all = files.manifest();
+        options.topics().check(all.topics().stream().map(SavedTopic::name).toList(), "The backup");
+        Manifest backup = all.select(options.topics());
+        List<SavedGroup> wanted = options.withGroups() ? backup.groups() : List.of();
+        List<SavedGroup> possible = wanted.stream()
+                .filter(group -> isRestorable(options.prefix() + group.name()))
+                .toList();
+        Obstacles obstacles = new Obstacles();
+        List<TopicRestore> topics = checkTopics(files, backup, options, obstacles);
+        List<GroupRestore> groups = possible.stream()
+                .map(group -> GroupRestore.check(admin, group, options.prefix(), obstacles))
+                .toList();
+        Optional<SavedAccess> access = checkAccess(files, options, obstacles);
+        obstacles.throwIfAny();
+        if (!options.isDryRun()) {
+            changed = true;
+            copy(topics, progress.apply(backup.records()));
+            groups.forEach(GroupRestore::run);
+            long pinned = topics.stream().filter(TopicRestore::finish).count();
+            if (pinned > 0) {
+                notes.add("The defaults of this cluster, such as retention, differ from those of the backup. " + pinned
+                        + (pinned == 1 ? " topic keeps its" : " topics keep their") + " old values.");
+            }
+            access.ifPresent(missing -> missing.restore(admin));
+        }
+        if (backup.format() == 1) {
+            notes.add(
+                    "The backup is from an earlier version, which did not save the cluster's defaults, such as retention: those of this cluster apply.");
+        }
+        return new BackupResult(
+                new Manifest(backup.format(), backup.createdAt(), backup.topics(), possible),
+                notes,
+                possible.size() < wanted.size());
+    }
+
+    private boolean isRestorable(String group) {
+        if (group.length() > GroupRestore.MAX_NAME) {
+            notes.add("Not restored: the offsets of group " + group + ", whose name has more than "
+                    + GroupRestore.MAX_NAME + " characters.");
+        }
+        return group.length() <= GroupRestore.MAX_NAME;
+    }
+
+    private List<TopicRestore> checkTopics(
+            BackupFolder files, Manifest backup, RestoreOptions options, Obstacles obstacles)
+            throws IOException, InterruptedException {
+        Map<String, Topic> existing = admin.topics().list(options.prefix()).stream()
+                .collect(Collectors.toMap(Topic::name, Function.identity()));
         int brokers = brokers();
         List<TopicRestore> topics = new ArrayList<>();
         for (SavedTopic saved : backup.topics()) {
             TopicSpec wanted = wanted(saved, options, brokers);
             TopicRestore topic = new TopicRestore(admin.topics(), batches, saved, wanted, existing.get(wanted.name()));
-            topic.check(files);
+            topic.check(files, obstacles);
             topics.add(topic);
         }
-        changed = true;
+        topics.stream()
+                .max(Comparator.comparingInt(TopicRestore::largestBatch))
+                .ifPresent(topic -> checkBodyLimit(topic, obstacles));
+        return topics;
+    }
+
+    /** Sends an invalid body of the largest size. */
+    private void checkBodyLimit(TopicRestore topic, Obstacles obstacles) {
+        int bytes = Math.max(topic.largestBatch(), TopicRestore.BATCH_BYTES);
+        batches.probe(HttpRequest.of("POST", "/api/v1/transactions")
+                        .body("application/json", ByteBuffer.allocate(bytes)))
+                .filter(refusal -> refusal.is(Fault.BODY_TOO_LARGE))
+                .ifPresent(refusal -> obstacles.add("Topic " + topic.name() + " needs requests of " + bytes
+                        + " bytes. Raise jofka.rest.max-body on the nodes."));
+    }
+
+    private Optional<SavedAccess> checkAccess(BackupFolder files, RestoreOptions options, Obstacles obstacles)
+            throws IOException {
+        Optional<SavedAccess> saved = files.access();
+        if (!options.withAccess()) {
+            saved.filter(access -> !access.isEmpty()
+                            && options.topics().isAll()
+                            && options.prefix().isEmpty())
+                    .ifPresent(access ->
+                            notes.add("The backup also has " + access.summary() + ". To restore them, add --access."));
+            return Optional.empty();
+        }
+        if (saved.isEmpty()) {
+            obstacles.add("The backup has no users, ACLs and quotas. Leave out --access.");
+            return saved;
+        }
+        try {
+            SavedAccess missing = saved.get().missingIn(admin);
+            missing.users()
+                    .forEach(user -> obstacles.checkRight(() -> admin.users().credentials(user.name())));
+            if (!missing.acls().isEmpty()) {
+                obstacles.checkRight(() -> admin.acls().create(List.of()));
+            }
+            if (!missing.quotas().isEmpty()) {
+                obstacles.checkRight(() -> admin.quotas().alter(new Quota(null, null, null, Map.of())));
+            }
+            notes.add((options.isDryRun() ? "Would add " : "Added ") + missing.summary() + ".");
+            return Optional.of(missing);
+        } catch (ProblemException e) {
+            obstacles.add(e.problem().detail());
+            return Optional.empty();
+        }
+    }
+
+    private void copy(List<TopicRestore> topics, ProgressListener progress) throws IOException {
         topics.forEach(TopicRestore::create);
-        Map<String, List<OffsetTranslation>> offsets = new HashMap<>();
         long producer = batches.producer();
         for (TopicRestore topic : topics) {
-            List<OffsetTranslation> committed = committed(backup, topic.saved());
-            topic.records(producer, committed, count -> {
-                records += count;
-                progress.copied(topic.name(), records);
-            });
-            offsets.put(topic.saved().name(), committed);
+            try {
+                topic.records(producer, count -> {
+                    records += count;
+                    progress.copied(topic.name(), records);
+                });
+            } catch (ProblemException e) {
+                throw new IOException(
+                        "Topic " + topic.name() + ": " + e.problem().detail(), e);
+            }
         }
-        for (SavedGroup group : backup.groups()) {
-            restore(group, prefix, offsets);
-        }
-        topics.forEach(TopicRestore::finish);
-        return backup;
     }
 
     private int brokers() {
@@ -97,52 +189,5 @@ public final class ClusterRestore {
                 replicas == null ? Math.min(saved.replicationFactor(), brokers) : replicas,
                 null,
                 configs);
-    }
-
-    private static List<OffsetTranslation> committed(Manifest backup, SavedTopic topic) {
-        List<OffsetTranslation> all = new ArrayList<>();
-        for (int i = 0; i < topic.partitions().size(); i++) {
-            int partition = i;
-            all.add(new OffsetTranslation(backup.groups().stream()
-                    .flatMap(group -> group.offsets().stream())
-                    .filter(one -> one.topic().equals(topic.name()) && one.partition() == partition)
-                    .map(FetchPosition::offset)
-                    .toList()));
-        }
-        return all;
-    }
-
-    /** Commits the offsets that the group does not have yet: it may have continued since an earlier restore. */
-    private void restore(SavedGroup group, String prefix, Map<String, List<OffsetTranslation>> offsets) {
-        String name = prefix + group.name();
-        Set<String> known = known(name);
-        List<FetchPosition> missing = group.offsets().stream()
-                .map(one -> new FetchPosition(
-                        prefix + one.topic(),
-                        one.partition(),
-                        Objects.requireNonNull(offsets.get(one.topic()))
-                                .get(one.partition())
-                                .of(one.offset())))
-                .filter(one -> !known.contains(one.topic() + "-" + one.partition()))
-                .toList();
-        for (int from = 0; from < missing.size(); from += MAX_OFFSETS) {
-            List<FetchPosition> some = missing.subList(from, Math.min(missing.size(), from + MAX_OFFSETS));
-            admin.groups().resetOffsets(name, new OffsetReset(null, null, null, some));
-        }
-    }
-
-    /** The partitions for which the group has committed offsets. */
-    private Set<String> known(String group) {
-        try {
-            List<GroupOffset> committed = admin.groups().offsets(group);
-            return committed.stream()
-                    .map(one -> one.topic() + "-" + one.partition())
-                    .collect(Collectors.toSet());
-        } catch (ProblemException e) {
-            if (e.is(Fault.GROUP_ID_NOT_FOUND)) {
-                return Set.of();
-            }
-            throw e;
-        }
     }
 }

@@ -3,31 +3,22 @@ package io.jofka.cli.backup;
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.BatchSequence;
-import io.jofka.api.batch.Compression;
-import io.jofka.api.batch.InflationLimits;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.cli.backup.Manifest.SavedPartition;
 import io.jofka.cli.backup.Manifest.SavedTopic;
+import io.jofka.sdk.admin.TopicAdmin;
 import io.jofka.sdk.consume.FetchedPartition;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Restores one partition, and continues where an earlier attempt stopped. Not thread-safe.
- *
- * <p>The cluster assigns offsets without gaps, from 0. To give records their old offsets, the offsets before the first
- * record are filled with empty records, which are then deleted. Gaps between records close.
- */
+/** Restores one partition with its offsets, and continues where an earlier attempt stopped. Not thread-safe. */
 final class PartitionRestore {
-    /** Largest first offset that is kept. Filling more offsets would take minutes. */
-    private static final long MAX_FILLED = 100_000_000;
-
     /** Smaller batches are combined. */
     private static final int LARGE = 64 << 10;
-
-    private static final LogRecord EMPTY = new LogRecord(0, 0, null, null, List.of());
 
     private final BatchClient client;
     private final BackupFolder files;
@@ -35,168 +26,143 @@ final class PartitionRestore {
     private final String topic;
     private final int partition;
     private final SavedPartition saved;
-    /** New offset of the first record. */
-    private long base;
-
-    private long end;
-    /** The first offset that it has. */
+    /** The offsets that the partition has before the restore. */
     private long start;
 
-    /** @param keepsOffsets whether offsets before the first record may be filled */
-    PartitionRestore(
-            BatchClient client,
-            BackupFolder files,
-            SavedTopic savedTopic,
-            String topic,
-            int partition,
-            boolean keepsOffsets) {
+    private long end;
+
+    PartitionRestore(BatchClient client, BackupFolder files, SavedTopic savedTopic, String topic, int partition) {
         this.client = client;
         this.files = files;
         this.savedTopic = savedTopic.name();
         this.topic = topic;
         this.partition = partition;
         this.saved = savedTopic.partitions().get(partition);
-        this.base = keepsOffsets && offsetsAreKept() ? saved.startOffset() : 0;
     }
 
-    /** Sets what the partition has now. Returns false if it has records that are not from this backup. */
-    boolean isContinuable(long from, long now) throws IOException, InterruptedException {
+    /** Sets what the partition has now. Returns false unless that is a beginning of the backup. */
+    boolean isContinuable(long from, long to) throws IOException, InterruptedException {
         start = from;
-        end = now;
-        if (from == now) {
-            base = Math.max(base, now);
-            return true;
-        }
-        LogRecord last = stored(now - 1);
-        if (last == null) {
+        end = to;
+        LogRecord last = lastSavedBefore(end);
+        if (last != null && last.offset() < start) {
             return false;
         }
-        for (long first : new long[] {offsetsAreKept() ? saved.startOffset() : 0, 0}) {
-            base = first;
-            if (now <= first ? same(last, EMPTY) : isRestored(last, now - first - 1)) {
-                return true;
+        boolean isFound = last == null;
+        for (long next = last == null ? start : last.offset(); next < end; ) {
+            FetchedPartition part = client.read(topic, partition, next);
+            BatchClient.check(topic, partition, part);
+            for (BatchReader batch : BatchSequence.of(part.bytes(), SavedLog.ANY_SIZE)) {
+                for (LogRecord record : batch.header().isControl() ? List.<LogRecord>of() : batch) {
+                    if (record.offset() >= next && !record.equals(last)) {
+                        return false;
+                    }
+                    isFound |= record.offset() >= next;
+                }
             }
+            if (part.nextOffset() <= next) {
+                return false;
+            }
+            next = part.nextOffset();
         }
-        return false;
+        return isFound;
     }
 
-    private boolean isRestored(LogRecord last, long index) throws IOException {
-        LogRecord restored = index < saved.records() ? savedRecord(index) : null;
-        return restored != null && same(last, restored);
-    }
-
-    private boolean offsetsAreKept() {
-        return saved.startOffset() <= MAX_FILLED;
-    }
-
-    private static boolean same(LogRecord left, LogRecord right) {
-        return new LogRecord(0, left.timestampMs(), left.key(), left.value(), left.headers())
-                .equals(new LogRecord(0, right.timestampMs(), right.key(), right.value(), right.headers()));
-    }
-
-    private @Nullable LogRecord stored(long offset) throws InterruptedException {
-        FetchedPartition part = client.read(topic, partition, offset);
-        BatchClient.check(part);
-        for (BatchReader batch : BatchSequence.of(part.bytes(), InflationLimits.defaults())) {
-            for (LogRecord record : batch) {
-                if (record.offset() == offset) {
-                    return record;
+    private @Nullable LogRecord lastSavedBefore(long offset) throws IOException {
+        BatchReader newest = null;
+        LogRecord last = null;
+        try (SavedLog log = files.readLog(savedTopic, partition)) {
+            for (BatchReader batch = log.next();
+                    batch != null && batch.header().baseOffset() < offset;
+                    batch = log.next()) {
+                if (batch.header().isControl() || batch.header().recordCount() == 0) {
+                    continue;
+                }
+                if (batch.header().nextOffset() <= offset) {
+                    newest = batch;
+                } else {
+                    last = lastIn(batch, offset);
                 }
             }
         }
-        return null;
+        return last != null || newest == null ? last : lastIn(newest, offset);
     }
 
-    /** The record with this index, from 0. */
-    private @Nullable LogRecord savedRecord(long index) throws IOException {
-        long left = index;
+    private @Nullable LogRecord lastIn(BatchReader batch, long before) {
+        return batch.toList().reversed().stream()
+                .filter(record -> record.offset() >= saved.startOffset() && record.offset() < before)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the first objection to a batch that is still to be restored. */
+    Optional<String> find(Function<BatchReader, Optional<String>> objection) throws IOException {
         try (SavedLog log = files.readLog(savedTopic, partition)) {
             for (BatchReader batch = log.next(); batch != null; batch = log.next()) {
-                BatchHeader header = batch.header();
-                if (header.isControl()) {
-                    continue;
-                }
-                if (header.baseOffset() >= saved.startOffset() && left >= header.recordCount()) {
-                    left -= header.recordCount();
-                    continue;
-                }
-                for (LogRecord record : batch) {
-                    if (record.offset() >= saved.startOffset() && left-- == 0) {
-                        return record;
-                    }
+                Optional<String> found =
+                        batch.header().isControl() || batch.header().nextOffset() <= end
+                                ? Optional.empty()
+                                : objection.apply(batch);
+                if (found.isPresent()) {
+                    return found;
                 }
             }
         }
-        return null;
+        return Optional.empty();
     }
 
-    /** Where the partition ends. */
     long end() {
         return end;
     }
 
-    /** Whether the partition starts before the offset of the first record. */
-    boolean needsFilling() {
-        return start < base;
+    /** Whether some offsets have no records. */
+    boolean hasGaps() {
+        return saved.records() < saved.endOffset();
     }
 
-    /** Fills the offsets before the first record. Returns its offset; the caller deletes everything before it. */
-    long fill(BatchAppender appender) throws IOException {
-        for (; end < base; end++) {
-            appender.append(EMPTY, Compression.GZIP);
+    /** Whether offsets before the first record have to be deleted. */
+    boolean needsTruncation() {
+        return start < saved.startOffset();
+    }
+
+    /** Restores what is missing. {@code copied} is called with the number of records of each batch. */
+    void run(TopicAdmin topics, BatchAppender appender, LongConsumer copied) throws IOException {
+        if (needsTruncation()) {
+            appender.skipTo(saved.startOffset());
+            appender.flush();
+            topics.truncate(topic, partition, saved.startOffset());
         }
-        appender.flush();
-        return base;
-    }
-
-    /** Restores the records that are missing. {@code copied} is called with the number of records of each batch. */
-    void run(BatchAppender appender, OffsetTranslation offsets, LongConsumer copied) throws IOException {
-        long next = base;
         try (SavedLog log = files.readLog(savedTopic, partition)) {
             for (BatchReader batch = log.next(); batch != null; batch = log.next()) {
-                BatchHeader header = batch.header();
-                if (header.isControl()) {
-                    continue;
+                if (!batch.header().isControl()) {
+                    append(batch, appender);
+                    copied.accept(batch.header().recordCount());
                 }
-                long before = next;
-                boolean whole = header.baseOffset() >= saved.startOffset()
-                        && header.recordCount() == header.lastOffsetDelta() + 1;
-                if (whole && (next + header.recordCount() <= end || (next >= end && isLarge(header)))) {
-                    if (next >= end) {
-                        appender.append(batch.bytes(), header.recordCount());
-                    }
-                    offsets.moved(header.baseOffset(), header.recordCount(), next);
-                    next += header.recordCount();
-                } else {
-                    next = records(batch, next, appender, offsets);
-                }
-                copied.accept(next - before);
             }
         }
+        appender.skipTo(saved.endOffset());
         appender.flush();
-        offsets.finish(next);
+    }
+
+    private static void append(BatchReader batch, BatchAppender appender) throws IOException {
+        BatchHeader header = batch.header();
+        if (header.baseOffset() >= appender.next() && canBeSentAsItIs(header)) {
+            appender.append(batch);
+        } else if (header.nextOffset() > appender.next()) {
+            for (LogRecord record : batch) {
+                if (record.offset() >= appender.next()) {
+                    appender.append(record, header.compression());
+                }
+            }
+        }
     }
 
     /** Whether the cluster accepts the batch as it is, and it is worth a request of its own. */
-    private static boolean isLarge(BatchHeader header) {
+    private static boolean canBeSentAsItIs(BatchHeader header) {
         return header.sizeBytes() >= LARGE
+                && header.recordCount() == header.lastOffsetDelta() + 1
                 && !header.isLogAppendTime()
                 && !header.isTransactional()
                 && !header.hasDeleteHorizon();
-    }
-
-    private long records(BatchReader batch, long from, BatchAppender appender, OffsetTranslation offsets)
-            throws IOException {
-        long next = from;
-        for (LogRecord record : batch) {
-            if (record.offset() >= saved.startOffset()) {
-                offsets.moved(record.offset(), 1, next);
-                if (next >= end) {
-                    appender.append(record, batch.header().compression());
-                }
-                next++;
-            }
-        }
-        return next;
     }
 }

@@ -9,5 +9,13 @@ import org.jspecify.annotations.Nullable;
  * @param prefix for the names of topics and groups; may be empty
  * @param replicas replication factor of new topics; null for that of the backup, as far as there are enough nodes
  * @param configs replace those of the backup in new topics
+ * @param withAccess whether to add the users, ACLs and quotas that the cluster lacks
  */
-public record RestoreOptions(String prefix, @Nullable Integer replicas, Map<String, String> configs) {}
+public record RestoreOptions(
+        TopicSelection topics,
+        String prefix,
+        @Nullable Integer replicas,
+        Map<String, String> configs,
+        boolean withGroups,
+        boolean withAccess,
+        boolean isDryRun) {}

@@ -16,7 +16,7 @@ final class SavedLog implements AutoCloseable {
     private static final int HEAD = BatchFields.LENGTH + Integer.BYTES;
 
     /** The node has checked these batches when they were produced. */
-    private static final InflationLimits ANY_SIZE = new InflationLimits(Integer.MAX_VALUE - 8, Integer.MAX_VALUE);
+    static final InflationLimits ANY_SIZE = new InflationLimits(Integer.MAX_VALUE - 8, Integer.MAX_VALUE);
 
     private final InputStream in;
 

@@ -1,31 +1,50 @@
 package io.jofka.cli.backup;
 
-import io.jofka.api.model.PartitionOffset;
+import io.jofka.api.batch.BatchReader;
+import io.jofka.api.batch.LogRecord;
+import io.jofka.api.fault.Fault;
 import io.jofka.api.model.Topic;
-import io.jofka.api.model.TopicPatch;
 import io.jofka.api.model.TopicSpec;
 import io.jofka.cli.backup.Manifest.SavedTopic;
 import io.jofka.sdk.admin.TopicAdmin;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Restores one topic. Call the methods in their order. Not thread-safe. */
 final class TopicRestore {
-    /** Until all records are restored, none may expire, be compacted or be stored with another timestamp. */
-    private static final Map<String, String> MEANWHILE = Map.of(
-            "cleanup.policy", "delete",
-            "retention.ms", "-1",
-            "retention.bytes", "-1",
-            "message.timestamp.type", "CreateTime",
-            "message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE),
-            "message.timestamp.before.max.ms", Long.toString(Long.MAX_VALUE));
+    private static final String MAX_BYTES = "max.message.bytes";
+    private static final String AFTER = "message.timestamp.after.max.ms";
+    private static final String BEFORE = "message.timestamp.before.max.ms";
 
-    private static final int BATCH_BYTES = 512 << 10;
+    /** A value without effect that marks a topic whose restore is not finished. */
+    private static final String UNFINISHED = Long.toString(Long.MAX_VALUE - 1);
+
+    /** Until all records are restored, none may be rejected, expire, be compacted or be stored with another timestamp. */
+    private static final Map<String, String> INTERIM = Map.of(
+            "cleanup.policy",
+            "delete",
+            "retention.ms",
+            "-1",
+            "retention.bytes",
+            "-1",
+            "message.timestamp.type",
+            "CreateTime",
+            MAX_BYTES,
+            Integer.toString(Integer.MAX_VALUE),
+            AFTER,
+            UNFINISHED,
+            BEFORE,
+            Long.toString(Long.MAX_VALUE));
+
+    static final int BATCH_BYTES = 512 << 10;
 
     private final TopicAdmin topics;
     private final BatchClient client;
@@ -34,6 +53,10 @@ final class TopicRestore {
     private final String name;
     private final @Nullable Topic existing;
     private final List<PartitionRestore> partitions = new ArrayList<>();
+    /** The defaults of the old cluster that the topic gets as its own configurations. */
+    private final Map<String, String> pinned;
+
+    private int largestBatch;
 
     /**
      * @param wanted the topic as it will be
@@ -46,14 +69,16 @@ final class TopicRestore {
         this.wanted = wanted;
         this.name = wanted.name();
         this.existing = existing;
+        this.pinned = new HashMap<>(Objects.requireNonNullElse(saved.inherited(), Map.of()));
+        pinned.keySet().removeAll(configs().keySet());
     }
 
     String name() {
         return name;
     }
 
-    SavedTopic saved() {
-        return saved;
+    int largestBatch() {
+        return largestBatch;
     }
 
     private Map<String, @Nullable Object> configs() {
@@ -63,87 +88,126 @@ final class TopicRestore {
 
     /** Whether the topic is new, or comes from an interrupted restore. Other topics keep their configurations. */
     private boolean isOurs() {
-        return existing == null || existing.configs().entrySet().containsAll(MEANWHILE.entrySet());
+        return existing == null || UNFINISHED.equals(existing.configs().get(AFTER));
     }
 
-    /** Checks that the topic can be restored. Changes nothing. */
-    void check(BackupFolder files) throws IOException, InterruptedException {
+    /** Finds what would stop the restore. Changes nothing. */
+    void check(BackupFolder files, Obstacles obstacles) throws IOException, InterruptedException {
         for (int i = 0; i < saved.partitions().size(); i++) {
-            partitions.add(new PartitionRestore(client, files, saved, name, i, isOurs()));
+            partitions.add(new PartitionRestore(client, files, saved, name, i));
         }
         if (existing == null) {
-            topics.planCreate(meanwhile());
-            for (PartitionRestore partition : partitions) {
-                partition.isContinuable(0, 0);
-            }
+            obstacles.check("Topic " + name, () -> topics.planCreate(wanted));
+        } else if (existing.partitions() != partitions.size()) {
+            obstacles.add("Topic " + name + " exists with " + existing.partitions() + " partitions; the backup has "
+                    + partitions.size() + ". Delete it, or restore with --prefix.");
+            return;
+        } else if (!isContinuable()) {
+            obstacles.add(
+                    "Topic " + name
+                            + " exists and has other records than the backup. Delete it, leave it out with --topic, or restore with --prefix.");
             return;
         }
-        if (existing.partitions() != partitions.size()) {
-            throw new IOException("Topic " + name + " exists with " + existing.partitions() + " partitions; the backup"
-                    + " has " + partitions.size() + ". Delete it, or restore with --prefix.");
+        checkRights(obstacles);
+        Map<String, String> limits = isOurs() ? INTERIM : TopicBackup.effectiveConfigs(topics, name);
+        Integer known = saved.largestBatch();
+        largestBatch = known == null ? 0 : known;
+        for (PartitionRestore partition : known == null || !isOurs() ? partitions : List.<PartitionRestore>of()) {
+            partition
+                    .find(batch -> {
+                        largestBatch = Math.max(largestBatch, batch.header().sizeBytes());
+                        return isOurs() ? Optional.empty() : rejectedBy(limits, batch);
+                    })
+                    .ifPresent(key -> obstacles.add("Topic " + name + " exists, and its " + key + "=" + limits.get(key)
+                            + " rejects records of the backup. Change that, or delete the topic."));
         }
-        Map<Integer, Long> starts = offsets("earliest");
-        Map<Integer, Long> ends = offsets("latest");
+    }
+
+    private boolean isContinuable() throws IOException, InterruptedException {
+        Map<Integer, Long> starts = client.offsets(name, "earliest");
+        Map<Integer, Long> ends = client.offsets(name, "latest");
         for (int i = 0; i < partitions.size(); i++) {
             if (!partitions.get(i).isContinuable(starts.getOrDefault(i, 0L), ends.getOrDefault(i, 0L))) {
-                throw new IOException("Topic " + name + " exists and has other records than the backup. Delete it, or"
-                        + " restore with --prefix.");
+                return false;
             }
+        }
+        return true;
+    }
+
+    private void checkRights(Obstacles obstacles) {
+        boolean hasGaps = partitions.stream().anyMatch(PartitionRestore::hasGaps);
+        client.probe(BatchClient.appending(name, 0, ByteBuffer.allocate(0), hasGaps))
+                .ifPresent(refusal -> {
+                    obstacles.addIfDenied(refusal);
+                    if (refusal.is(Fault.INVALID_PARAMETER)) {
+                        obstacles.add(
+                                "The cluster runs a version that cannot keep the offsets of this backup. Upgrade it first.");
+                    }
+                });
+        obstacles.checkRight(() -> topics.configs(name));
+        if (existing == null) {
+            obstacles.checkRight(() -> topics.updateConfigs(name, Map.of()));
+        }
+        if (partitions.stream().anyMatch(PartitionRestore::needsTruncation)) {
+            obstacles.checkRight(() -> topics.planTruncate(name, 0, 0));
         }
     }
 
-    private Map<Integer, Long> offsets(String at) throws IOException {
-        Map<Integer, Long> offsets = new HashMap<>();
-        for (PartitionOffset one : topics.offsets(name, at).offsets()) {
-            Long offset = one.offset();
-            if (offset == null) {
-                throw new IOException("Partition " + name + "-" + one.partition() + " cannot be read now.");
-            }
-            offsets.put(one.partition(), offset);
+    /** Returns the configuration that rejects the batch. */
+    private static Optional<String> rejectedBy(Map<String, String> limits, BatchReader batch) {
+        if (batch.header().sizeBytes() > limit(limits, MAX_BYTES)) {
+            return Optional.of(MAX_BYTES);
         }
-        return offsets;
+        long nowMs = System.currentTimeMillis();
+        boolean isTimed = !"LogAppendTime".equals(limits.get("message.timestamp.type"));
+        for (LogRecord record : batch) {
+            long aheadMs = isTimed && record.timestampMs() >= 0 ? record.timestampMs() - nowMs : 0;
+            if (record.key() == null
+                    && limits.getOrDefault("cleanup.policy", "").contains("compact")) {
+                return Optional.of("cleanup.policy");
+            }
+            if (aheadMs > limit(limits, AFTER) || -aheadMs > limit(limits, BEFORE)) {
+                return Optional.of(aheadMs > 0 ? AFTER : BEFORE);
+            }
+        }
+        return Optional.empty();
     }
 
-    private TopicSpec meanwhile() {
-        Map<String, @Nullable Object> all = new HashMap<>(configs());
-        all.putAll(MEANWHILE);
-        return new TopicSpec(name, wanted.partitions(), wanted.replicationFactor(), null, all);
+    private static long limit(Map<String, String> limits, String key) {
+        return limits.containsKey(key) ? Long.parseLong(limits.get(key)) : Long.MAX_VALUE;
     }
 
     void create() {
         if (existing == null) {
-            topics.create(meanwhile());
+            Map<String, @Nullable Object> marked = new HashMap<>(configs());
+            marked.put(AFTER, UNFINISHED);
+            topics.create(new TopicSpec(name, wanted.partitions(), wanted.replicationFactor(), null, marked));
+            pinned.entrySet()
+                    .removeAll(TopicBackup.effectiveConfigs(topics, name).entrySet());
+        }
+        if (isOurs()) {
+            topics.updateConfigs(name, new HashMap<>(INTERIM));
         }
     }
 
-    /**
-     * Restores the records.
-     *
-     * @param offsets for each partition
-     */
-    void records(long producer, List<OffsetTranslation> offsets, LongConsumer copied) throws IOException {
-        int batchBytes = topics.configs(name).stream()
-                .filter(config -> config.name().equals("max.message.bytes"))
-                .mapToInt(config -> Integer.parseInt(config.value()))
-                .map(most -> Math.min(most, BATCH_BYTES))
-                .findFirst()
-                .orElse(BATCH_BYTES);
+    void records(long producer, LongConsumer copied) throws IOException {
+        // later copies of a batch, as by compaction, must fit the final limit too
+        int batchBytes = (int) Math.min(
+                BATCH_BYTES, limit(isOurs() ? saved.configs() : TopicBackup.effectiveConfigs(topics, name), MAX_BYTES));
         for (int i = 0; i < partitions.size(); i++) {
             PartitionRestore partition = partitions.get(i);
-            BatchAppender appender = new BatchAppender(client, name, i, producer, batchBytes, partition.end());
-            if (partition.needsFilling()) {
-                topics.truncate(name, i, partition.fill(appender));
-            }
-            partition.run(appender, offsets.get(i), copied);
+            partition.run(topics, new BatchAppender(client, name, i, producer, batchBytes, partition.end()), copied);
         }
     }
 
-    /** Sets the final configurations, after which records may expire. */
-    void finish() {
+    /** Sets the final configurations, after which records may expire. Returns whether they include defaults of the old cluster. */
+    boolean finish() {
         if (isOurs()) {
             Map<String, @Nullable Object> changes = new HashMap<>();
-            MEANWHILE.keySet().forEach(key -> changes.put(key, configs().get(key)));
-            topics.update(name, new TopicPatch(null, changes));
+            INTERIM.keySet().forEach(key -> changes.put(key, configs().get(key)));
+            changes.putAll(pinned);
+            topics.updateConfigs(name, changes);
         }
+        return isOurs() && !pinned.isEmpty();
     }
 }

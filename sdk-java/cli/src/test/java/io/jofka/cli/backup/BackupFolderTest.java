@@ -32,7 +32,9 @@ class BackupFolderTest {
                     "orders",
                     3,
                     Map.of("retention.ms", "1000"),
-                    List.of(new SavedPartition(5, 6, 1), new SavedPartition(7, 7, 0)))),
+                    List.of(new SavedPartition(5, 6, 1), new SavedPartition(7, 7, 0)),
+                    Map.of("cleanup.policy", "delete"),
+                    70)),
             List.of(new SavedGroup("billing", List.of(new FetchPosition("orders", 0, 6)))));
 
     @TempDir
@@ -49,7 +51,11 @@ class BackupFolderTest {
         batch.append(1_000, null, ByteBuffer.wrap(new byte[] {1, 2}), List.of());
         ByteBuffer bytes = batch.build(5, 0);
         BackupFolder folder = BackupFolder.create(root);
-        folder.writeLog("orders", 0, out -> out.write(bytes.array(), bytes.arrayOffset(), bytes.limit()));
+        BatchFile file = folder.newLog("orders", 0);
+        BatchFile.Mark empty = file.mark();
+        file.append(ByteBuffer.allocate(500));
+        file.reset(empty);
+        file.append(bytes);
         folder.finish(MANIFEST);
     }
 
@@ -110,5 +116,13 @@ class BackupFolderTest {
     void aNewBackupNeedsAnEmptyFolder() {
         IOException refused = assertThrows(IOException.class, () -> BackupFolder.create(root));
         assertThat(refused.getMessage(), containsString("is not empty"));
+    }
+
+    @Test
+    void aNewVolumeCountsAsEmpty() throws IOException {
+        Path volume = scratch.resolve("volume");
+        Files.createDirectories(volume.resolve("lost+found"));
+        BackupFolder.create(volume).finish(new Manifest(BackupFolder.FORMAT, "", List.of(), List.of()));
+        assertThat(BackupFolder.open(volume).manifest().records(), is(0L));
     }
 }

@@ -1,0 +1,61 @@
+package io.jofka.cli.backup;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.api.model.FetchPosition;
+import io.jofka.api.model.OffsetReset;
+import io.jofka.cli.backup.Manifest.SavedGroup;
+import io.jofka.sdk.admin.Admin;
+import io.jofka.sdk.error.ProblemException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Commits the offsets that a group does not have yet: it may have continued since an earlier restore. */
+record GroupRestore(Admin admin, String name, List<FetchPosition> missing) {
+    /** Only Kafka clients can create groups with longer names. */
+    static final int MAX_NAME = 249;
+
+    /** Maximum number of offsets in a request. */
+    private static final int MAX_OFFSETS = 1_000;
+
+    /** Finds what would stop the restore. Changes nothing. */
+    static GroupRestore check(Admin admin, SavedGroup saved, String prefix, Obstacles obstacles) {
+        String name = prefix + saved.name();
+        Set<String> known = new HashSet<>();
+        boolean hasMembers = false;
+        try {
+            admin.groups().offsets(name).forEach(one -> known.add(one.topic() + "-" + one.partition()));
+            hasMembers = !admin.groups().members(name).isEmpty();
+        } catch (ProblemException e) {
+            if (!e.is(Fault.GROUP_ID_NOT_FOUND)) {
+                obstacles.add("Group " + name + ": " + e.problem().detail());
+            }
+        }
+        List<FetchPosition> missing = saved.offsets().stream()
+                .map(one -> new FetchPosition(prefix + one.topic(), one.partition(), one.offset()))
+                .filter(one -> !known.contains(one.topic() + "-" + one.partition()))
+                .toList();
+        if (!missing.isEmpty()) {
+            if (hasMembers) {
+                obstacles.add(
+                        "Group " + name + " has members, so its offsets cannot be set. Stop them, or add --no-groups.");
+            }
+            obstacles.checkRight(() ->
+                    admin.groups().planReset(name, new OffsetReset(null, null, null, missing.subList(0, 1))));
+        }
+        return new GroupRestore(admin, name, missing);
+    }
+
+    void run() {
+        for (int from = 0; from < missing.size(); from += MAX_OFFSETS) {
+            admin.groups()
+                    .resetOffsets(
+                            name,
+                            new OffsetReset(
+                                    null,
+                                    null,
+                                    null,
+                                    missing.subList(from, Math.min(missing.size(), from + MAX_OFFSETS))));
+        }
+    }
+}
