@@ -33,6 +33,7 @@
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-api</artifactId></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-sdk</artifactId></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-streams</artifactId></dependency>
+    <dependency><groupId>org.eclipse</groupId><artifactId>yasson</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -1,17 +1,21 @@
 package io.jofka.tests;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.startsWith;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.jofka.tests.cli.Shell;
 import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -26,14 +30,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A data folder that version 0.1 wrote opens whole. The expected values were read from that version: nothing here is made
@@ -81,26 +84,12 @@ class EarlierDataIT {
     void dataOfTheFirstVersionOpensWholeAndIsRecoveredAfterAKill() throws Exception {
         // committed offsets of an empty group expire, and this folder gets older
         NodeOptions options = NodeOptions.fresh("earlier").withProperty("jofka.groups.offset-retention", "3650d");
-        unpack(options.data());
+        Folders.unzip(Objects.requireNonNull(EarlierDataIT.class.getResourceAsStream("data-0.1.zip")), options.data());
         try (NodeProcess node = NodeProcess.start(options)) {
             assertWhole(node);
             node.kill();
             try (NodeProcess again = node.again()) {
                 assertWhole(again);
-            }
-        }
-    }
-
-    private static void unpack(Path folder) throws IOException {
-        try (InputStream file = Objects.requireNonNull(EarlierDataIT.class.getResourceAsStream("data-0.1.zip"));
-                ZipInputStream zip = new ZipInputStream(file)) {
-            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                Path target = folder.resolve(entry.getName());
-                if (entry.isDirectory()) {
-                    Files.createDirectories(target);
-                } else {
-                    Files.copy(zip, target);
-                }
             }
         }
     }
@@ -270,5 +259,38 @@ class EarlierDataIT {
 
     private static String text(byte @Nullable [] bytes) {
         return bytes == null ? "null" : new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void aBackupOfTheFirstVersionIsRestoredWithItsOffsets(@TempDir Path folder) throws IOException {
+        Folders.unzip(Objects.requireNonNull(EarlierDataIT.class.getResourceAsStream("backup-0.1.zip")), folder);
+        try (NodeProcess node = NodeProcess.start("earlier-backup")) {
+            assertThat(
+                    new Shell(node, folder).run("jofka restore backup").orFail(),
+                    startsWith("Restored 6 topics with 1,064 records, and the offsets of 2 groups."));
+            for (JsonNode topic : new ObjectMapper()
+                    .readTree(folder.resolve("backup/backup.json").toFile())
+                    .get("topics")) {
+                for (int i = 0; i < topic.get("partitions").size(); i++) {
+                    JsonNode saved = topic.get("partitions").get(i);
+                    JsonNode page = node.api()
+                            .get("/topics/" + topic.get("name").asText() + "/partitions/" + i
+                                    + "/records?offset=earliest&maxRecords=2000&maxBytes=16000000")
+                            .orFail()
+                            .json();
+                    assertThat(
+                            topic.toString(),
+                            List.of(page.get("logStartOffset"), page.get("highWatermark")),
+                            contains(saved.get("startOffset"), saved.get("endOffset")));
+                    assertThat(
+                            topic.toString(),
+                            page.get("records").size(),
+                            is(saved.get("records").asInt()));
+                }
+            }
+            assertThat(
+                    node.api().get("/groups/kcat-readers/offsets").json().findValuesAsText("offset"),
+                    contains("20", "20"));
+        }
     }
 }

@@ -1,9 +1,12 @@
 package io.jofka.tests.cli;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.allOf;
+import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.startsWith;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.Await;
@@ -14,6 +17,7 @@ import io.jofka.tests.harness.NodeProcess;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -205,14 +209,6 @@ class BackupIT {
         return read.stream().sorted().toList();
     }
 
-    /** Compaction leaves gaps, which close when the records are restored. */
-    private static List<String> withoutOffsets(NodeProcess node) {
-        return records(node, "compacted", 1).stream()
-                .map(record -> record.substring(record.indexOf(' ')))
-                .sorted()
-                .toList();
-    }
-
     private static Map<String, String> offsets(NodeProcess node, String group) {
         Map<String, String> offsets = new HashMap<>();
         for (JsonNode one :
@@ -237,7 +233,7 @@ class BackupIT {
         String done = "Restored 6 topics with 2,767 records, and the offsets of 3 groups.\n";
         assertThat(restore("").orFail(), is(done));
         assertThat("repeated", restore("").orFail(), is(done));
-        for (String topic : List.of("codecs", "stamped", "trimmed", "large")) {
+        for (String topic : List.of("codecs", "stamped", "trimmed", "large", "compacted")) {
             int partitions = topic.equals("codecs") ? CODECS.size() : 1;
             assertThat(topic, records(target, topic, partitions), is(records(source, topic, partitions)));
             assertThat(configs(target, topic), is(configs(source, topic)));
@@ -245,8 +241,7 @@ class BackupIT {
         assertThat(records(target, "trimmed", 1), hasSize(3_000 - 1_234));
         assertThat(offsets(target, "billing"), is(Map.of("codecs-1", "7")));
         assertThat(offsets(target, "audit"), is(Map.of("trimmed-0", "2000")));
-        assertThat(withoutOffsets(target), is(withoutOffsets(source)));
-        assertThat("30 records of the last 50 were read", offsets(target, "state"), is(Map.of("compacted-0", "30")));
+        assertThat(offsets(target, "state"), is(Map.of("compacted-0", "480")));
         for (int i = 0; i < CODECS.size(); i++) {
             byte[] batch = target.api()
                     .get("/topics/codecs/partitions/" + i + "/batches")
@@ -290,5 +285,109 @@ class BackupIT {
         assertThat(refused.err(), containsString("Topic other.codecs exists and has other records than the backup."));
         assertThat(refused.exit(), is(5));
         assertThat(target.api().get("/topics/other.trimmed").status(), is(404));
+    }
+
+    @Test
+    void aDryRunFindsAllObstaclesAndChangesNothing() {
+        assertThat(restore(" --prefix dry. --dry-run").orFail(), startsWith("Would restore 6 topics"));
+        target.api().createTopic("dry.empty", 1, Map.of());
+        target.api().createTopic("dry.large", 1, Map.of("max.message.bytes", "1000"));
+        Commands.Result refused = restore(" --prefix dry.");
+        assertThat(
+                refused.err(),
+                allOf(
+                        containsString("dry.empty exists with 1 partitions"),
+                        containsString("max.message.bytes=1000 rejects"),
+                        containsString("Nothing was restored.")));
+        assertThat(
+                target.api().get("/topics?namePrefix=dry.").json().get("total").asInt(), is(2));
+        assertThat(
+                restore(" --prefix dry. --topic 'tr*'").orFail(),
+                is("Restored 1 topic with 1,766 records, and the offsets of 1 group.\n"));
+        assertThat(restore(" --topic none").err(), containsString("no topic that matches 'none'"));
+    }
+
+    @Test
+    void aBackupIsCompleteOrFails() throws IOException {
+        Path folder = Files.createDirectory(scratch.resolve("complete"));
+        try (NodeProcess old = NodeProcess.start("backup-complete");
+                NodeProcess fresh = NodeProcess.start("backup-fresh")) {
+            Shell shell = new Shell(old, folder);
+            shell.run("jofka config set --all-nodes log.retention.ms=-1 message.max.bytes=5000000")
+                    .orFail();
+            old.api()
+                    .send(
+                            "PUT",
+                            "/users/ann",
+                            BodyPublishers.ofString("{}"),
+                            Map.of("Content-Type", "application/json"))
+                    .orFail();
+            shell.run(
+                            "jofka acl allow ann read topic scans && jofka quota set --for-user ann producer_byte_rate=1000000")
+                    .orFail();
+            old.api().createTopic("scans", 1, Map.of());
+            String cursor = old.api()
+                    .send("PUT", "/transactions/slow", BodyPublishers.noBody(), Map.of())
+                    .json()
+                    .get("cursor")
+                    .asText();
+            old.api()
+                    .post(
+                            "/topics/scans/records/raw",
+                            new byte[1],
+                            Map.of("Content-Type", "application/octet-stream", "Jofka-Transaction", cursor))
+                    .orFail();
+            old.api()
+                    .post(
+                            "/topics/scans/records/raw",
+                            new byte[2_000_000],
+                            Map.of("Content-Type", "application/octet-stream"))
+                    .orFail();
+            Commands.Result blocked = shell.run("jofka backup blocked --timeout 2");
+            assertThat(blocked.err(), containsString("behind the open transaction of 'slow'"));
+            assertThat(Files.exists(folder.resolve("blocked/SHA256SUMS")), is(false));
+            shell.run("jofka transaction abort slow  && jofka backup saved").orFail();
+
+            shell = new Shell(fresh, folder);
+            assertThat(
+                    shell.run("jofka restore saved").orFail(),
+                    allOf(
+                            containsString("1 topic keeps its old values"),
+                            containsString("1 user, 1 ACL and 1 quota. To restore them, add --access.")));
+            assertThat(
+                    configs(fresh, "scans").toString(),
+                    is("{\"max.message.bytes\":\"5000000\",\"retention.ms\":\"-1\"}"));
+            assertThat(records(fresh, "scans", 1), contains(startsWith("0@1 ")));
+            shell.run("jofka restore saved --access").orFail();
+            for (String path : List.of("/users/ann/credentials", "/acls", "/quotas")) {
+                assertThat(fresh.api().get(path).json(), is(old.api().get(path).json()));
+            }
+        }
+    }
+
+    @Test
+    void aUserWhoMayNotSeeEverythingHasToSelectTopics() throws IOException {
+        Path folder = Files.createDirectory(scratch.resolve("restricted"));
+        Path users = Files.writeString(folder.resolve("users"), "admin:admin-secret\nsaver:saver-secret\n");
+        NodeOptions options = NodeOptions.fresh("backup-restricted")
+                .withProperty("jofka.security.mode", "enforce")
+                .withProperty("jofka.security.super-users", "User:admin")
+                .withProperty("jofka.security.bootstrap-file", users.toString());
+        try (NodeProcess node = NodeProcess.start(options)) {
+            Shell shell = new Shell(node, folder);
+            for (String command :
+                    List.of("topic create shop", "topic create payroll", "acl allow saver all topic shop")) {
+                shell.run("JOFKA_PASSWORD=admin-secret jofka " + command + " -u admin")
+                        .orFail();
+            }
+            String saver = "JOFKA_PASSWORD=saver-secret jofka ";
+            assertThat(
+                    shell.run(saver + "backup all -u saver").err(),
+                    containsString("User:saver may not describe every topic"));
+            assertThat(shell.run(saver + "backup some --topic shop -u saver").orFail(), startsWith("Saved 1 topic"));
+            assertThat(
+                    shell.run(saver + "restore some --prefix x -u saver").err(),
+                    allOf(containsString("no right to write topic 'xshop'"), containsString("Nothing was restored.")));
+        }
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Runs lines in which {@code jofka} is the command line of this build, talking to a node. */
-record Shell(NodeProcess node, Path folder) {
+public record Shell(NodeProcess node, Path folder) {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
     private static List<String> command() {
@@ -32,12 +32,12 @@ record Shell(NodeProcess node, Path folder) {
                 jar.toString());
     }
 
-    Commands.Result run(String line) {
+    public Commands.Result run(String line) {
         return run(line, node.rest().toString());
     }
 
     /** The same with another address of the cluster. */
-    Commands.Result run(String line, String server) {
+    public Commands.Result run(String line, String server) {
         String function = "jofka() { " + String.join(" ", command()) + " \"$@\"; }\n";
         return Commands.run(
                 DEADLINE, List.of("bash", "-c", function + line), new byte[0], Map.of("JOFKA_SERVER", server), folder);

@@ -1,0 +1,185 @@
+package io.jofka.tests.streams;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.is;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+
+import io.jofka.api.model.TopicPatch;
+import io.jofka.sdk.JofkaClient;
+import io.jofka.sdk.Serde;
+import io.jofka.sdk.Transaction;
+import io.jofka.sdk.Transactions;
+import io.jofka.streams.KeyedStream;
+import io.jofka.streams.Streams;
+import io.jofka.streams.StreamsConfig;
+import io.jofka.streams.StreamsException;
+import io.jofka.streams.Topic;
+import io.jofka.streams.Topology;
+import io.jofka.streams.Window;
+import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.NodeProcess;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An application notices what is wrong with its input and its results. */
+class DisturbedInputIT {
+    private static final Duration DEADLINE = Duration.ofSeconds(60);
+
+    @SuppressWarnings("NullAway.Init")
+    private static NodeProcess node;
+
+    @SuppressWarnings("NullAway.Init")
+    private static JofkaClient client;
+
+    @TempDir
+    @SuppressWarnings("NullAway.Init")
+    private Path folder;
+
+    @BeforeAll
+    static void start() {
+        node = NodeProcess.start("disturbed-input");
+        client = JofkaClient.connect(node.rest().toString());
+    }
+
+    @AfterAll
+    static void stop() {
+        client.close();
+        node.close();
+    }
+
+    private static Topology topology(String name, UnaryOperator<KeyedStream<String, String>> steps) {
+        client.admin().topics().create(name + "-in", 1);
+        client.admin().topics().create(name + "-out", 1);
+        Topology topology = new Topology(name);
+        steps.apply(topology.stream(Topic.of(name + "-in", Serde.text(), Serde.text())))
+                .to(Topic.of(name + "-out", Serde.text(), Serde.text()));
+        return topology;
+    }
+
+    private Streams run(Topology topology) {
+        return Streams.start(client, topology, new StreamsConfig().dir(folder));
+    }
+
+    private static void send(String name, String... values) {
+        for (String value : values) {
+            node.api()
+                    .post(
+                            "/topics/" + name + "-in/records",
+                            "{\"records\":[{\"key\":\"k\",\"value\":\"" + value + "\"}]}")
+                    .orFail();
+        }
+    }
+
+    private static void awaitValues(String topic, String... values) {
+        Await.until(
+                DEADLINE,
+                () -> topic + " has " + Committed.values(node, topic),
+                () -> Committed.values(node, topic).equals(List.of(values)));
+    }
+
+    private static String failure(Streams app) {
+        return String.valueOf(assertTimeoutPreemptively(DEADLINE, () -> assertThrows(StreamsException.class, app::join))
+                .getMessage());
+    }
+
+    @Test
+    void anOversizedResultAndAStackOverflowAreErrorsOfTheirRecords() {
+        Topology topology = topology(
+                "hard",
+                stream -> stream.map(value -> switch (value) {
+                    case "large" -> "x".repeat(2 << 20);
+                    case "deep" -> throw new StackOverflowError();
+                    default -> value;
+                }));
+        send("hard", "a", "large", "deep", "b");
+        try (Streams _ = run(topology)) {
+            awaitValues("hard-out", "a", "b");
+            awaitValues("hard.errors", "large", "deep");
+        }
+    }
+
+    @Test
+    void anyOtherErrorStopsTheApplication() {
+        try (Streams app = run(topology(
+                "broken",
+                stream -> stream.map(_ -> {
+                    throw new NoClassDefFoundError("Missing");
+                })))) {
+            send("broken", "a");
+            assertThat(failure(app), containsString("NoClassDefFoundError: Missing"));
+        }
+    }
+
+    @Test
+    void inputThatWasDeletedUnreadIsReportedOnce() {
+        Topology topology = topology("gone", stream -> stream);
+        send("gone", "a");
+        try (Streams _ = run(topology)) {
+            awaitValues("gone-out", "a");
+        }
+        send("gone", "b", "c", "d");
+        client.admin().topics().truncate("gone-in", 0, 3);
+        try (Streams _ = run(topology)) {
+            awaitValues("gone-out", "a", "d");
+        }
+        assertThat(
+                Committed.all(node, "gone.errors", "headers"),
+                contains(containsString("Offsets 1 to 2 of gone-in-0 were deleted")));
+    }
+
+    @Test
+    void anAddedPartitionStopsTheApplicationUntilItIsStartedAgain() {
+        Topology topology = topology("grown", stream -> stream);
+        try (Streams app = run(topology)) {
+            client.admin().topics().update("grown-in", new TopicPatch(2, null));
+            assertThat(failure(app), containsString("grown-in now has 2 partitions"));
+        }
+        node.api()
+                .post("/topics/grown-in/partitions/1/records", "{\"records\":[{\"value\":\"new\"}]}")
+                .orFail();
+        try (Streams _ = run(topology)) {
+            awaitValues("grown-out", "new");
+        }
+    }
+
+    @Test
+    void timeWaitsForRecordsBehindAnOpenTransaction() throws InterruptedException {
+        Topology topology = topology(
+                "waiting",
+                stream -> stream.window(Window.tumbling(Duration.ofSeconds(1)))
+                        .count("seconds")
+                        .map(result -> "" + result.value()));
+        // a second application shows when time would have passed the record
+        Topology witness = topology(
+                "witness",
+                stream -> stream.window(Window.session(Duration.ofSeconds(3)))
+                        .count("seconds")
+                        .map(result -> "" + result.value()));
+        try (Transactions<String, String> other = client.transactions("other")) {
+            Transaction<String, String> open = other.begin();
+            open.send("waiting-in", "k", "aborted");
+            Await.until(
+                    DEADLINE,
+                    "the transaction is open",
+                    () -> !client.admin().topics().producers("waiting-in", 0).isEmpty());
+            try (Streams app = run(topology);
+                    Streams _ = run(witness)) {
+                assertThat(app.awaitReady(DEADLINE), is(true));
+                send("waiting", "on time");
+                send("witness", "a");
+                awaitValues("witness-out", "1");
+                open.abort();
+                awaitValues("waiting-out", "1");
+            }
+        }
+    }
+}
