@@ -2,6 +2,7 @@ package io.jofka.tests.transactions;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.lessThan;
 
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeProcess;
@@ -47,7 +48,9 @@ class LateRequestsIT {
                     ? cursor
                     : answer.json().get("cursor").asText();
             sent.add(request);
-            sent.forEach(Supplier::get);
+            for (Supplier<Rest.Answer> earlier : sent) {
+                assertThat(earlier.get().status(), lessThan(500));
+            }
         }
 
         private void call(String call, String members) {

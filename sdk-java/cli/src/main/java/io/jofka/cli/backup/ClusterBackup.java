@@ -134,7 +134,7 @@ public final class ClusterBackup {
         // than their inputs
         List<TopicBackup> order = topics.stream()
                 .sorted(Comparator.comparing((TopicBackup topic) -> !topic.isState())
-                        .thenComparing(topic -> -topic.topic().createdIndex()))
+                        .thenComparingLong(topic -> -topic.topic().createdIndex()))
                 .toList();
         for (int attempt = 1; ; attempt++) {
             pass(order, TaskCommits.NONE);

@@ -30,8 +30,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongFunction;
 
 /** A whole transaction in one request. Thread-safe. */
@@ -126,16 +124,15 @@ public final class TransactionRoutes {
         boolean done = false;
         try {
             TopicBatches records = request.apply(ticket.entry().timeMs());
-            AtomicReference<Optional<KeyedRequest>> overtaken = new AtomicReference<>(Optional.empty());
+            List<KeyedRequest> overtaken = new ArrayList<>(1);
             List<Appended> stored = transactions.writeOnce(
                     ticket.entry(),
                     records,
                     timeoutMs,
-                    () -> overtaken
-                            .updateAndGet(_ -> idempotency.overtaken(ticket))
-                            .isPresent());
-            if (overtaken.get().isPresent()) {
-                serve(response, overtaken.get().get(), request, timeoutMs);
+                    () -> overtaken.addAll(
+                            idempotency.overtaken(ticket).stream().toList()));
+            if (!overtaken.isEmpty()) {
+                serve(response, overtaken.getFirst(), request, timeoutMs);
                 return;
             }
             List<PartitionResult> results = new ArrayList<>();
