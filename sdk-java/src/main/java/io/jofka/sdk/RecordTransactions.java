@@ -136,7 +136,8 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
                     transaction.rewind();
                     throw why;
                 }
-            } catch (RuntimeException | Error why) {
+            } catch (Throwable why) {
+                // also checked exceptions, which other languages of the JVM can throw
                 if (!transaction.isOver() && abort(transaction, why)) {
                     transaction.rewind();
                 }

@@ -10,6 +10,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.error.UnreachableException;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -133,5 +134,16 @@ class TransactionsTest {
         assertThrows(IllegalStateException.class, () -> open.send("topic", "late"));
         assertThrows(IllegalStateException.class, open::commit);
         open.abort();
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <E extends Throwable> void sneak(Throwable checked) throws E {
+        throw (E) checked;
+    }
+
+    @Test
+    void aCheckedExceptionOfAnotherLanguageAbortsTheTransaction() {
+        assertThrows(IOException.class, () -> transactions.run(transaction -> sneak(new IOException())));
+        assertThat(run("1"), is(true));
     }
 }

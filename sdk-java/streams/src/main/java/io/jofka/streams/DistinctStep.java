@@ -43,6 +43,9 @@ record DistinctStep<K, V>(StreamSteps<K, V> stream, State<Long> seen, long withi
         if (first == null || Math.abs(event.timeMs() - first) >= withinMs) {
             rows.put(row, event.timeMs(), forgottenMs);
             out.accept(event);
+        } else if (first == event.timeMs() && task.isResending()) {
+            // it has passed before, and failed in a later step
+            out.accept(event);
         }
     }
 

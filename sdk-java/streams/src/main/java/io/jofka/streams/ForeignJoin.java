@@ -73,7 +73,7 @@ record ForeignJoin<K, V, F, T>(
 
     /** Tells the task of the foreign key that a row names it, or no longer does. A question is a mark and the row's key. */
     private void ask(String topic, Event<K, Change<V>> event, Task task) {
-        Bytes before = foreign(event.present().before());
+        Bytes before = Task.orNull(() -> foreign(event.present().before()));
         Bytes after = foreign(event.present().after());
         if (before != null && !Objects.equals(before, after)) {
             task.sendRepeatable(
@@ -82,7 +82,8 @@ record ForeignJoin<K, V, F, T>(
                     Bytes.of(WITHDRAWN).plus(event.row().array()).array(),
                     event);
         }
-        if (after != null && !Objects.equals(before, after)) {
+        // a resent row is stored already, but may never have asked
+        if (after != null && (!Objects.equals(before, after) || task.isResending())) {
             task.sendRepeatable(
                     topic,
                     after.array(),
@@ -105,8 +106,9 @@ record ForeignJoin<K, V, F, T>(
             keys.add(asker);
         }
         rows.put(event.row(), keys.isEmpty() ? null : keys);
-        byte[] answer =
-                isWithdrawn ? answer(event.row(), WITHDRAWN) : answer(event.row(), theirs.find(task, event.row()));
+        byte[] answer = isWithdrawn
+                ? answer(event.row(), WITHDRAWN)
+                : answer(event.row(), Task.orNull(() -> theirs.find(task, event.row())));
         task.sendRepeatable(topic, asker, answer, event);
     }
 
@@ -128,6 +130,11 @@ record ForeignJoin<K, V, F, T>(
                 plan.add(new State<>(name + "-answers", "answers", mine.keys(), new ListSerde(), Lineage.of(topic)));
         StepOutput<K, Change<Map<Bytes, byte[]>>> changes = answers.output().then(name, errors, (event, task, out) -> {
             Map<Bytes, byte[]> before = map(task.rows(state).get(event.row()));
+            if (task.isResending()) {
+                // the answer was stored when it came, and may be outdated by now
+                out.accept(event.with(new Change<>(before, before)));
+                return;
+            }
             List<byte[]> answer = ListSerde.read(event.present());
             Map<Bytes, byte[]> after = new HashMap<>(before);
             if (answer.getLast()[0] == WITHDRAWN[0]) {

@@ -148,10 +148,13 @@ record JoinStep<K, V, T, R>(
                 ConsumerRecord<byte[], byte[]> origin =
                         HeldRecords.of(task, state, row, values.toBytes(held.value()), timeMs, "");
                 task.attempt(origin, () -> unmatched(origin, held.value(), out));
+                // the other stream may be late by as much again
+                mine.add(new Held<>(held.timeMs(), true, held.value()));
             }
         }
         List<Held<T>> theirs =
                 sides.theirs().stream().filter(held -> end(held) > timeMs).toList();
+        mine.removeIf(held -> end(held) <= timeMs);
         keep(rows, row, new Sides<>(mine, theirs));
     }
 

@@ -145,7 +145,9 @@ record ProcessStep<K, V, S, R>(
 
         @Override
         public void emit(R value) {
-            emitted.add(value);
+            if (value != null) {
+                emitted.add(value);
+            }
         }
     }
 }

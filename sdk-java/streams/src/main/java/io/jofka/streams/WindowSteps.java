@@ -107,7 +107,12 @@ record WindowSteps<K, V>(StreamSteps<K, V> stream, Window window) implements Win
                 for (Slice<A> one : isFinal ? rule.ending(slices, endMs, both) : rule.open(slices, endMs, both)) {
                     String bounds = one.firstMs() + " " + one.lastMs() + " " + isFinal;
                     ConsumerRecord<byte[], byte[]> origin = HeldRecords.of(
-                            task, state, row, values.toBytes(one.value()), isFinal ? one.lastMs() : timeMs, bounds);
+                            task,
+                            state,
+                            row,
+                            values.toBytes(one.value()),
+                            isFinal ? Math.max(one.lastMs(), Math.min(timeMs, rows.notBeforeMs())) : timeMs,
+                            bounds);
                     results.add(HeldRecords.event(origin, stream.keys(), result(one, isFinal)));
                 }
                 results.forEach(out);

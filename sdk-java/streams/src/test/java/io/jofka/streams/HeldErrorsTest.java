@@ -1,9 +1,13 @@
 package io.jofka.streams;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.hasEntry;
+import static org.hamcrest.Matchers.hasKey;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.not;
 
 import io.jofka.sdk.Serde;
 import io.jofka.streams.test.TopologyTest;
@@ -123,5 +127,37 @@ class HeldErrorsTest {
                         .send(IN, "k", null)
                         .values(OUT),
                 contains("null>L1R1", "L1R1>L2R2", "L2R2>null"));
+    }
+
+    @Test
+    void aRecordThatFailsSeveralTimesBehindDistinctIsResentOnce() {
+        topology.stream(IN)
+                .distinct("seen", MINUTE, value -> value)
+                .flatMap(value -> List.of(value, value))
+                .map(this::check)
+                .to(OUT);
+        TopologyTest test = TopologyTest.of(topology).send(IN, "k", "bad");
+        assertThat(test.errors(), hasSize(1));
+        isRepaired = true;
+        assertThat(test.resend().values(OUT), contains("bad", "bad"));
+    }
+
+    @Test
+    void aJoinByForeignKeyAgreesWithItsTablesAfterErrors() {
+        topology.table(IN)
+                .join("joined", topology.table(OTHER), this::check, Serde.text(), (row, other) -> check(other))
+                .to(OUT);
+        TopologyTest test = TopologyTest.of(topology)
+                .send(OTHER, "c", "C")
+                .send(OTHER, "bad", "B")
+                .send(OTHER, "gone", "bad");
+        test.send(IN, "corrected", "bad")
+                .send(IN, "corrected", "c")
+                .send(IN, "resent", "bad")
+                .send(IN, "orphan", "gone")
+                .send(OTHER, "gone", null);
+        assertThat(test.latest(OUT), is(Map.of("corrected", "C")));
+        isRepaired = true;
+        assertThat(test.resend().latest(OUT), allOf(hasEntry("resent", "B"), not(hasKey("orphan"))));
     }
 }

@@ -9,6 +9,8 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.startsWith;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.jofka.api.batch.BatchBuilder;
+import io.jofka.api.batch.Compression;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
@@ -16,6 +18,7 @@ import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -272,6 +275,7 @@ class BackupIT {
         restore(" --prefix half.").orFail();
         assertThat(records(target, "half.large", 1), is(records(source, "large", 1)));
         assertThat(records(target, "half.trimmed", 1), is(records(source, "trimmed", 1)));
+        assertThat(configs(target, "half.large"), is(configs(source, "large")));
         assertThat(offsets(target, "half.audit"), is(Map.of("half.trimmed-0", "2000")));
     }
 
@@ -297,7 +301,7 @@ class BackupIT {
                 refused.err(),
                 allOf(
                         containsString("dry.empty exists with 1 partitions"),
-                        containsString("max.message.bytes=1000 rejects"),
+                        containsString("max.message.bytes=1000 does not fit"),
                         containsString("Nothing was restored.")));
         assertThat(
                 target.api().get("/topics?namePrefix=dry.").json().get("total").asInt(), is(2));
@@ -388,6 +392,61 @@ class BackupIT {
             assertThat(
                     shell.run(saver + "restore some --prefix x -u saver").err(),
                     allOf(containsString("no right to write topic 'xshop'"), containsString("Nothing was restored.")));
+            shell.run(
+                            "JOFKA_PASSWORD=admin-secret jofka topic create app.state -c cleanup.policy=compact -u admin && JOFKA_PASSWORD=admin-secret jofka acl allow saver all topic app.state -u admin")
+                    .orFail();
+            assertThat(
+                    shell.run(saver + "backup state --topic app.state -u saver").err(),
+                    containsString("'app.state-0'"));
         }
+    }
+
+    @Test
+    void aTopicThatLacksRecordsOfTheBackupOrHasEarlierOnesIsNotTouched() {
+        restore(" --prefix cut. --topic stamped").orFail();
+        Shell shell = new Shell(target, scratch);
+        shell.run("jofka backup whole --topic cut.stamped").orFail();
+        target.api()
+                .post("/topics/cut.stamped/partitions/0/truncate", "{\"beforeOffset\":7}")
+                .orFail();
+        assertThat(
+                shell.run("jofka backup rest --topic cut.stamped && jofka restore whole")
+                        .err(),
+                containsString("has other records"));
+        assertThat(
+                shell.run("jofka restore whole --prefix 2 && jofka restore rest --prefix 2")
+                        .err(),
+                containsString("has other records"));
+        assertThat(records(target, "2cut.stamped", 1), hasSize(50));
+    }
+
+    @Test
+    void offsetsBeyondTheRangeOfSequenceNumbersAreKept() {
+        source.api().createTopic("far", 1, Map.of());
+        long producer = source.api()
+                .post("/producers", "")
+                .orFail()
+                .json()
+                .get("producerId")
+                .asLong();
+        int gap = 1 << 28;
+        for (int i = 0; i < 20; i++) {
+            BatchBuilder batch =
+                    new BatchBuilder(Compression.NONE, -1).producer(producer, (short) 0, (i * gap) & Integer.MAX_VALUE);
+            batch.skip(gap);
+            ByteBuffer built = batch.build(0, -1);
+            source.api()
+                    .post(
+                            "/topics/far/partitions/0/batches?gaps=true",
+                            Arrays.copyOf(built.array(), built.limit()),
+                            Map.of("Content-Type", "application/vnd.jofka.record-batches"))
+                    .orFail();
+        }
+        source.api()
+                .post("/topics/far/records", "{\"records\":[{\"value\":1}]}")
+                .orFail();
+        new Shell(source, scratch).run("jofka backup far --topic far").orFail();
+        new Shell(target, scratch).run("jofka restore far").orFail();
+        assertThat(records(target, "far", 1), contains(startsWith("0@" + 20L * gap + " ")));
     }
 }

@@ -182,4 +182,39 @@ class DisturbedInputIT {
             }
         }
     }
+
+    @Test
+    void anInputThatWasCreatedAgainIsReadFromItsBeginning() {
+        Topology topology = topology("again", stream -> stream);
+        send("again", "a", "b");
+        try (Streams _ = run(topology)) {
+            awaitValues("again-out", "a", "b");
+        }
+        client.admin().topics().delete("again-in");
+        client.admin().topics().create("again-in", 1);
+        send("again", "c", "d", "e");
+        try (Streams _ = run(topology)) {
+            awaitValues("again-out", "a", "b", "c", "d", "e");
+        }
+        assertThat(
+                Committed.all(node, "again.errors", "headers"),
+                contains(containsString("the topic was created again")));
+    }
+
+    @Test
+    void aSmallerInputThatHasGrownDoesNotMoveKeysAwayFromTheirRows() {
+        Topology topology =
+                topology("moved", stream -> stream.count("count").changes().map(change -> "" + change.after()));
+        client.admin().topics().create("moved-wide", 2);
+        topology.stream(Topic.of("moved-wide", Serde.text(), Serde.text()));
+        send("moved", "a");
+        try (Streams _ = run(topology)) {
+            awaitValues("moved-out", "1");
+        }
+        client.admin().topics().update("moved-in", new TopicPatch(2, null));
+        try (Streams app = run(topology)) {
+            assertThat(
+                    failure(app), containsString("moved-in now has 2 partitions, but the state is partitioned for 1"));
+        }
+    }
 }

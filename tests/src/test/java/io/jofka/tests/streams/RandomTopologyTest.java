@@ -30,10 +30,7 @@ class RandomTopologyTest {
                                         input.getKey(),
                                         input.getValue().key(),
                                         input.getValue().value()));
-                // each repartition topic passes a watermark on once a second
-                for (int i = 0; i < 6; i++) {
-                    test.advance(Duration.ofMinutes(5));
-                }
+                test.advance(Duration.ofHours(1));
                 assertThat(
                         random.steps.toString(),
                         test.errors().stream()

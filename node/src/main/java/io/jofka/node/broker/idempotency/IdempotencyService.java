@@ -92,8 +92,7 @@ public final class IdempotencyService {
             try {
                 KeyedRequest begun;
                 if (decision instanceof Decision.Start) {
-                    Lease lease = producers.take(MetadataLevel.obstacle(images.current(), MetadataLevel.KEY_EPOCHS)
-                            .isEmpty());
+                    Lease lease = producers.take(areAllNodesUpgraded());
                     KeyEntry entry =
                             KeyEntry.started(key, digest, lease.producerId(), prepare.apply(lease), partitions, timeMs);
                     Ticket ticket = new Ticket(key, shard, entry, Optional.of(lease));
@@ -117,6 +116,12 @@ public final class IdempotencyService {
             Thread.currentThread().interrupt();
             return shuttingDown();
         }
+    }
+
+    /** Whether no node runs a version without principals and epochs for keys. */
+    public boolean areAllNodesUpgraded() {
+        return MetadataLevel.obstacle(images.current(), MetadataLevel.KEY_EPOCHS)
+                .isEmpty();
     }
 
     private static KeyedRequest shuttingDown() {
@@ -152,8 +157,8 @@ public final class IdempotencyService {
             case Decision.Full() ->
                 new KeyedRequest.Refused(
                         Fault.TOO_MANY_REQUESTS,
-                        "The node remembers its maximum of " + config.maxKeys()
-                                + " idempotency keys. Raise jofka.idempotency.max-keys and the heap, or lower jofka.idempotency.retention.");
+                        "This partition of the idempotency keys has its share of at most " + config.maxKeys()
+                                + " keys. Raise jofka.idempotency.max-keys and the heap, or lower jofka.idempotency.retention.");
         };
     }
 

@@ -17,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -300,5 +301,38 @@ class IdempotencyKeyTest {
                 new IdempotencyConfig(8, 100, 86_400_000, -1, 10, 5_000))) {
             assertThat(((KeyedRequest.Refused) begin(later, "User:ann", "old")).fault(), is(Fault.DUPLICATE_SEQUENCE));
         }
+    }
+
+    @Test
+    void theHeadersOfARecordBelongToTheRequestAndItsTimeoutDoesNot() {
+        BiFunction<String, String, HttpResponse<String>> event = (query, id) -> server.post(
+                "/topics/t/records/raw" + query,
+                "body",
+                "Idempotency-Key",
+                "event",
+                "Content-Type",
+                "text/plain",
+                "ce-specversion",
+                "1.0",
+                "ce-source",
+                "s",
+                "ce-type",
+                "t",
+                "ce-id",
+                id);
+        assertThat(event.apply("?timeoutMs=1000", "1").statusCode(), is(200));
+        assertThat(event.apply("?timeoutMs=9000", "1").statusCode(), is(200));
+        assertThat(event.apply("?timeoutMs=1000", "2").statusCode(), is(422));
+        assertThat(stored(server), is(1L));
+        assertThat(
+                server.post(
+                                "/topics/t/partitions/0/batches",
+                                "x",
+                                "Idempotency-Key",
+                                "k",
+                                "Content-Type",
+                                "application/vnd.jofka.record-batches")
+                        .statusCode(),
+                is(400));
     }
 }

@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
  */
 final class BatchAppender {
     /** The most that a node accepts. */
-    private static final int MAX_OFFSETS = 1 << 30;
+    private static final int MAX_OFFSETS = 1 << 28;
 
     private final BatchClient client;
     private final String topic;

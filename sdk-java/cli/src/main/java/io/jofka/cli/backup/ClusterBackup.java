@@ -136,6 +136,7 @@ public final class ClusterBackup {
                 .sorted(Comparator.comparing((TopicBackup topic) -> !topic.isState())
                         .thenComparingLong(topic -> -topic.topic().createdIndex()))
                 .toList();
+        topics.stream().filter(TopicBackup::isState).forEach(state -> checkTasks(state.topic()));
         for (int attempt = 1; ; attempt++) {
             pass(order, TaskCommits.NONE);
             if (states.isEmpty() || lastPass(order, states)) {
@@ -154,6 +155,19 @@ public final class ClusterBackup {
             if (missed > 0 && !isOfApplication(topic, states)) {
                 notes.add(missed + " offsets of " + topic.topic().name()
                         + " were deleted before the backup had read them.");
+            }
+        }
+    }
+
+    /** The list of transactions would leave out the tasks that the user may not describe. */
+    private void checkTasks(Topic state) {
+        for (int task = 0; task < state.partitions(); task++) {
+            try {
+                admin.transactions().get(state.name() + "-" + task);
+            } catch (ProblemException e) {
+                if (!e.is(Fault.TRANSACTIONAL_ID_NOT_FOUND)) {
+                    throw e;
+                }
             }
         }
     }

@@ -9,6 +9,7 @@ import io.jofka.sdk.error.ProblemException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Commits the offsets that a group does not have yet: it may have continued since an earlier restore. */
 record GroupRestore(Admin admin, String name, List<FetchPosition> missing) {
@@ -40,8 +41,11 @@ record GroupRestore(Admin admin, String name, List<FetchPosition> missing) {
                 obstacles.add(
                         "Group " + name + " has members, so its offsets cannot be set. Stop them, or add --no-groups.");
             }
-            obstacles.checkRight(() ->
-                    admin.groups().planReset(name, new OffsetReset(null, null, null, missing.subList(0, 1))));
+            missing.stream()
+                    .collect(Collectors.groupingBy(FetchPosition::topic))
+                    .values()
+                    .forEach(ofTopic -> obstacles.checkRight(() ->
+                            admin.groups().planReset(name, new OffsetReset(null, null, null, ofTopic.subList(0, 1)))));
         }
         return new GroupRestore(admin, name, missing);
     }

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /** Restores one partition with its offsets, and continues where an earlier attempt stopped. Not thread-safe. */
 final class PartitionRestore {
@@ -40,59 +39,40 @@ final class PartitionRestore {
         this.saved = savedTopic.partitions().get(partition);
     }
 
-    /** Sets what the partition has now. Returns false unless that is a beginning of the backup. */
-    boolean isContinuable(long from, long to) throws IOException, InterruptedException {
+    /**
+     * Sets what the partition has now. Returns false unless that is a beginning of the backup.
+     *
+     * @param isCompacted whether it may lack records other than its last one
+     */
+    boolean isContinuable(long from, long to, boolean isCompacted) throws IOException, InterruptedException {
         start = from;
         end = to;
-        LogRecord last = lastSavedBefore(end);
-        if (last != null && last.offset() < start) {
-            return false;
-        }
-        boolean isFound = last == null;
-        for (long next = last == null ? start : last.offset(); next < end; ) {
-            FetchedPartition part = client.read(topic, partition, next);
-            BatchClient.check(topic, partition, part);
-            for (BatchReader batch : BatchSequence.of(part.bytes(), SavedLog.ANY_SIZE)) {
-                for (LogRecord record : batch.header().isControl() ? List.<LogRecord>of() : batch) {
-                    if (record.offset() >= next && !record.equals(last)) {
-                        return false;
-                    }
-                    isFound |= record.offset() >= next;
-                }
-            }
-            if (part.nextOffset() <= next) {
-                return false;
-            }
-            next = part.nextOffset();
-        }
-        return isFound;
-    }
-
-    private @Nullable LogRecord lastSavedBefore(long offset) throws IOException {
-        BatchReader newest = null;
-        LogRecord last = null;
         try (SavedLog log = files.readLog(savedTopic, partition)) {
-            for (BatchReader batch = log.next();
-                    batch != null && batch.header().baseOffset() < offset;
-                    batch = log.next()) {
-                if (batch.header().isControl() || batch.header().recordCount() == 0) {
-                    continue;
+            LogRecord expected = log.nextRecord(saved.startOffset());
+            for (long next = start; next < end; ) {
+                FetchedPartition part = client.read(topic, partition, next);
+                BatchClient.check(topic, partition, part);
+                for (BatchReader batch : BatchSequence.of(part.bytes(), SavedLog.ANY_SIZE)) {
+                    for (LogRecord record : batch.header().isControl() ? List.<LogRecord>of() : batch) {
+                        if (record.offset() < next) {
+                            continue;
+                        }
+                        expected = isCompacted && expected != null && expected.offset() < record.offset()
+                                ? log.nextRecord(record.offset())
+                                : expected;
+                        if (!record.equals(expected)) {
+                            return false;
+                        }
+                        expected = log.nextRecord(0);
+                    }
                 }
-                if (batch.header().nextOffset() <= offset) {
-                    newest = batch;
-                } else {
-                    last = lastIn(batch, offset);
+                if (part.nextOffset() <= next) {
+                    return false;
                 }
+                next = part.nextOffset();
             }
+            return expected == null || expected.offset() >= end;
         }
-        return last != null || newest == null ? last : lastIn(newest, offset);
-    }
-
-    private @Nullable LogRecord lastIn(BatchReader batch, long before) {
-        return batch.toList().reversed().stream()
-                .filter(record -> record.offset() >= saved.startOffset() && record.offset() < before)
-                .findFirst()
-                .orElse(null);
     }
 
     /** Returns the first objection to a batch that is still to be restored. */

@@ -3,11 +3,14 @@ package io.jofka.cli.backup;
 import io.jofka.api.batch.BatchFields;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.InflationLimits;
+import io.jofka.api.batch.LogRecord;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /** The batches of one partition in a backup, in order. Not thread-safe. */
@@ -19,6 +22,7 @@ final class SavedLog implements AutoCloseable {
     static final InflationLimits ANY_SIZE = new InflationLimits(Integer.MAX_VALUE - 8, Integer.MAX_VALUE);
 
     private final InputStream in;
+    private Iterator<LogRecord> records = Collections.emptyIterator();
 
     SavedLog(InputStream in) {
         this.in = in;
@@ -40,6 +44,24 @@ final class SavedLog implements AutoCloseable {
             throw new EOFException("A file of the backup ends within a record batch.");
         }
         return BatchReader.of(ByteBuffer.wrap(batch), 0, ANY_SIZE);
+    }
+
+    /** Returns the next record that has at least this offset; null after the last one. Do not mix with {@link #next}. */
+    @Nullable
+    LogRecord nextRecord(long from) throws IOException {
+        while (true) {
+            while (records.hasNext()) {
+                LogRecord record = records.next();
+                if (record.offset() >= from) {
+                    return record;
+                }
+            }
+            BatchReader batch = next();
+            if (batch == null) {
+                return null;
+            }
+            records = batch.header().isControl() ? records : batch.iterator();
+        }
     }
 
     @Override

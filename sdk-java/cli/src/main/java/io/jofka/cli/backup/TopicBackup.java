@@ -8,14 +8,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 
 /** Copies one topic. Not thread-safe. */
 final class TopicBackup {
     /** The configurations that decide which records a topic takes and keeps. */
-    static final Set<String> RETAINING = Set.of(
+    static final List<String> RETAINING = List.of(
             "cleanup.policy",
             "retention.ms",
             "retention.bytes",

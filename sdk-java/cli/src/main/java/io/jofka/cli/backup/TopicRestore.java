@@ -10,6 +10,7 @@ import io.jofka.sdk.admin.TopicAdmin;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,11 +22,15 @@ import org.jspecify.annotations.Nullable;
 /** Restores one topic. Call the methods in their order. Not thread-safe. */
 final class TopicRestore {
     private static final String MAX_BYTES = "max.message.bytes";
+    private static final String TIME_TYPE = "message.timestamp.type";
     private static final String AFTER = "message.timestamp.after.max.ms";
     private static final String BEFORE = "message.timestamp.before.max.ms";
 
-    /** A value without effect that marks a topic whose restore is not finished. */
-    private static final String UNFINISHED = Long.toString(Long.MAX_VALUE - 1);
+    /**
+     * A value of {@link #AFTER} just below its maximum has no effect, and marks a topic whose restore is not finished. The
+     * distance has a bit for each default that the new cluster shares, since the interim configurations hide them.
+     */
+    private static final long UNFINISHED = Long.MAX_VALUE - 1;
 
     /** Until all records are restored, none may be rejected, expire, be compacted or be stored with another timestamp. */
     private static final Map<String, String> INTERIM = Map.of(
@@ -35,12 +40,12 @@ final class TopicRestore {
             "-1",
             "retention.bytes",
             "-1",
-            "message.timestamp.type",
+            TIME_TYPE,
             "CreateTime",
             MAX_BYTES,
             Integer.toString(Integer.MAX_VALUE),
             AFTER,
-            UNFINISHED,
+            Long.toString(UNFINISHED),
             BEFORE,
             Long.toString(Long.MAX_VALUE));
 
@@ -88,7 +93,11 @@ final class TopicRestore {
 
     /** Whether the topic is new, or comes from an interrupted restore. Other topics keep their configurations. */
     private boolean isOurs() {
-        return existing == null || UNFINISHED.equals(existing.configs().get(AFTER));
+        return existing == null || sharedDefaults(existing) >>> TopicBackup.RETAINING.size() == 0;
+    }
+
+    private static long sharedDefaults(Topic topic) {
+        return UNFINISHED - limit(topic.configs(), AFTER);
     }
 
     /** Finds what would stop the restore. Changes nothing. */
@@ -119,15 +128,18 @@ final class TopicRestore {
                         return isOurs() ? Optional.empty() : rejectedBy(limits, batch);
                     })
                     .ifPresent(key -> obstacles.add("Topic " + name + " exists, and its " + key + "=" + limits.get(key)
-                            + " rejects records of the backup. Change that, or delete the topic."));
+                            + " does not fit the records of the backup. Change that, or delete the topic."));
         }
     }
 
     private boolean isContinuable() throws IOException, InterruptedException {
+        boolean isCompacted = TopicBackup.effectiveConfigs(topics, name)
+                .getOrDefault("cleanup.policy", "")
+                .contains("compact");
         Map<Integer, Long> starts = client.offsets(name, "earliest");
         Map<Integer, Long> ends = client.offsets(name, "latest");
         for (int i = 0; i < partitions.size(); i++) {
-            if (!partitions.get(i).isContinuable(starts.getOrDefault(i, 0L), ends.getOrDefault(i, 0L))) {
+            if (!partitions.get(i).isContinuable(starts.getOrDefault(i, 0L), ends.getOrDefault(i, 0L), isCompacted)) {
                 return false;
             }
         }
@@ -159,9 +171,11 @@ final class TopicRestore {
             return Optional.of(MAX_BYTES);
         }
         long nowMs = System.currentTimeMillis();
-        boolean isTimed = !"LogAppendTime".equals(limits.get("message.timestamp.type"));
+        if ("LogAppendTime".equals(limits.get(TIME_TYPE))) {
+            return Optional.of(TIME_TYPE);
+        }
         for (LogRecord record : batch) {
-            long aheadMs = isTimed && record.timestampMs() >= 0 ? record.timestampMs() - nowMs : 0;
+            long aheadMs = record.timestampMs() >= 0 ? record.timestampMs() - nowMs : 0;
             if (record.key() == null
                     && limits.getOrDefault("cleanup.policy", "").contains("compact")) {
                 return Optional.of("cleanup.policy");
@@ -178,16 +192,24 @@ final class TopicRestore {
     }
 
     void create() {
+        if (!isOurs()) {
+            return;
+        }
+        List<String> keys = TopicBackup.RETAINING;
+        long shared = existing == null ? 0 : sharedDefaults(existing);
         if (existing == null) {
             Map<String, @Nullable Object> marked = new HashMap<>(configs());
-            marked.put(AFTER, UNFINISHED);
+            marked.put(AFTER, Long.toString(UNFINISHED));
             topics.create(new TopicSpec(name, wanted.partitions(), wanted.replicationFactor(), null, marked));
-            pinned.entrySet()
-                    .removeAll(TopicBackup.effectiveConfigs(topics, name).entrySet());
+            Map<String, String> defaults = TopicBackup.effectiveConfigs(topics, name);
+            for (int i = 0; i < keys.size(); i++) {
+                shared |= Objects.equals(defaults.get(keys.get(i)), pinned.get(keys.get(i))) ? 1L << i : 0;
+            }
         }
-        if (isOurs()) {
-            topics.updateConfigs(name, new HashMap<>(INTERIM));
-        }
+        BitSet.valueOf(new long[] {shared}).stream().mapToObj(keys::get).forEach(pinned::remove);
+        Map<String, @Nullable Object> interim = new HashMap<>(INTERIM);
+        interim.put(AFTER, Long.toString(UNFINISHED - shared));
+        topics.updateConfigs(name, interim);
     }
 
     void records(long producer, LongConsumer copied) throws IOException {

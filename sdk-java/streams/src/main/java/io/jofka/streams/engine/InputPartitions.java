@@ -24,7 +24,10 @@ final class InputPartitions {
         this.settings = settings;
         plan.sources().forEach((topic, source) -> {
             if (number < partitions.getOrDefault(topic, 0)) {
-                inputs.put(topic, new RecordQueue(source, plan.own().containsKey(topic) ? tasks : 0));
+                inputs.put(
+                        topic,
+                        new RecordQueue(
+                                source, plan.own().containsKey(topic) ? tasks : 0, partitions.getOrDefault(topic, 0)));
             }
         });
         all = List.copyOf(inputs.values());
@@ -38,11 +41,11 @@ final class InputPartitions {
         return queue;
     }
 
-    void restore(RowStore store) {
+    void restore(RowStore store, Plan plan) {
         inputs.forEach((topic, queue) -> {
             byte[] stored = store.get(row(topic));
             if (stored != null) {
-                queue.restore(stored);
+                queue.restore(stored, plan.hasKeysInState(topic));
             }
         });
     }

@@ -1,5 +1,6 @@
 package io.jofka.streams.engine;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -30,12 +31,12 @@ public record Lineage(Set<String> topics, List<State<?>> timedStates) {
         return new Lineage(state.lineage().topics(), List.of(state));
     }
 
-    /** Without what depends on this topic: in a loop, its watermark would wait for itself. */
-    Lineage without(String topic) {
+    /** Without these topics and the steps that depend on them. */
+    Lineage without(Set<String> others) {
         return new Lineage(
-                topics.stream().filter(other -> !other.equals(topic)).collect(Collectors.toUnmodifiableSet()),
+                topics.stream().filter(topic -> !others.contains(topic)).collect(Collectors.toUnmodifiableSet()),
                 timedStates.stream()
-                        .filter(state -> !state.lineage().topics().contains(topic))
+                        .filter(state -> Collections.disjoint(state.lineage().topics(), others))
                         .toList());
     }
 }

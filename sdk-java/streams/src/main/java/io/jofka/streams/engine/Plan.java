@@ -1,11 +1,15 @@
 package io.jofka.streams.engine;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A topology as its tasks need it. Built by one thread, and not changed once the first task exists. */
@@ -94,13 +98,41 @@ public final class Plan {
     public void writes(String topic, boolean isOwn, Lineage from) {
         written.add(topic);
         if (isOwn) {
-            own.merge(topic, from.without(topic), Lineage::and);
+            own.merge(topic, from, Lineage::and);
         }
     }
 
     /** Topics that the application creates, each with the topics that its records come from. */
     public Map<String, Lineage> own() {
         return own;
+    }
+
+    /** What determines the watermark of a repartition topic. In a loop, that is what enters the loop: the rest waits for this watermark. */
+    Lineage upstream(String topic) {
+        Set<String> loop = sourcesOf(topic).stream()
+                .filter(other -> sourcesOf(other).contains(topic))
+                .collect(Collectors.toSet());
+        return loop.stream()
+                .map(own::get)
+                .reduce(own.getOrDefault(topic, Lineage.NONE), Lineage::and)
+                .without(loop);
+    }
+
+    /** The topics whose records lead to records in this one, through any number of repartition topics. */
+    private Set<String> sourcesOf(String topic) {
+        Set<String> found = new HashSet<>();
+        for (Deque<String> open = new ArrayDeque<>(List.of(topic)); !open.isEmpty(); ) {
+            own.getOrDefault(open.remove(), Lineage.NONE).topics().stream()
+                    .filter(found::add)
+                    .forEach(open::add);
+        }
+        return found;
+    }
+
+    /** Whether the keys of this topic have rows in a state, so that its number of partitions must not change. */
+    public boolean hasKeysInState(String topic) {
+        return states.values().stream()
+                .anyMatch(state -> state.lineage().topics().contains(topic));
     }
 
     /** All topics that are written. */

@@ -7,7 +7,12 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +27,10 @@ public final class RecordErrors {
     private final Consumer<ProducerRecord<byte[], byte[]>> outputs;
     private long nowMs;
     private long minuteBeganMs;
-    private int inMinute;
+    private final Map<ErrorPolicy, Integer> inMinute = new HashMap<>();
+    /** Those with a dead letter since the last commit. A resend would process a record once for each of its dead letters. */
+    private final Set<ConsumerRecord<?, ?>> deadLettered = Collections.newSetFromMap(new IdentityHashMap<>());
+
     private long failed;
     private long late;
     private long lateLoggedMs;
@@ -31,6 +39,10 @@ public final class RecordErrors {
         this.application = plan.application();
         this.topic = plan.errorTopic();
         this.outputs = outputs;
+    }
+
+    void committed() {
+        deadLettered.clear();
     }
 
     void now(long clockMs) {
@@ -46,16 +58,17 @@ public final class RecordErrors {
         failed++;
         if (nowMs - minuteBeganMs >= MINUTE_MS) {
             minuteBeganMs = nowMs;
-            inMinute = 0;
+            inMinute.clear();
         }
-        if (++inMinute > policy.maxPerMinute()) {
+        int count = inMinute.merge(policy, 1, Integer::sum);
+        if (count > policy.maxPerMinute()) {
             throw new TaskFailure(
                     application + " stops after " + policy.maxPerMinute() + " errors within a minute. The last one: "
                             + what,
                     why);
         }
-        LOG.log(inMinute == 1 ? Level.WARNING : Level.DEBUG, what);
-        if (policy.action() == ErrorPolicy.Action.DEAD_LETTER) {
+        LOG.log(count == 1 ? Level.WARNING : Level.DEBUG, what);
+        if (policy.action() == ErrorPolicy.Action.DEAD_LETTER && (record == null || deadLettered.add(record))) {
             deadLetter(step, "error", text(why), record);
         }
     }

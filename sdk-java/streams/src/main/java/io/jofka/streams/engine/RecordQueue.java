@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** The partition of one topic in a task: records that wait, the position, and the time that it has reached. */
@@ -21,6 +22,10 @@ final class RecordQueue {
     private final ArrayDeque<ConsumerRecord<byte[], byte[]>> waiting = new ArrayDeque<>();
     private long waitingBytes;
     private long position = -1;
+    /** Timestamp of the record before the position, by which a topic that was created again is told from a restored one. */
+    private long lastTimestampMs = UNKNOWN;
+    /** Of the topic; stored with the position. */
+    private final int partitions;
     /** How often the offsets went back, because the topic was deleted and created again. */
     private int restarts;
 
@@ -37,7 +42,8 @@ final class RecordQueue {
     private boolean isChanged;
 
     /** {@code writers} is how many tasks write to the topic; 0 if it is not the application's own. */
-    RecordQueue(Source source, int writers) {
+    RecordQueue(Source source, int writers, int partitions) {
+        this.partitions = partitions;
         this.source = source;
         this.own = writers == 0 ? null : new RepartitionTopic(writers);
         this.hash = RepartitionTopic.hash(source.topic());
@@ -90,6 +96,7 @@ final class RecordQueue {
             restarts++;
         }
         position = offset;
+        lastTimestampMs = UNKNOWN;
         isChanged = true;
     }
 
@@ -141,6 +148,7 @@ final class RecordQueue {
         }
         isHandling = false;
         position = record.offset() + 1;
+        lastTimestampMs = record.timestampMs();
         isChanged = true;
         wasAtEnd |= isAtEnd && waiting.isEmpty();
     }
@@ -165,7 +173,8 @@ final class RecordQueue {
 
     byte[] toBytes() {
         Map<Long, long[]> lastSeen = own == null ? new HashMap<>() : own.lastSeen();
-        ByteBuffer bytes = ByteBuffer.allocate(25 + lastSeen.size() * 20);
+        Map<Integer, Long> watermarks = own == null ? Map.of() : own.watermarks();
+        ByteBuffer bytes = ByteBuffer.allocate(37 + lastSeen.size() * 20 + watermarks.size() * 12);
         bytes.put((byte) VERSION)
                 .putLong(position)
                 .putInt(restarts)
@@ -173,10 +182,18 @@ final class RecordQueue {
                 .putInt(lastSeen.size());
         lastSeen.forEach(
                 (writer, place) -> bytes.putLong(writer).putLong(place[0]).putInt((int) place[1]));
+        // earlier versions ignore what follows
+        bytes.putLong(lastTimestampMs).putInt(partitions);
+        watermarks.forEach((writer, watermark) -> bytes.putInt(writer).putLong(watermark));
         return bytes.array();
     }
 
-    void restore(byte[] stored) {
+    OptionalLong lastTimestampMs() {
+        return lastTimestampMs == UNKNOWN ? OptionalLong.empty() : OptionalLong.of(lastTimestampMs);
+    }
+
+    /** @param hasKeysInState whether the number of partitions must still be the same */
+    void restore(byte[] stored, boolean hasKeysInState) {
         ByteBuffer bytes = ByteBuffer.wrap(stored);
         int version = bytes.get();
         if (version != VERSION) {
@@ -188,8 +205,19 @@ final class RecordQueue {
         restarts = bytes.getInt();
         timeMs = bytes.getLong();
         int lastSeen = bytes.getInt();
-        for (int i = 0; i < lastSeen && own != null; i++) {
-            own.lastSeen().put(bytes.getLong(), new long[] {bytes.getLong(), bytes.getInt()});
+        Map<Long, long[]> seen = own == null ? new HashMap<>() : own.lastSeen();
+        for (int i = 0; i < lastSeen; i++) {
+            seen.put(bytes.getLong(), new long[] {bytes.getLong(), bytes.getInt()});
+        }
+        if (bytes.hasRemaining()) {
+            lastTimestampMs = bytes.getLong();
+            int before = bytes.getInt();
+            if (hasKeysInState && before != partitions) {
+                throw TaskFailure.keysHaveMoved(source.topic(), partitions, before);
+            }
+            while (own != null && bytes.hasRemaining()) {
+                own.watermarks().put(bytes.getInt(), bytes.getLong());
+            }
         }
     }
 }

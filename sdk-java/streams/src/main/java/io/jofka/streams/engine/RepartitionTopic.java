@@ -132,4 +132,9 @@ final class RepartitionTopic {
         more.add(one);
         return more;
     }
+
+    /** The newest watermark of each writer. */
+    Map<Integer, Long> watermarks() {
+        return times;
+    }
 }

@@ -34,6 +34,10 @@ public final class Rows<V> {
     private Bytes lastKey = NO_KEY;
     private long readBytes;
     private long usedBytes;
+    /** See {@link #notBeforeMs}. */
+    private long notBeforeMs = RecordQueue.UNKNOWN;
+
+    private boolean isOfEarlierVersion;
 
     Rows(State<V> state, RowStore store) {
         this.state = state;
@@ -68,6 +72,14 @@ public final class Rows<V> {
     /** The time up to which events are expected to be complete. */
     public long timeMs() {
         return timers.timeMs();
+    }
+
+    /**
+     * The earliest time that a result may have. An earlier version did not hold the watermark of later steps back, so it
+     * may have passed the windows that were open at the upgrade.
+     */
+    public long notBeforeMs() {
+        return notBeforeMs == NEVER ? RecordQueue.UNKNOWN : notBeforeMs;
     }
 
     State<V> state() {
@@ -169,7 +181,10 @@ public final class Rows<V> {
     void restoreTime() {
         byte[] stored = store.get(timeRow());
         if (stored != null) {
-            timers.advanceTime(ByteBuffer.wrap(stored).getLong());
+            ByteBuffer bytes = ByteBuffer.wrap(stored);
+            timers.advanceTime(bytes.getLong());
+            isOfEarlierVersion = !bytes.hasRemaining();
+            notBeforeMs = isOfEarlierVersion ? NEVER : bytes.getLong();
         }
     }
 
@@ -178,6 +193,7 @@ public final class Rows<V> {
         if (state.callback() != null && key.startsWith(state.prefix())) {
             long wakeAt = ByteBuffer.wrap(value).getLong();
             if (wakeAt != NEVER) {
+                notBeforeMs = isOfEarlierVersion ? Math.min(notBeforeMs, wakeAt - 1) : notBeforeMs;
                 timers.add(wakeAt, key.from(state.prefix().length()));
             }
         }
@@ -213,8 +229,10 @@ public final class Rows<V> {
             }
         }
         if (state.callback() != null) {
-            byte[] time =
-                    ByteBuffer.allocate(Long.BYTES).putLong(timers.timeMs()).array();
+            byte[] time = ByteBuffer.allocate(2 * Long.BYTES)
+                    .putLong(timers.timeMs())
+                    .putLong(notBeforeMs())
+                    .array();
             rows.add(new Row(timeRow(), time));
         }
     }

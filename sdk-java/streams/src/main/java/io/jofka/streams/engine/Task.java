@@ -105,12 +105,17 @@ public final class Task {
         if (!timed.isEmpty()) {
             store.forEach((key, value) -> timed.forEach(rows -> rows.restore(key, value)));
         }
-        inputs.restore(store);
+        inputs.restore(store, plan);
     }
 
     /** The topics that the task reads, with the offset to continue at; -1 for the earliest one. */
     public Map<String, Long> positions() {
         return inputs.positions();
+    }
+
+    /** The timestamp of the record before the position in a topic; empty if it is not known. */
+    public OptionalLong lastTimestampMs(String topic) {
+        return inputs.of(topic).lastTimestampMs();
     }
 
     /** Adds a record. Records of a topic come in their order. */
@@ -296,8 +301,18 @@ public final class Task {
         }
     }
 
+    /** Lets the next run send watermarks at once; for a clock that jumps. */
+    public void expediteWatermarks() {
+        watermarks.expedite();
+    }
+
     public RecordErrors errors() {
         return errors;
+    }
+
+    /** Whether the current event comes from a dead letter. */
+    public boolean isResending() {
+        return cause != null && cause.record().topic().equals(plan.resentTopic());
     }
 
     int number() {
@@ -466,6 +481,7 @@ public final class Task {
         states.values().forEach(Rows::committed);
         inputs.committed();
         stateList.committed();
+        errors.committed();
         handledBytes = 0;
     }
 

@@ -9,4 +9,12 @@ public final class TaskFailure extends RuntimeException {
     public TaskFailure(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
+
+    /** A topic whose keys have rows in a state has another number of partitions. */
+    public static TaskFailure keysHaveMoved(String what, int partitions, int before) {
+        return new TaskFailure(
+                what + " now has " + partitions + " partitions, but the state is partitioned for " + before
+                        + ", so keys would not find their rows. Start the application under another name, which reads all input again.",
+                null);
+    }
 }

@@ -3,6 +3,7 @@ package io.jofka.streams.engine;
 import io.jofka.sdk.ProducerRecord;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
@@ -12,7 +13,7 @@ final class WatermarkSender {
     private static final long MIN_INTERVAL_MS = 1000;
     private static final long MAX_INTERVAL_MS = 10_000;
 
-    private final Plan plan;
+    private final Map<String, Lineage> upstreams = new LinkedHashMap<>();
     private final int number;
     private final int tasks;
     private final long intervalMs;
@@ -20,7 +21,7 @@ final class WatermarkSender {
     private long sentMs;
 
     WatermarkSender(Plan plan, int number, int tasks) {
-        this.plan = plan;
+        plan.own().keySet().forEach(topic -> upstreams.put(topic, plan.upstream(topic)));
         this.number = number;
         this.tasks = tasks;
         // each task sends to all others, so many tasks send less often
@@ -33,7 +34,7 @@ final class WatermarkSender {
             return;
         }
         sentMs = nowMs;
-        plan.own().forEach((topic, upstream) -> {
+        upstreams.forEach((topic, upstream) -> {
             long time = upstream.topics().isEmpty() ? RecordQueue.UNKNOWN : watermarks.applyAsLong(upstream);
             if (time > sent.getOrDefault(topic, RecordQueue.UNKNOWN)) {
                 sent.put(topic, time);
@@ -48,5 +49,10 @@ final class WatermarkSender {
                 }
             }
         });
+    }
+
+    /** Lets the next call send, however recent the last one is. */
+    void expedite() {
+        sentMs = Long.MIN_VALUE / 2;
     }
 }

@@ -1,6 +1,7 @@
 package io.jofka.streams.run;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.api.model.Partition;
 import io.jofka.sdk.Consumer;
 import io.jofka.sdk.ConsumerConfig;
 import io.jofka.sdk.ConsumerRecord;
@@ -8,6 +9,7 @@ import io.jofka.sdk.Serde;
 import io.jofka.sdk.TopicPartition;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.ProblemException;
+import io.jofka.sdk.error.UnreachableException;
 import io.jofka.sdk.metrics.ClientMetrics.Meter;
 import io.jofka.streams.engine.Task;
 import io.jofka.streams.engine.TaskEnvironment;
@@ -48,6 +50,7 @@ final class TaskLoop implements AutoCloseable {
     private final int number;
     private final RowStore store;
     private final Outbox outbox;
+    private final MissingInput missing;
     private final VirtualWorkers workers = new VirtualWorkers();
     private final Task task;
     private final Consumer<byte[], byte[]> reader;
@@ -68,6 +71,7 @@ final class TaskLoop implements AutoCloseable {
         this.number = number;
         this.store = rows;
         this.outbox = outbox;
+        this.missing = new MissingInput(context.client(), context.plan());
         this.task = new Task(
                 context.plan(),
                 number,
@@ -102,15 +106,15 @@ final class TaskLoop implements AutoCloseable {
         reader.assign(partitions);
         task.positions().forEach((topic, offset) -> {
             TopicPartition partition = new TopicPartition(topic, number);
-            if (offset >= 0) {
-                reader.seek(partition, offset);
-            } else {
-                reader.seekToBeginning(List.of(partition));
+            Partition log = context.client().admin().topics().partition(topic, number);
+            Long start = log.logStartOffset();
+            Long end = log.lastStableOffset();
+            if (start == null || end == null) {
+                throw new UnreachableException("Partition " + partition + " cannot be read now.", null);
             }
+            ends.put(partition, end);
+            reader.seek(partition, offset < 0 ? start : missing.start(partition, offset, start, end, task));
             task.received(topic, System.currentTimeMillis());
-            context.client().admin().topics().offsets(topic, "latest").offsets().stream()
-                    .filter(end -> end.partition() == number && end.offset() != null)
-                    .forEach(end -> ends.put(partition, end.offset()));
         });
     }
 
@@ -156,7 +160,7 @@ final class TaskLoop implements AutoCloseable {
             if (!e.is(Fault.OFFSET_OUT_OF_RANGE)) {
                 throw e;
             }
-            MissingInput missing = new MissingInput(context.client().admin().topics(), context.plan());
+
             for (TopicPartition partition : partitions) {
                 missing.resolve(partition, reader.position(partition), task)
                         .ifPresent(offset -> reader.seek(partition, offset));

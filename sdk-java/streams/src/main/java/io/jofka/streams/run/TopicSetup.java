@@ -174,11 +174,13 @@ final class TopicSetup {
             boolean isRead =
                     plan.sources().containsKey(now.name()) || plan.globals().contains(now.name());
             if (isRead && now.partitions() > before.partitions()) {
-                boolean needsNewState = !plan.states().isEmpty()
-                        && plan.sources().containsKey(now.name())
-                        && now.partitions() > topics.get(plan.stateTopic()).partitions();
+                boolean needsNewState = plan.hasKeysInState(now.name())
+                        || (!plan.states().isEmpty()
+                                && plan.sources().containsKey(now.name())
+                                && now.partitions()
+                                        > topics.get(plan.stateTopic()).partitions());
                 throw needsNewState
-                        ? keysHaveMoved(now.partitions(), before.partitions())
+                        ? TaskFailure.keysHaveMoved(now.name(), now.partitions(), before.partitions())
                         : new TaskFailure(
                                 "Topic " + now.name() + " now has " + now.partitions() + " partitions instead of "
                                         + before.partitions()
@@ -190,14 +192,6 @@ final class TopicSetup {
                 noteLimits(now);
             }
         }
-    }
-
-    private TaskFailure keysHaveMoved(int count, int before) {
-        return new TaskFailure(
-                "A topic of " + plan.application() + " now has " + count
-                        + " partitions, but its state is partitioned for " + before
-                        + ", so keys would not find their rows. Start it under another name, which reads all input again.",
-                null);
     }
 
     private Optional<Topic> find(String name) {
@@ -238,7 +232,7 @@ final class TopicSetup {
     /** Without rows, more partitions mean only more tasks. With rows, keys would lose theirs. */
     private Topic grow(Topic state, int count) {
         if (!plan.states().isEmpty()) {
-            throw keysHaveMoved(count, state.partitions());
+            throw TaskFailure.keysHaveMoved("A topic of " + plan.application(), count, state.partitions());
         }
         return topics.update(state.name(), new TopicPatch(count, null));
     }

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedCluster {
     private static final int ALL = 1_000_000;
     private static final int MAX_TURNS = 100_000;
+    /** Each crash causes more work, so that a large topology would never finish if they continued. */
+    private static final int DISTURBED_TURNS = 200;
+
     private static final TimeSettings TIME = new TimeSettings(1000, 60_000);
 
     private final Plan plan;
@@ -42,6 +45,7 @@ final class SimulatedCluster {
     private final long beganMs = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
     private long nowMs = beganMs;
     private int keyless;
+    private boolean isAdvancing;
     private boolean isExactlyOnce = true;
 
     SimulatedCluster(Plan plan, int partitions, @Nullable Random random) {
@@ -98,6 +102,9 @@ final class SimulatedCluster {
                 task.received(at.getKey(), written.getOrDefault(at.getKey() + number, beganMs));
                 task.atEnd(at.getKey(), end == log.size(), end == log.size() ? nowMs : Task.NOT_CAUGHT_UP);
             }
+            if (isAdvancing) {
+                task.expediteWatermarks();
+            }
             boolean isRun = task.run(nowMs, random == null ? ALL : 1 + random.nextInt(4)) > 0;
             boolean isWritten = write();
             return isGiven || isRun || isWritten;
@@ -134,6 +141,15 @@ final class SimulatedCluster {
     void exactlyOnce(boolean isOn) {
         settle();
         isExactlyOnce = isOn;
+    }
+
+    /** Sets the clock, and runs until the watermarks have passed all repartition topics. */
+    void advance(long timeMs) {
+        settle();
+        nowMs = timeMs;
+        isAdvancing = true;
+        settle();
+        isAdvancing = false;
     }
 
     void clock(long timeMs) {
@@ -227,7 +243,9 @@ final class SimulatedCluster {
     /** Lets all tasks handle and commit everything that there is. */
     void settle() {
         for (int turn = 0; turn < MAX_TURNS; turn++) {
-            disturb();
+            if (turn < DISTURBED_TURNS) {
+                disturb();
+            }
             boolean isBusy = false;
             for (Member member : members) {
                 isBusy |= member.turn();

@@ -92,11 +92,9 @@ public final class TopologyTest {
 
     /** Lets time pass. */
     public TopologyTest advance(Duration time) {
-        cluster.settle();
         now = now.plus(time);
         eventTime = now;
-        cluster.clock(now.toEpochMilli());
-        cluster.settle();
+        cluster.advance(now.toEpochMilli());
         return this;
     }
 

@@ -44,6 +44,11 @@ final class BatchProduce {
                     Fault.INVALID_PARAMETER,
                     "Omit the Producer headers: record batches contain the producer id, epoch and sequence.");
         }
+        if (call.request().headers().contains(IdempotentProduce.KEY)) {
+            throw new ProblemException(
+                    Fault.INVALID_PARAMETER,
+                    "Omit Idempotency-Key: record batches are recognized by their producer id and sequence.");
+        }
         ProduceOptions options = TransactionalProduce.options(call);
         ProduceOutcome outcome;
         try (RequestBody body = RequestBody.read(call.request(), limits.maxBodyBytes(), bodies)) {

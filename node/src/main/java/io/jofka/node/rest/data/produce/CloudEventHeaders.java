@@ -17,7 +17,7 @@ import java.util.List;
 final class CloudEventHeaders {
     private static final HeaderName SPEC_VERSION = HeaderNames.create("ce-specversion");
     private static final HeaderName CONTENT_TYPE = HeaderNames.create("ce-datacontenttype");
-    private static final String PREFIX = "ce-";
+    static final String PREFIX = "ce-";
     private static final List<String> REQUIRED = List.of("ce-id", "ce-source", "ce-type");
 
     private CloudEventHeaders() {}

@@ -28,6 +28,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A produce request with an {@code Idempotency-Key}. The partition and timestamp of each record and the producer id
@@ -38,6 +40,8 @@ final class IdempotentProduce {
     static final HeaderName KEY = HeaderNames.create("Idempotency-Key");
     private static final Header REPLAYED = HeaderValues.createCached(HeaderNames.create("Idempotent-Replayed"), "true");
     private static final int MAX_KEY = 255;
+    /** Prefixes of the request headers that become part of a record. */
+    private static final List<String> RECORD_HEADERS = List.of(CloudEventHeaders.PREFIX, RawRecord.PREFIX);
 
     private final IdempotencyService idempotency;
     private final Clock clock;
@@ -59,7 +63,7 @@ final class IdempotentProduce {
         BatchCollector records = records(call, key, target.partitions(), now);
         // Read the records before storing the key: a rejected request must leave no trace.
         source.read(body, records);
-        switch (idempotency.begin(ofCaller(key), digest(call, body), target.partitions(), now)) {
+        switch (begin(call, body, ofCaller(key), now)) {
             case KeyedRequest.Fresh(Ticket ticket) -> append(call, records, ticket);
             case KeyedRequest.Resumed(Ticket ticket) -> {
                 boolean read = false;
@@ -76,6 +80,29 @@ final class IdempotentProduce {
             case KeyedRequest.Replay(KeyEntry entry) -> replay(call, rebuilt(call, key, body, source, entry), entry);
             case KeyedRequest.Refused(Fault fault, String detail) -> throw new ProblemException(fault, detail);
         }
+    }
+
+    /** Earlier versions have another digest for some requests. It is stored while such nodes run, and recognized always. */
+    private KeyedRequest begin(ProduceCall call, RequestBody body, IdempotencyKey key, long nowMs) {
+        String query = call.request().query().rawValue();
+        String content = Stream.of(query.split("&", -1))
+                        .filter(part -> !part.startsWith("timeoutMs=") && !part.startsWith("acks="))
+                        .collect(Collectors.joining("&"))
+                + call.request().headers().stream()
+                        .filter(header -> RECORD_HEADERS.stream()
+                                .anyMatch(header.headerName().lowerCase()::startsWith))
+                        .map(header -> "\n" + header.headerName().lowerCase() + header.allValues())
+                        .sorted()
+                        .collect(Collectors.joining());
+        boolean isUpgraded = idempotency.areAllNodesUpgraded();
+        int partitions = call.target().partitions();
+        KeyedRequest begun =
+                idempotency.begin(key, digest(call, isUpgraded ? content : query, body), partitions, nowMs);
+        return begun instanceof KeyedRequest.Refused refused
+                        && refused.fault() == Fault.KEY_REUSED
+                        && !content.equals(query)
+                ? idempotency.begin(key, digest(call, isUpgraded ? query : content, body), partitions, nowMs)
+                : begun;
     }
 
     /** The key of a request that has one, or a problem if it is invalid. */
@@ -168,19 +195,20 @@ final class IdempotentProduce {
             PartitionResult result = entry.results().stream()
                     .filter(r -> r.partition() == batches.partition())
                     .findFirst()
-                    .orElseThrow(() -> new IllegalStateException("the same request went to other partitions"));
+                    .orElseThrow(() -> new ProblemException(
+                            Fault.KEY_REUSED, "This idempotency key was used for another request."));
             outcomes.add(new Appended(result.baseOffset(), result.lastOffset(), result.logAppendTimeMs(), -1, false));
         }
         call.response().header(REPLAYED);
         answer.send(call, records, outcomes);
     }
 
-    private static byte[] digest(ProduceCall call, RequestBody body) {
+    private static byte[] digest(ProduceCall call, String parameters, RequestBody body) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             String head = call.target().topic().id() + "\n" + call.partition() + "\n"
                     + MediaTypes.bare(call.request().headers()) + "\n"
-                    + call.request().query().rawValue() + "\n";
+                    + parameters + "\n";
             digest.update(head.getBytes(StandardCharsets.UTF_8));
             digest.update(body.array(), 0, body.length());
             return digest.digest();

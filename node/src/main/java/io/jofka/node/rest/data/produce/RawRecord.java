@@ -21,7 +21,7 @@ import java.util.Set;
 final class RawRecord implements RecordSource {
     static final Set<String> PARAMETERS = Set.of("acks", "timeoutMs", "key", "partition", "timestampMs");
 
-    private static final String PREFIX = "jofka-header-";
+    static final String PREFIX = "jofka-header-";
 
     private final DataLimits limits;
     private final ServerRequestHeaders headers;

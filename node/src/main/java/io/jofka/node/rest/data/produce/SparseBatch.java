@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.LongAccumulator;
 
 /** Checks a batch that may have offsets without records, with which a restore keeps the offsets of a backup. */
 final class SparseBatch {
-    /** A segment must be able to index the batch. */
-    private static final int MAX_OFFSETS = 1 << 30;
+    /** The five batches that a partition remembers of a producer must not wrap around its sequence numbers. */
+    private static final int MAX_OFFSETS = 1 << 28;
 
     private SparseBatch() {}
 
