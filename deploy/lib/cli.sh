@@ -15,9 +15,9 @@ run_cli() {
   [ ! -t 0 ] || terminal=in
   [ ! -t 2 ] || terminal="$terminal,err"
   name_files_in_utf8
-  # only measurements run long enough for the optimising compiler
+  # only measurements and backups run long enough for the optimising compiler
   tier=-XX:TieredStopAtLevel=1
-  [ "$1" != perf ] || tier=-XX:TieredStopAtLevel=4
+  case $1 in perf | backup | restore) tier=-XX:TieredStopAtLevel=4 ;; esac
   set -- -XX:+UseSerialGC "$tier" -Xms16m -Xmx512m --enable-native-access=ALL-UNNAMED \
       "-Djofka.terminal=$terminal" -cp "$cli/jofka-cli.jar" io.jofka.cli.Main "$@"
   if [ -n "$native" ]; then

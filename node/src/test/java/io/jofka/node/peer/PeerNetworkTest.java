@@ -36,6 +36,9 @@ final class PeerNetworkTest {
     private static final String HOST = InetAddress.getLoopbackAddress().getHostAddress();
     private static final int TIMEOUT_MS = 10_000;
 
+    /** The answer that one test releases itself. */
+    private static final CompletableFuture<byte[]> HELD = new CompletableFuture<>();
+
     private final Map<Integer, PeerAddress> book = new HashMap<>();
     private final List<PeerNetwork> opened = new ArrayList<>();
 
@@ -80,6 +83,7 @@ final class PeerNetworkTest {
             case "throw" -> throw new IllegalArgumentException("thrown");
             case "fail" -> CompletableFuture.failedFuture(new IllegalStateException("failed"));
             case "never" -> new CompletableFuture<>();
+            case "held" -> HELD;
             case "slow" ->
                 new CompletableFuture<byte[]>().completeOnTimeout(bytes("slow"), 1_500, TimeUnit.MILLISECONDS);
             case "huge" -> CompletableFuture.completedFuture(new byte[80 << 20]);
@@ -199,7 +203,7 @@ final class PeerNetworkTest {
         PeerNetwork one = node(1, "c", 0, 0, 512);
         node(2, "c", 0, 0, 512);
         assertThat(ask(one, 2, Network.Call.COMMAND, bytes("x")), is("1:1"));
-        CompletableFuture<byte[]> slow = one.call(2, Network.Call.COMMAND, bytes("slow"), TIMEOUT_MS);
+        CompletableFuture<byte[]> slow = one.call(2, Network.Call.COMMAND, bytes("held"), 6 * TIMEOUT_MS);
         List<CompletableFuture<byte[]>> over = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
             over.add(one.call(2, Network.Call.COMMAND, bytes("never"), 100 + i));
@@ -209,6 +213,7 @@ final class PeerNetworkTest {
         }
         assertThat("answers while the slow one waits", ask(one, 2, Network.Call.COMMAND, bytes("x")), is("1:1"));
         assertThat("the slow one still waits", slow.isDone(), is(false));
+        HELD.complete(bytes("slow"));
         assertThat(new String(slow.get(20, TimeUnit.SECONDS), StandardCharsets.UTF_8), is("slow"));
     }
 

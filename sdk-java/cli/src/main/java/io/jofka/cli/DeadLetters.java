@@ -22,6 +22,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Records that a stream-processing application could not handle. They are given to it again through its topic {@code
@@ -35,6 +37,9 @@ final class DeadLetters {
     private final JofkaClient client;
     private final String errors;
     private final String resent;
+    /** For each partition of the dead-letter topic, where its last error came from. */
+    private final Map<Integer, String> lastOrigins = new HashMap<>();
+
     private final Duration patience;
 
     /** @param patience how long to wait for a partition that nobody serves */
@@ -67,7 +72,9 @@ final class DeadLetters {
                 Map<TopicPartition, Long> before = positions(consumer, ends);
                 List<CompletableFuture<RecordMetadata>> stored = new ArrayList<>();
                 for (ConsumerRecord<byte[], byte[]> record : consumer.poll(WAIT)) {
-                    if (record.offset() < ends.getOrDefault(record.topicPartition(), 0L) && isError(record)) {
+                    if (record.offset() < ends.getOrDefault(record.topicPartition(), 0L)
+                            && isError(record)
+                            && !isRepetition(record)) {
                         stored.add(producer.send(again(record)));
                     }
                 }
@@ -101,6 +108,16 @@ final class DeadLetters {
         } catch (CompletionException e) {
             throw e.getCause() instanceof JofkaException why ? why : e;
         }
+    }
+
+    /** Earlier versions wrote a dead letter for each failure of a record, one after the other. */
+    private boolean isRepetition(ConsumerRecord<?, ?> record) {
+        String origin = Stream.of("jofka-topic", "jofka-partition", "jofka-offset", "jofka-time")
+                .map(record::header)
+                .collect(Collectors.joining(" "));
+        // events that a step had held have no offset
+        return origin.equals(lastOrigins.put(record.partition(), origin))
+                && !"-1".equals(record.header("jofka-offset"));
     }
 
     /** Late records would be late again, and without a topic nobody knows where a record belongs. */

@@ -13,6 +13,7 @@ import io.jofka.streams.state.Bytes;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 record ProcessStep<K, V, S, R>(
         StreamSteps<K, V> stream, State<ProcessStep.Kept<S>> state, Serde<S> values, Processor<K, V, S, R> processor)
         implements Operation<K, V, R> {
-    /** Marks a held record whose timer has run: its value is the state from before, from which the results follow again. */
+    /** Marks a held record whose timer has run. The value of all held records is the state from before the timer. */
     private static final String EMITTED = "emitted";
 
     /** The row of a key, which is also there if it only has a time. */
@@ -69,28 +70,38 @@ record ProcessStep<K, V, S, R>(
     public void wake(Bytes row, long timeMs, Task task, Consumer<Event<K, R>> out) {
         Rows<Kept<S>> rows = task.rows(state);
         rows.put(row, rows.get(row));
-        ConsumerRecord<byte[], byte[]> timer = HeldRecords.of(task, state, row, null, timeMs, "");
-        task.attempt(timer, () -> resend(timer, task, out));
+        ConsumerRecord<byte[], byte[]> timer = HeldRecords.of(task, state, row, bytes(rows.get(row)), timeMs, "");
+        task.attempt(timer, () -> fire(timer, task, out));
     }
 
+    private byte @Nullable [] bytes(@Nullable Kept<S> row) {
+        S kept = row == null ? null : row.state();
+        return kept == null ? null : values.toBytes(kept);
+    }
+
+    private void fire(ConsumerRecord<byte[], byte[]> timer, Task task, Consumer<Event<K, R>> out) {
+        Rows<Kept<S>> rows = task.rows(state);
+        Bytes row = Bytes.of(Objects.requireNonNull(timer.key()));
+        Event<K, V> event = HeldRecords.event(
+                HeldRecords.of(task, state, row, timer.value(), timer.timestampMs(), EMITTED), stream.keys(), null);
+        Call<K, S, R> call = new Call<>(event, rows.get(row), rows.wakeAt(row));
+        processor.wake(call);
+        end(call, event, rows, out);
+    }
+
+    /** If the state has changed since, the timer runs on the state that it had, and only its results count. */
     @Override
     public void resend(ConsumerRecord<byte[], byte[]> held, Task task, Consumer<Event<K, R>> out) {
         Event<K, V> event = HeldRecords.event(held, stream.keys(), null);
-        if (HeldRecords.detail(held).equals(EMITTED)) {
-            Call<K, S, R> again = new Call<>(
-                    event, new Kept<>(held.value() == null ? null : HeldRecords.value(held, values)), Rows.NEVER);
-            processor.wake(again);
-            again.emitted.forEach(value -> out.accept(event.with(value)));
+        if (!HeldRecords.detail(held).equals(EMITTED)
+                && Arrays.equals(held.value(), bytes(task.rows(state).get(event.row())))) {
+            fire(held, task, out);
             return;
         }
-        Rows<Kept<S>> rows = task.rows(state);
-        Call<K, S, R> call = new Call<>(event, rows.get(event.row()), rows.wakeAt(event.row()));
-        S before = call.state;
-        processor.wake(call);
-        byte[] bytes = before == null || call.emitted.isEmpty() ? null : values.toBytes(before);
-        ConsumerRecord<byte[], byte[]> origin =
-                HeldRecords.of(task, state, event.row(), bytes, event.timeMs(), EMITTED);
-        end(call, new Event<>(event.key(), event.row(), null, event.timeMs(), origin), rows, out);
+        Call<K, S, R> again = new Call<>(
+                event, new Kept<>(held.value() == null ? null : HeldRecords.value(held, values)), Rows.NEVER);
+        processor.wake(again);
+        again.emitted.forEach(value -> out.accept(event.with(value)));
     }
 
     private static <K, V, S, R> void end(

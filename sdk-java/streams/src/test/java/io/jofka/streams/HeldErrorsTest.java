@@ -160,4 +160,15 @@ class HeldErrorsTest {
         isRepaired = true;
         assertThat(test.resend().latest(OUT), allOf(hasEntry("resent", "B"), not(hasKey("orphan"))));
     }
+
+    @Test
+    void aTimerThatIsResentLeavesANewerStateAlone() {
+        topology.stream(IN).process("held", Serde.text(), later(this::check)).to(OUT);
+        TopologyTest test = TopologyTest.of(topology)
+                .send(IN, "k", "bad")
+                .advance(MINUTE.multipliedBy(5))
+                .send(IN, "k", "new");
+        isRepaired = true;
+        assertThat(test.resend().advance(MINUTE.multipliedBy(5)).values(OUT), contains("bad", "new"));
+    }
 }

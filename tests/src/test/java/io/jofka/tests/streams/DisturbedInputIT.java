@@ -185,6 +185,7 @@ class DisturbedInputIT {
 
     @Test
     void anInputThatWasCreatedAgainIsReadFromItsBeginning() {
+        long beganMs = System.currentTimeMillis();
         Topology topology = topology("again", stream -> stream);
         send("again", "a", "b");
         try (Streams _ = run(topology)) {
@@ -199,6 +200,15 @@ class DisturbedInputIT {
         assertThat(
                 Committed.all(node, "again.errors", "headers"),
                 contains(containsString("the topic was created again")));
+
+        client.admin().topics().delete("again-in");
+        client.admin().topics().create("again-in", 1);
+        node.api()
+                .post("/topics/again-in/records", "{\"records\":[{\"value\":\"c\",\"timestampMs\":" + beganMs + "}]}")
+                .orFail();
+        try (Streams app = run(topology)) {
+            assertThat("as from an older backup", failure(app), containsString("could count twice"));
+        }
     }
 
     @Test

@@ -325,6 +325,15 @@ class IdempotencyKeyTest {
         assertThat(event.apply("?timeoutMs=1000", "2").statusCode(), is(422));
         assertThat(stored(server), is(1L));
         assertThat(
+                server.post("/topics/t/records/raw", BODY, "Idempotency-Key", "plain")
+                        .statusCode(),
+                is(200));
+        assertThat(
+                server.post("/topics/t/records/raw", BODY, "Idempotency-Key", "plain", "Jofka-Header-A", "b")
+                        .statusCode(),
+                is(422));
+        assertThat(post(server, "plain", BODY).statusCode(), is(422));
+        assertThat(
                 server.post(
                                 "/topics/t/partitions/0/batches",
                                 "x",

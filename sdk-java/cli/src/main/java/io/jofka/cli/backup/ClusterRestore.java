@@ -106,6 +106,9 @@ public final class ClusterRestore {
             TopicSpec wanted = wanted(saved, options, brokers);
             TopicRestore topic = new TopicRestore(admin.topics(), batches, saved, wanted, existing.get(wanted.name()));
             topic.check(files, obstacles);
+            if (!topic.isOurs() && !options.configs().isEmpty()) {
+                notes.add("Topic " + topic.name() + " exists and keeps its configurations, whatever --config says.");
+            }
             topics.add(topic);
         }
         topics.stream()

@@ -49,6 +49,9 @@ final class PartitionRestore {
         end = to;
         try (SavedLog log = files.readLog(savedTopic, partition)) {
             LogRecord expected = log.nextRecord(saved.startOffset());
+            if (expected != null && expected.offset() < start) {
+                return false;
+            }
             for (long next = start; next < end; ) {
                 FetchedPartition part = client.read(topic, partition, next);
                 BatchClient.check(topic, partition, part);

@@ -92,7 +92,7 @@ final class TopicRestore {
     }
 
     /** Whether the topic is new, or comes from an interrupted restore. Other topics keep their configurations. */
-    private boolean isOurs() {
+    boolean isOurs() {
         return existing == null || sharedDefaults(existing) >>> TopicBackup.RETAINING.size() == 0;
     }
 

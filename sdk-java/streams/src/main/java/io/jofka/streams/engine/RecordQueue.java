@@ -6,7 +6,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** The partition of one topic in a task: records that wait, the position, and the time that it has reached. */
@@ -22,8 +21,12 @@ final class RecordQueue {
     private final ArrayDeque<ConsumerRecord<byte[], byte[]>> waiting = new ArrayDeque<>();
     private long waitingBytes;
     private long position = -1;
-    /** Timestamp of the record before the position, by which a topic that was created again is told from a restored one. */
-    private long lastTimestampMs = UNKNOWN;
+    /** See {@link Processed}. */
+    private long newestMs = UNKNOWN;
+
+    private int lastHash;
+    /** The last record that was processed, until it is hashed at the commit. */
+    private @Nullable ConsumerRecord<byte[], byte[]> last;
     /** Of the topic; stored with the position. */
     private final int partitions;
     /** How often the offsets went back, because the topic was deleted and created again. */
@@ -92,11 +95,9 @@ final class RecordQueue {
 
     /** Continues at another offset, because records were deleted. */
     void skipTo(long offset) {
-        if (offset < position) {
-            restarts++;
-        }
         position = offset;
-        lastTimestampMs = UNKNOWN;
+        last = null;
+        lastHash = 0;
         isChanged = true;
     }
 
@@ -119,11 +120,23 @@ final class RecordQueue {
         return waiting.getFirst().timestampMs();
     }
 
-    ConsumerRecord<byte[], byte[]> take() {
+    /** Throws if the offsets have gone back, and the record may have been processed before. */
+    ConsumerRecord<byte[], byte[]> take(RecordErrors errors) {
         ConsumerRecord<byte[], byte[]> record = waiting.remove();
         waitingBytes -= size(record);
         isHandling = true;
         if (record.offset() < position) {
+            String change = record.topicPartition()
+                    + " no longer has the records that the application has processed up to offset " + position;
+            if (own == null && !processed().isBefore(record)) {
+                throw new TaskFailure(
+                        change
+                                + ", and those that it has are not newer, so they could count twice. Restore all topics of the application from one backup, or start it under another name.",
+                        null);
+            }
+            errors.skipped(
+                    record.topic(),
+                    change + ": the topic was created again. The task continues at " + record.offset() + ".");
             restarts++;
         }
         return record;
@@ -148,7 +161,8 @@ final class RecordQueue {
         }
         isHandling = false;
         position = record.offset() + 1;
-        lastTimestampMs = record.timestampMs();
+        newestMs = newestMs == Long.MAX_VALUE ? record.timestampMs() : Math.max(newestMs, record.timestampMs());
+        last = record;
         isChanged = true;
         wasAtEnd |= isAtEnd && waiting.isEmpty();
     }
@@ -174,7 +188,7 @@ final class RecordQueue {
     byte[] toBytes() {
         Map<Long, long[]> lastSeen = own == null ? new HashMap<>() : own.lastSeen();
         Map<Integer, Long> watermarks = own == null ? Map.of() : own.watermarks();
-        ByteBuffer bytes = ByteBuffer.allocate(37 + lastSeen.size() * 20 + watermarks.size() * 12);
+        ByteBuffer bytes = ByteBuffer.allocate(41 + lastSeen.size() * 20 + watermarks.size() * 12);
         bytes.put((byte) VERSION)
                 .putLong(position)
                 .putInt(restarts)
@@ -183,13 +197,17 @@ final class RecordQueue {
         lastSeen.forEach(
                 (writer, place) -> bytes.putLong(writer).putLong(place[0]).putInt((int) place[1]));
         // earlier versions ignore what follows
-        bytes.putLong(lastTimestampMs).putInt(partitions);
+        bytes.putLong(newestMs).putInt(processed().lastHash()).putInt(partitions);
         watermarks.forEach((writer, watermark) -> bytes.putInt(writer).putLong(watermark));
         return bytes.array();
     }
 
-    OptionalLong lastTimestampMs() {
-        return lastTimestampMs == UNKNOWN ? OptionalLong.empty() : OptionalLong.of(lastTimestampMs);
+    Processed processed() {
+        if (last != null) {
+            lastHash = Processed.hash(last);
+            last = null;
+        }
+        return new Processed(newestMs, lastHash);
     }
 
     /** @param hasKeysInState whether the number of partitions must still be the same */
@@ -209,8 +227,10 @@ final class RecordQueue {
         for (int i = 0; i < lastSeen; i++) {
             seen.put(bytes.getLong(), new long[] {bytes.getLong(), bytes.getInt()});
         }
+        newestMs = source.hasEventTimes() || timeMs == UNKNOWN ? Long.MAX_VALUE : timeMs;
         if (bytes.hasRemaining()) {
-            lastTimestampMs = bytes.getLong();
+            newestMs = bytes.getLong();
+            lastHash = bytes.getInt();
             int before = bytes.getInt();
             if (hasKeysInState && before != partitions) {
                 throw TaskFailure.keysHaveMoved(source.topic(), partitions, before);

@@ -31,6 +31,11 @@ public final class Source {
         return isTable;
     }
 
+    /** Whether some events have another time than their records. */
+    boolean hasEventTimes() {
+        return readers.stream().anyMatch(reader -> reader.time() != null);
+    }
+
     /** Its point in the {@link Diagram}. */
     int number() {
         return number;

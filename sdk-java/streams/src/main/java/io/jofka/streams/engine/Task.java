@@ -113,9 +113,9 @@ public final class Task {
         return inputs.positions();
     }
 
-    /** The timestamp of the record before the position in a topic; empty if it is not known. */
-    public OptionalLong lastTimestampMs(String topic) {
-        return inputs.of(topic).lastTimestampMs();
+    /** What the task remembers of the records of a topic. */
+    public Processed processed(String topic) {
+        return inputs.of(topic).processed();
     }
 
     /** Adds a record. Records of a topic come in their order. */
@@ -196,7 +196,7 @@ public final class Task {
         if (queue == null) {
             return false;
         }
-        arrival = arrival(queue, queue.take());
+        arrival = arrival(queue, queue.take(errors));
         advanceTime();
         return true;
     }

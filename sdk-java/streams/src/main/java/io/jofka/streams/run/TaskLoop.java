@@ -161,12 +161,8 @@ final class TaskLoop implements AutoCloseable {
                 throw e;
             }
 
-            for (TopicPartition partition : partitions) {
-                missing.resolve(partition, reader.position(partition), task)
-                        .ifPresent(offset -> reader.seek(partition, offset));
-            }
-            // the partition that has failed is read again, even if its position is valid by now
-            partitions.forEach(partition -> reader.seek(partition, reader.position(partition)));
+            partitions.forEach(
+                    partition -> reader.seek(partition, missing.resolve(partition, reader.position(partition), task)));
         }
     }
 

@@ -41,7 +41,8 @@ final class IdempotentProduce {
     private static final Header REPLAYED = HeaderValues.createCached(HeaderNames.create("Idempotent-Replayed"), "true");
     private static final int MAX_KEY = 255;
     /** Prefixes of the request headers that become part of a record. */
-    private static final List<String> RECORD_HEADERS = List.of(CloudEventHeaders.PREFIX, RawRecord.PREFIX);
+    private static final List<String> RECORD_HEADERS =
+            List.of("content-type", CloudEventHeaders.PREFIX, RawRecord.PREFIX);
 
     private final IdempotencyService idempotency;
     private final Clock clock;
@@ -82,15 +83,18 @@ final class IdempotentProduce {
         }
     }
 
-    /** Earlier versions have another digest for some requests. It is stored while such nodes run, and recognized always. */
+    /** Earlier versions have a digest that covers less. It is stored while such nodes run, and recognized always. */
     private KeyedRequest begin(ProduceCall call, RequestBody body, IdempotencyKey key, long nowMs) {
         String query = call.request().query().rawValue();
-        String content = Stream.of(query.split("&", -1))
+        boolean isRaw = call.request().path().rawPath().endsWith("/records/raw");
+        String content = "\n" + isRaw + "\n"
+                + Stream.of(query.split("&", -1))
                         .filter(part -> !part.startsWith("timeoutMs=") && !part.startsWith("acks="))
                         .collect(Collectors.joining("&"))
                 + call.request().headers().stream()
-                        .filter(header -> RECORD_HEADERS.stream()
-                                .anyMatch(header.headerName().lowerCase()::startsWith))
+                        .filter(header -> isRaw
+                                && RECORD_HEADERS.stream()
+                                        .anyMatch(header.headerName().lowerCase()::startsWith))
                         .map(header -> "\n" + header.headerName().lowerCase() + header.allValues())
                         .sorted()
                         .collect(Collectors.joining());
@@ -98,9 +102,7 @@ final class IdempotentProduce {
         int partitions = call.target().partitions();
         KeyedRequest begun =
                 idempotency.begin(key, digest(call, isUpgraded ? content : query, body), partitions, nowMs);
-        return begun instanceof KeyedRequest.Refused refused
-                        && refused.fault() == Fault.KEY_REUSED
-                        && !content.equals(query)
+        return begun instanceof KeyedRequest.Refused refused && refused.fault() == Fault.KEY_REUSED
                 ? idempotency.begin(key, digest(call, isUpgraded ? query : content, body), partitions, nowMs)
                 : begun;
     }
