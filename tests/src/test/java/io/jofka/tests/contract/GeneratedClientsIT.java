@@ -28,7 +28,8 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 class GeneratedClientsIT {
-    private static final Duration LONG = Duration.ofMinutes(3);
+    /** On a fresh machine, Go compiles its standard library first, beside the other tests. */
+    private static final Duration LONG = Duration.ofMinutes(10);
     private static final Path SETTINGS = Folders.root().resolve("openapi/generators");
     private static final Path EXAMPLES = SETTINGS.resolve("examples");
     private static final Path CLIENTS = Folders.target().resolve("clients");
