@@ -23,6 +23,7 @@ public final class ConsumerConfig {
     private int maxRecords = 500;
     private int fetchBytes = 4 << 20;
     private long bufferBytes = 32L << 20;
+    private boolean failsOnMissingTopic;
     private Duration fetchWait = Duration.ofSeconds(2);
     private Duration sessionTimeout = Duration.ofSeconds(45);
     private Duration maxPollInterval = Duration.ofMinutes(5);
@@ -101,6 +102,15 @@ public final class ConsumerConfig {
         return this;
     }
 
+    /**
+     * Whether {@code poll} throws {@code UNKNOWN_TOPIC_OR_PARTITION} if a topic was deleted. By default the consumer waits,
+     * and continues at its position if the topic is created again.
+     */
+    public ConsumerConfig failOnMissingTopic(boolean fails) {
+        failsOnMissingTopic = fails;
+        return this;
+    }
+
     /** How long a node holds a fetch that finds no records; 2 s by default, at most 30 s. */
     public ConsumerConfig fetchWait(Duration longest) {
         if (longest.toMillis() < 1 || longest.toMillis() > 30_000) {
@@ -166,7 +176,13 @@ public final class ConsumerConfig {
 
     ReadSettings reading() {
         return new ReadSettings(
-                fetchBytes, Math.max(1, fetchBytes / 4), bufferBytes, fetchWait, from.reset, committedOnly);
+                fetchBytes,
+                Math.max(1, fetchBytes / 4),
+                bufferBytes,
+                fetchWait,
+                from.reset,
+                committedOnly,
+                failsOnMissingTopic);
     }
 
     MemberSettings member(List<String> topics, String pattern) {

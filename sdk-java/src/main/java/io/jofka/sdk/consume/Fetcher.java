@@ -314,7 +314,8 @@ public final class Fetcher implements AutoCloseable {
             return buffer.fill(order, new FetchedBatches(part.bytes(), part.nextOffset()), end);
         }
         Problem problem = part.problem().get();
-        if (DENIALS.contains(problem.code())) {
+        if (DENIALS.contains(problem.code())
+                || (settings.failsOnMissingTopic() && problem.code().equals(Fault.UNKNOWN_TOPIC_OR_PARTITION.name()))) {
             buffer.failOnce(order, new ProblemException(problem));
             return true;
         }

@@ -13,7 +13,13 @@ import java.time.Duration;
  * @param committedOnly whether to skip records of open and aborted transactions
  */
 public record ReadSettings(
-        int maxBytes, int aheadBytes, long bufferBytes, Duration hold, Reset reset, boolean committedOnly) {
+        int maxBytes,
+        int aheadBytes,
+        long bufferBytes,
+        Duration hold,
+        Reset reset,
+        boolean committedOnly,
+        boolean failsOnMissingTopic) {
     /** Where to start reading if there is no valid offset. */
     public enum Reset {
         EARLIEST,

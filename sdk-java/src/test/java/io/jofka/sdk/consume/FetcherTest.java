@@ -70,7 +70,7 @@ class FetcherTest {
     void lessIsFetchedAtOnceWhereLargeAnswersBreakOff() throws Exception {
         Nodes nodes = new Nodes(new WeakLink(), List.of(URI.create("http://n")), Duration.ofSeconds(5));
         ReadSettings settings = new ReadSettings(
-                4 << 20, 1 << 20, 64 << 20, Duration.ofMillis(500), ReadSettings.Reset.EARLIEST, false);
+                4 << 20, 1 << 20, 64 << 20, Duration.ofMillis(500), ReadSettings.Reset.EARLIEST, false, false);
         try (Fetcher reader = new Fetcher(nodes, new TopicLeaders(nodes), settings, ClientMetrics.NONE)) {
             reader.run(buffer -> buffer.add(new PartitionName("t", 0), 0));
             long end = System.nanoTime() + Duration.ofSeconds(20).toNanos();
@@ -111,7 +111,7 @@ class FetcherTest {
         Transport leader = new StrictLeader(whole, new AtomicInteger(), new WeakLink());
         Nodes nodes = new Nodes(leader, List.of(URI.create("http://n")), Duration.ofSeconds(5));
         ReadSettings settings = new ReadSettings(
-                1 << 20, 1 << 20, 64 << 20, Duration.ofMillis(500), ReadSettings.Reset.EARLIEST, false);
+                1 << 20, 1 << 20, 64 << 20, Duration.ofMillis(500), ReadSettings.Reset.EARLIEST, false, false);
         try (Fetcher reader = new Fetcher(nodes, new TopicLeaders(nodes), settings, ClientMetrics.NONE)) {
             reader.run(buffer -> buffer.add(new PartitionName("t", 0), 0));
             long end = System.nanoTime() + Duration.ofSeconds(20).toNanos();

@@ -87,7 +87,7 @@ final class GroupAssignmentTest {
     private void visit(AssignmentListener listener) {
         Nodes nodes = new Nodes(new Coordinator(), List.of(URI.create("http://n")), Duration.ofSeconds(5));
         ReadSettings reading = new ReadSettings(
-                4 << 20, 1 << 20, 64 << 20, Duration.ofMillis(500), ReadSettings.Reset.EARLIEST, false);
+                4 << 20, 1 << 20, 64 << 20, Duration.ofMillis(500), ReadSettings.Reset.EARLIEST, false, false);
         try (Fetcher reader = new Fetcher(nodes, new TopicLeaders(nodes), reading, ClientMetrics.NONE)) {
             GroupAssignment group = new GroupAssignment(nodes, reader, SETTINGS, listener, ClientMetrics.NONE);
             group.prepare();

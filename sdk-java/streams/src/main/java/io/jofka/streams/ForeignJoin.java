@@ -71,7 +71,7 @@ record ForeignJoin<K, V, F, T>(
         return other == null ? null : Bytes.of(theirs.keys().toBytes(other));
     }
 
-    /** Tells the task of the foreign key that a row names it, or no longer does. A question is a mark and the row's key. */
+    /** Tells the task of the foreign key that a row names it, or no longer does. A question is a tag and the row's key. */
     private void ask(String topic, Event<K, Change<V>> event, Task task) {
         Bytes before = Task.orNull(() -> foreign(event.present().before()));
         Bytes after = foreign(event.present().after());
@@ -120,7 +120,7 @@ record ForeignJoin<K, V, F, T>(
                         : Bytes.of(new byte[] {ROW}).plus(rows.toBytes(row)).array());
     }
 
-    /** An answer has the foreign key, a mark and perhaps the row. */
+    /** An answer has the foreign key, a tag and perhaps the row. */
     private static byte[] answer(Bytes foreign, byte[] what) {
         return ListSerde.write(List.of(foreign.array(), what));
     }

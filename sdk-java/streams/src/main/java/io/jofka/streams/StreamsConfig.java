@@ -47,7 +47,7 @@ public final class StreamsConfig {
 
     /**
      * How many members may fail at once without a long restart of their tasks; 0 by default. With 1, each task has a copy of
-     * its rows at the member that takes it over if its own fails. Copies use disk, network and memory like the rows that
+     * its rows at the member that takes it over if its own fails. Standbys use disk, network and memory like the rows that
      * they are of; a member whose tasks need the memory gives them up.
      */
     public StreamsConfig standby(int failures) {

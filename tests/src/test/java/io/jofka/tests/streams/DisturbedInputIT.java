@@ -24,6 +24,7 @@ import io.jofka.tests.harness.NodeProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -184,6 +185,28 @@ class DisturbedInputIT {
     }
 
     @Test
+    void anInputThatIsCreatedAgainUnderARunningApplicationIsReadFromItsBeginning() {
+        try (Streams _ = run(topology("running", stream -> stream))) {
+            send("running", "a");
+            awaitValues("running-out", "a");
+            client.admin().topics().delete("running-in");
+            Await.until(
+                    DEADLINE,
+                    "the task has restarted",
+                    () -> client.admin()
+                            .transactions()
+                            .get("running.state-0")
+                            .state()
+                            .equals("empty"));
+            client.admin().topics().create("running-in", 1);
+            node.api()
+                    .post("/topics/running-in/records", "{\"records\":[{\"value\":\"b\"},{\"value\":\"c\"}]}")
+                    .orFail();
+            awaitValues("running-out", "a", "b", "c");
+        }
+    }
+
+    @Test
     void anInputThatWasCreatedAgainIsReadFromItsBeginning() {
         long beganMs = System.currentTimeMillis();
         Topology topology = topology("again", stream -> stream);
@@ -206,6 +229,15 @@ class DisturbedInputIT {
         node.api()
                 .post("/topics/again-in/records", "{\"records\":[{\"value\":\"c\",\"timestampMs\":" + beganMs + "}]}")
                 .orFail();
+        // its marker takes the offset of the last record that was processed
+        node.api()
+                .post("/transactions", "{\"records\":[{\"topic\":\"again-in\",\"value\":\"f\"}]}")
+                .orFail();
+        Await.until(
+                DEADLINE,
+                "the marker is written",
+                () -> Objects.equals(
+                        client.admin().topics().partition("again-in", 0).lastStableOffset(), 3L));
         try (Streams app = run(topology)) {
             assertThat("as from an older backup", failure(app), containsString("could count twice"));
         }

@@ -161,7 +161,7 @@ final class RecordQueue {
         }
         isHandling = false;
         position = record.offset() + 1;
-        newestMs = newestMs == Long.MAX_VALUE ? record.timestampMs() : Math.max(newestMs, record.timestampMs());
+        newestMs = Math.max(newestMs, record.timestampMs());
         last = record;
         isChanged = true;
         wasAtEnd |= isAtEnd && waiting.isEmpty();

@@ -1,6 +1,7 @@
 package io.jofka.streams.run;
 
 import io.jofka.api.model.Partition;
+import io.jofka.api.model.PartitionOffset;
 import io.jofka.sdk.Consumer;
 import io.jofka.sdk.ConsumerConfig;
 import io.jofka.sdk.ConsumerRecord;
@@ -14,6 +15,7 @@ import io.jofka.streams.engine.Processed;
 import io.jofka.streams.engine.Task;
 import io.jofka.streams.engine.TaskFailure;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,6 +26,7 @@ import java.util.Optional;
 final class MissingInput {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int MAX_POLLS = 300;
+    private static final long LATEST_MS = Instant.parse("9999-12-31T00:00:00Z").toEpochMilli();
 
     private final JofkaClient client;
     private final TopicAdmin topics;
@@ -69,7 +72,8 @@ final class MissingInput {
             return position;
         }
         Processed processed = task.processed(partition.topic());
-        boolean isReplaced = firstFrom(partition, logStart, position)
+        boolean isReplaced = firstNewer(partition, processed)
+                        .flatMap(offset -> firstFrom(partition, offset, position))
                         .filter(processed::isBefore)
                         .isPresent()
                 || firstFrom(partition, position - 1, position)
@@ -80,6 +84,22 @@ final class MissingInput {
 
     private boolean isNewerThanState(String topic) {
         return topics.get(topic).createdIndex() > topics.get(plan.stateTopic()).createdIndex();
+    }
+
+    /** The offset of the first record that is newer than all that were processed. */
+    private Optional<Long> firstNewer(TopicPartition partition, Processed processed) {
+        if (processed.newestMs() < 0 || processed.newestMs() >= LATEST_MS) {
+            return Optional.empty();
+        }
+        return topics
+                .offsets(
+                        partition.topic(),
+                        Instant.ofEpochMilli(processed.newestMs() + 1).toString())
+                .offsets()
+                .stream()
+                .filter(one -> one.partition() == partition.partition())
+                .findFirst()
+                .map(PartitionOffset::offset);
     }
 
     /** The first committed record between two offsets. */

@@ -136,7 +136,7 @@ final class StandbyTasks implements AutoCloseable {
         try {
             return turn();
         } catch (JofkaException e) {
-            LOG.log(Level.DEBUG, "Copies wait for the cluster: {0}", e.getMessage());
+            LOG.log(Level.DEBUG, "Standbys wait for the cluster: {0}", e.getMessage());
             return false;
         }
     }

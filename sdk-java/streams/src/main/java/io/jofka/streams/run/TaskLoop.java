@@ -88,7 +88,8 @@ final class TaskLoop implements AutoCloseable {
                 .maxRecords(MAX_AT_ONCE)
                 .bufferBytes(aheadBytes)
                 .fetchBytes((int) aheadBytes / 2)
-                .from(ConsumerConfig.From.NONE);
+                .from(ConsumerConfig.From.NONE)
+                .failOnMissingTopic(true);
         if (context.plan().hasTimers()) {
             config.fetchWait(FETCH_WAIT);
         }
@@ -98,8 +99,15 @@ final class TaskLoop implements AutoCloseable {
             begin();
         } catch (RuntimeException e) {
             reader.close();
-            throw e;
+            throw e instanceof ProblemException problem ? retriableIfMissing(problem) : e;
         }
+    }
+
+    /** The task restarts until a deleted input is back, and then finds out whether it is restored or new. */
+    private static JofkaException retriableIfMissing(ProblemException why) {
+        return why.is(Fault.UNKNOWN_TOPIC_OR_PARTITION)
+                ? new UnreachableException(why.problem().detail(), why)
+                : why;
     }
 
     private void begin() {
@@ -158,7 +166,7 @@ final class TaskLoop implements AutoCloseable {
             }
         } catch (ProblemException e) {
             if (!e.is(Fault.OFFSET_OUT_OF_RANGE)) {
-                throw e;
+                throw retriableIfMissing(e);
             }
 
             partitions.forEach(

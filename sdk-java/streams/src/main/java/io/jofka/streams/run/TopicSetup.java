@@ -187,6 +187,14 @@ final class TopicSetup {
                                         + ". Start the application again, so that it reads all of them.",
                                 null);
             }
+            if (isRead && !now.id().equals(before.id())) {
+                System.getLogger("io.jofka.streams")
+                        .log(
+                                System.Logger.Level.WARNING,
+                                "Topic {0} was deleted and created again while {1} was running.",
+                                now.name(),
+                                plan.application());
+            }
             if (now.changedIndex() != before.changedIndex()) {
                 seen.put(now.name(), now);
                 noteLimits(now);
