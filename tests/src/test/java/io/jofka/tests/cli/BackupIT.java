@@ -435,10 +435,12 @@ class BackupIT {
                     new BatchBuilder(Compression.NONE, -1).producer(producer, (short) 0, (i * gap) & Integer.MAX_VALUE);
             batch.skip(gap);
             ByteBuffer built = batch.build(0, -1);
+            byte[] bytes = new byte[built.remaining()];
+            built.get(bytes);
             source.api()
                     .post(
                             "/topics/far/partitions/0/batches?gaps=true",
-                            Arrays.copyOf(built.array(), built.limit()),
+                            bytes,
                             Map.of("Content-Type", "application/vnd.jofka.record-batches"))
                     .orFail();
         }
