@@ -104,7 +104,8 @@ class TimersTest {
     private static long play(Topology topology, HeapStore rows, String topic, Instant time) {
         Task task = new Task(
                 topology.plan(), 0, 1, Map.of(topic, 1), rows, new TimeSettings(1000, 60_000), TaskEnvironment.NONE);
-        task.add(new ConsumerRecord<>(topic, 0, 0, time.toEpochMilli(), new byte[1], new byte[1], List.of()));
+        long offset = Math.max(0, task.positions().getOrDefault(topic, 0L));
+        task.add(new ConsumerRecord<>(topic, 0, offset, time.toEpochMilli(), new byte[1], new byte[1], List.of()));
         task.run(NOON.toEpochMilli(), 10);
         task.committed(task.prepare(), 1);
         return task.errors().lateCount();
