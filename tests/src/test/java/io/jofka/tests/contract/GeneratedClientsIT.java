@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 class GeneratedClientsIT {
     /** On a fresh machine, Go compiles its standard library first, beside the other tests. */
     private static final Duration LONG = Duration.ofMinutes(10);
+
     private static final Path SETTINGS = Folders.root().resolve("openapi/generators");
     private static final Path EXAMPLES = SETTINGS.resolve("examples");
     private static final Path CLIENTS = Folders.target().resolve("clients");
