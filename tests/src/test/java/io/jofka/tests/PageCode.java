@@ -26,6 +26,14 @@ public final class PageCode {
         return text.substring(from, text.indexOf("```", from));
     }
 
+    /** The text between two marks, such as those of a here document. */
+    public static String between(String page, String start, String end) throws IOException {
+        String text = Files.readString(Folders.root().resolve(page));
+        assertThat(text, containsString(start));
+        int from = text.indexOf(start) + start.length();
+        return text.substring(from, text.indexOf(end, from));
+    }
+
     public static Class<?> compile(Path folder, String name, String code) throws IOException, ClassNotFoundException {
         Path source = Files.writeString(Files.createDirectories(folder).resolve(name + ".java"), code);
         assertThat(

@@ -1,8 +1,18 @@
 package io.jofka.tests.cluster;
 
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.is;
+
+import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestCluster;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,6 +37,45 @@ class UpgradeIT {
                 replace(cluster, 3, NodeProcess.jar());
             });
         }
+    }
+
+    @Test
+    void idempotencyKeysHoldAtEveryNodeOfAMixedCluster() {
+        Path earlier = Path.of(Objects.requireNonNull(System.getProperty("jofka.earlier.jar")));
+        try (TestCluster cluster = TestCluster.start("upgrade-keys", 3, earlier)) {
+            cluster.createTopic("upgraded", 1, 3, Map.of());
+            List<String> keys = new ArrayList<>();
+            sendEverywhere(cluster, keys);
+            for (int node : cluster.ids()) {
+                replace(cluster, node, NodeProcess.jar());
+                sendEverywhere(cluster, keys);
+            }
+        }
+    }
+
+    /** Each node gets a new key, then all keys so far. The offset of a key is its place in the list. */
+    private static void sendEverywhere(TestCluster cluster, List<String> keys) {
+        for (int node : cluster.ids()) {
+            keys.add("key-" + keys.size());
+            assertThat(offsetOf(cluster, node, keys.getLast()), is(keys.size() - 1));
+        }
+        for (int node : cluster.ids()) {
+            keys.forEach(key -> assertThat(key + " at " + node, offsetOf(cluster, node, key), is(keys.indexOf(key))));
+        }
+    }
+
+    private static int offsetOf(TestCluster cluster, int node, String key) {
+        List<Rest.Answer> answers = new ArrayList<>();
+        Await.until(Duration.ofSeconds(60), () -> "an answer; " + answers, () -> {
+            answers.add(cluster.node(node)
+                    .api()
+                    .post(
+                            "/topics/upgraded/records",
+                            "{\"records\":[{\"value\":1}]}".getBytes(StandardCharsets.UTF_8),
+                            Map.of("Content-Type", "application/json", "Idempotency-Key", key)));
+            return answers.getLast().status() < 500;
+        });
+        return answers.getLast().orFail().json().at("/results/0/offset").asInt();
     }
 
     private static void replace(TestCluster cluster, int node, Path jar) {

@@ -26,6 +26,7 @@ import io.jofka.tests.PageCode;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Background;
 import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.ReplayingProxy;
 import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
 import java.io.IOException;

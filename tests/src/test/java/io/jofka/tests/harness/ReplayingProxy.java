@@ -1,4 +1,4 @@
-package io.jofka.tests.sdk;
+package io.jofka.tests.harness;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
@@ -22,12 +22,13 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Forwards REST requests to any node of a cluster. It keeps some requests of transactions, with or without an answer, and
  * delivers them again later. Clients learn no other address.
  */
-final class ReplayingProxy implements AutoCloseable {
+public final class ReplayingProxy implements AutoCloseable {
     private static final Set<String> OWN_HEADERS =
             Set.of("host", "connection", "content-length", "transfer-encoding", "upgrade", "expect");
 
@@ -40,8 +41,9 @@ final class ReplayingProxy implements AutoCloseable {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final List<Request> kept = new CopyOnWriteArrayList<>();
     private final Random random = new Random(1);
+    private final AtomicInteger replayed = new AtomicInteger();
 
-    ReplayingProxy(List<URI> nodes) throws IOException {
+    public ReplayingProxy(List<URI> nodes) throws IOException {
         this.nodes = nodes;
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(threads);
@@ -49,8 +51,13 @@ final class ReplayingProxy implements AutoCloseable {
         server.start();
     }
 
-    String address() {
+    public String address() {
         return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    /** How many requests were delivered late or again. */
+    public int replayed() {
+        return replayed.get();
     }
 
     private void serve(HttpExchange exchange) throws IOException {
@@ -68,6 +75,7 @@ final class ReplayingProxy implements AutoCloseable {
             if (request.method().equals("POST")
                     && (path.contains("/transactions/") || request.headers().containsKey("Jofka-Transaction"))) {
                 if (!kept.isEmpty() && random.nextInt(3) == 0) {
+                    replayed.incrementAndGet();
                     forward(kept.get(Math.max(0, kept.size() - 1 - random.nextInt(4))));
                 }
                 if (random.nextInt(4) == 0) {
