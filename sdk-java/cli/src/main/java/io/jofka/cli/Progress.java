@@ -5,7 +5,11 @@ import java.util.Locale;
 
 /** A progress line at the bottom of the terminal. Prints nothing if there is no terminal. Not thread-safe. */
 final class Progress implements AutoCloseable {
-    private static final int BAR = 30;
+    private static final int BAR = 20;
+    /** The terminal cuts a long line; if it wrapped, each update would leave a line behind. */
+    private static final String NO_WRAP = "\u001B[?7l";
+
+    private static final String WRAP = "\u001B[?7h";
     private static final String CLEAR = "\r\u001B[K";
 
     private final PrintStream err;
@@ -33,7 +37,7 @@ final class Progress implements AutoCloseable {
 
     void show(String line) {
         if (watched) {
-            err.print(CLEAR + line);
+            err.print(CLEAR + NO_WRAP + line + WRAP);
             err.flush();
             shown = true;
         }

@@ -35,7 +35,7 @@ class OfflinePartitionIT {
             Commands.Result backup = shell.run("jofka backup all --timeout 3");
             assertThat(backup.exit(), not(0));
             assertThat(backup.err(), containsString("fragile"));
-            assertThat(shell.run("jofka restore all --prefix old.").err(), containsString("not complete"));
+            assertThat(shell.run("jofka restore all --prefix old.").err(), containsString("no finished backup"));
             assertThat(
                     shell.run("jofka backup rest --topic sound").orFail(), startsWith("Saved 1 topic with 1 record"));
         } finally {

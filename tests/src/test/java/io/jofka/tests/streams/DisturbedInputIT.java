@@ -259,4 +259,67 @@ class DisturbedInputIT {
                     failure(app), containsString("moved-in now has 2 partitions, but the state is partitioned for 1"));
         }
     }
+
+    /** Processes two records, and replaces the input by an empty topic. */
+    private Topology withReplacedInput(String name) {
+        Topology topology = topology(name, stream -> stream);
+        send(name, "a", "b");
+        try (Streams _ = run(topology)) {
+            awaitValues(name + "-out", "a", "b");
+        }
+        client.admin().topics().delete(name + "-in");
+        client.admin().topics().create(name + "-in", 1);
+        return topology;
+    }
+
+    @Test
+    void olderRecordsBeforeAMarkerAtTheLastProcessedOffsetAreNotSkipped() {
+        Topology topology = withReplacedInput("marked");
+        node.api()
+                .post(
+                        "/transactions",
+                        "{\"records\":[{\"topic\":\"marked-in\",\"value\":\"old\",\"timestampMs\":"
+                                + (System.currentTimeMillis() - 600_000) + "}]}")
+                .orFail();
+        Await.until(
+                DEADLINE,
+                "the marker is written",
+                () -> Objects.equals(
+                        client.admin().topics().partition("marked-in", 0).lastStableOffset(), 2L));
+        send("marked", "new");
+        try (Streams app = run(topology)) {
+            assertThat(failure(app), containsString("could count twice"));
+        }
+    }
+
+    @Test
+    void aReplacedInputThatCannotBeComparedIsReportedOnce() {
+        Topology topology = withReplacedInput("blind");
+        send("blind", "c", "d", "e");
+        client.admin().topics().truncate("blind-in", 0, 2);
+        try (Streams _ = run(topology)) {
+            awaitValues("blind-out", "a", "b", "e");
+        }
+        send("blind", "f");
+        try (Streams _ = run(topology)) {
+            awaitValues("blind-out", "a", "b", "e", "f");
+        }
+        assertThat(
+                Committed.all(node, "blind.errors", "headers"),
+                contains(containsString("was restored or created again")));
+    }
+
+    @Test
+    void aReplacedGlobalTableStopsTheApplication() {
+        Topology topology = topology("global", stream -> stream);
+        client.admin().topics().create("global-rows", 1);
+        topology.globalTable(Topic.of("global-rows", Serde.text(), Serde.text()));
+        try (Streams app = run(topology)) {
+            send("global", "a");
+            awaitValues("global-out", "a");
+            client.admin().topics().delete("global-rows");
+            client.admin().topics().create("global-rows", 1);
+            assertThat(failure(app), containsString("reloads the global table"));
+        }
+    }
 }

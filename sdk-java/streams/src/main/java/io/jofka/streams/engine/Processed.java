@@ -2,6 +2,8 @@ package io.jofka.streams.engine;
 
 import io.jofka.sdk.ConsumerRecord;
 import java.util.Arrays;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a task remembers of the records that it has processed in a partition, so that it can tell a topic that was
@@ -9,8 +11,14 @@ import java.util.Arrays;
  *
  * @param newestMs their largest timestamp; {@link Long#MAX_VALUE} if it is not known
  * @param lastHash of the last one; 0 if it is not known
+ * @param lastOffset of the last one
+ * @param topicId of the topic that the position refers to; null if it is not known
  */
-public record Processed(long newestMs, int lastHash) {
+public record Processed(
+        long newestMs,
+        int lastHash,
+        long lastOffset,
+        @Nullable UUID topicId) {
     /** Whether the record cannot be one of them. */
     public boolean isBefore(ConsumerRecord<?, ?> record) {
         return record.timestampMs() > newestMs;

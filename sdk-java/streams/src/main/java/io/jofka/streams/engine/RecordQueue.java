@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The partition of one topic in a task: records that wait, the position, and the time that it has reached. */
@@ -25,6 +26,10 @@ final class RecordQueue {
     private long newestMs = UNKNOWN;
 
     private int lastHash;
+    private long lastOffset = -1;
+    private @Nullable UUID topicId;
+    /** The topic that is read. It becomes {@link #topicId} when the position refers to it. */
+    private @Nullable UUID openId;
     /** The last record that was processed, until it is hashed at the commit. */
     private @Nullable ConsumerRecord<byte[], byte[]> last;
     /** Of the topic; stored with the position. */
@@ -96,8 +101,7 @@ final class RecordQueue {
     /** Continues at another offset, because records were deleted. */
     void skipTo(long offset) {
         position = offset;
-        last = null;
-        lastHash = 0;
+        topicId = openId;
         isChanged = true;
     }
 
@@ -161,6 +165,8 @@ final class RecordQueue {
         }
         isHandling = false;
         position = record.offset() + 1;
+        lastOffset = record.offset();
+        topicId = openId;
         newestMs = Math.max(newestMs, record.timestampMs());
         last = record;
         isChanged = true;
@@ -188,7 +194,9 @@ final class RecordQueue {
     byte[] toBytes() {
         Map<Long, long[]> lastSeen = own == null ? new HashMap<>() : own.lastSeen();
         Map<Integer, Long> watermarks = own == null ? Map.of() : own.watermarks();
-        ByteBuffer bytes = ByteBuffer.allocate(41 + lastSeen.size() * 20 + watermarks.size() * 12);
+        UUID id = topicId;
+        ByteBuffer bytes = ByteBuffer.allocate(
+                (own == null && id != null ? 65 : 41) + lastSeen.size() * 20 + watermarks.size() * 12);
         bytes.put((byte) VERSION)
                 .putLong(position)
                 .putInt(restarts)
@@ -199,15 +207,23 @@ final class RecordQueue {
         // earlier versions ignore what follows
         bytes.putLong(newestMs).putInt(processed().lastHash()).putInt(partitions);
         watermarks.forEach((writer, watermark) -> bytes.putInt(writer).putLong(watermark));
+        if (own == null && id != null) {
+            bytes.putLong(lastOffset).putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits());
+        }
         return bytes.array();
     }
 
-    Processed processed() {
+    Processed open(UUID id) {
+        openId = id;
+        return processed();
+    }
+
+    private Processed processed() {
         if (last != null) {
             lastHash = Processed.hash(last);
             last = null;
         }
-        return new Processed(newestMs, lastHash);
+        return new Processed(newestMs, lastHash, lastOffset, topicId);
     }
 
     /** @param hasKeysInState whether the number of partitions must still be the same */
@@ -220,6 +236,7 @@ final class RecordQueue {
                     null);
         }
         position = bytes.getLong();
+        lastOffset = position - 1;
         restarts = bytes.getInt();
         timeMs = bytes.getLong();
         int lastSeen = bytes.getInt();
@@ -234,6 +251,10 @@ final class RecordQueue {
             int before = bytes.getInt();
             if (hasKeysInState && before != partitions) {
                 throw TaskFailure.keysHaveMoved(source.topic(), partitions, before);
+            }
+            if (own == null && bytes.hasRemaining()) {
+                lastOffset = bytes.getLong();
+                topicId = new UUID(bytes.getLong(), bytes.getLong());
             }
             while (own != null && bytes.hasRemaining()) {
                 own.watermarks().put(bytes.getInt(), bytes.getLong());

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -113,9 +114,9 @@ public final class Task {
         return inputs.positions();
     }
 
-    /** What the task remembers of the records of a topic. */
-    public Processed processed(String topic) {
-        return inputs.of(topic).processed();
+    /** Says which topic has this name now, and returns what the task remembers of its records. */
+    public Processed open(String topic, UUID id) {
+        return inputs.of(topic).open(id);
     }
 
     /** Adds a record. Records of a topic come in their order. */

@@ -2,6 +2,7 @@ package io.jofka.streams.run;
 
 import io.jofka.api.model.Partition;
 import io.jofka.api.model.PartitionOffset;
+import io.jofka.api.model.Topic;
 import io.jofka.sdk.Consumer;
 import io.jofka.sdk.ConsumerConfig;
 import io.jofka.sdk.ConsumerRecord;
@@ -63,23 +64,62 @@ final class MissingInput {
         return start;
     }
 
-    /** Returns the offset at which a task starts: its position, unless the topic was created again and has grown beyond it. */
+    /** Returns the offset at which a task starts: its position, unless the topic was replaced by one with other records. */
     long start(TopicPartition partition, long position, long logStart, long logEnd, Task task) {
-        if (position <= logStart
-                || position > logEnd
-                || plan.own().containsKey(partition.topic())
-                || !isNewerThanState(partition.topic())) {
+        Topic topic = topics.get(partition.topic());
+        Processed processed = task.open(topic.name(), topic.id());
+        if (position < 0) {
+            return logStart;
+        }
+        if (position > logEnd
+                || plan.own().containsKey(topic.name())
+                || topic.id().equals(processed.topicId())) {
             return position;
         }
-        Processed processed = task.processed(partition.topic());
-        boolean isReplaced = firstNewer(partition, processed)
-                        .flatMap(offset -> firstFrom(partition, offset, position))
-                        .filter(processed::isBefore)
-                        .isPresent()
-                || firstFrom(partition, position - 1, position)
-                        .filter(processed::differsFrom)
-                        .isPresent();
-        return isReplaced ? logStart : position;
+        Comparison found =
+                isNewerThanState(topic.name()) ? compare(topic, partition, processed, logStart) : Comparison.SAME;
+        if (found == Comparison.DIFFERENT) {
+            return logStart;
+        }
+        if (found == Comparison.UNKNOWN && processed.topicId() != null) {
+            task.errors()
+                    .skipped(
+                            topic.name(),
+                            partition + " was restored or created again, and has no record at offset "
+                                    + processed.lastOffset()
+                                    + " to compare with the last one that was processed. The task continues at "
+                                    + position + "; earlier records of the new topic are not read.");
+        }
+        task.skipTo(topic.name(), position);
+        return position;
+    }
+
+    /** Whether a partition has the records that were processed. */
+    private enum Comparison {
+        SAME,
+        DIFFERENT,
+        UNKNOWN
+    }
+
+    private Comparison compare(Topic topic, TopicPartition partition, Processed processed, long logStart) {
+        long last = processed.lastOffset();
+        if (last < logStart) {
+            return Comparison.UNKNOWN;
+        }
+        if (firstNewer(partition, processed)
+                .flatMap(offset -> firstFrom(partition, offset, last + 1))
+                .filter(processed::isBefore)
+                .isPresent()) {
+            return Comparison.DIFFERENT;
+        }
+        return firstFrom(partition, last, last + 1)
+                .map(record -> processed.differsFrom(record) ? Comparison.DIFFERENT : Comparison.SAME)
+                .orElseGet(() ->
+                        processed.lastHash() == 0 || isCompacted(topic) ? Comparison.UNKNOWN : Comparison.DIFFERENT);
+    }
+
+    private static boolean isCompacted(Topic topic) {
+        return String.valueOf(topic.configs().get("cleanup.policy")).contains("compact");
     }
 
     private boolean isNewerThanState(String topic) {

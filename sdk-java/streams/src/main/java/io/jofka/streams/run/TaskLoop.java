@@ -121,7 +121,7 @@ final class TaskLoop implements AutoCloseable {
                 throw new UnreachableException("Partition " + partition + " cannot be read now.", null);
             }
             ends.put(partition, end);
-            reader.seek(partition, offset < 0 ? start : missing.start(partition, offset, start, end, task));
+            reader.seek(partition, missing.start(partition, offset, start, end, task));
             task.received(topic, System.currentTimeMillis());
         });
     }

@@ -187,6 +187,12 @@ final class TopicSetup {
                                         + ". Start the application again, so that it reads all of them.",
                                 null);
             }
+            if (plan.globals().contains(now.name()) && !now.id().equals(before.id())) {
+                throw new TaskFailure(
+                        "Topic " + now.name()
+                                + " was restored or created again. Start the application again, so that it reloads the global table.",
+                        null);
+            }
             if (isRead && !now.id().equals(before.id())) {
                 System.getLogger("io.jofka.streams")
                         .log(
