@@ -19,6 +19,7 @@ import io.jofka.streams.StreamsException;
 import io.jofka.streams.Topic;
 import io.jofka.streams.Topology;
 import io.jofka.streams.Window;
+import io.jofka.tests.cli.Shell;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeProcess;
 import java.nio.file.Path;
@@ -320,6 +321,42 @@ class DisturbedInputIT {
             client.admin().topics().delete("global-rows");
             client.admin().topics().create("global-rows", 1);
             assertThat(failure(app), containsString("reloads the global table"));
+        }
+    }
+
+    @Test
+    void aRestoredStateDoesNotHideThatItsInputWasReplaced() {
+        Topology topology = withReplacedInput("hidden");
+        send("hidden", "c", "d", "e");
+        new Shell(node, folder)
+                .run("jofka backup saved -t hidden.state && jofka topic delete hidden.state && jofka restore saved")
+                .orFail();
+        try (Streams _ = run(topology)) {
+            awaitValues("hidden-out", "a", "b", "c", "d", "e");
+        }
+    }
+
+    @Test
+    void offsetsThatWereSkippedAreReadIfARestoredInputHasThem() {
+        Topology topology = topology("back", stream -> stream);
+        Shell shell = new Shell(node, folder);
+        send("back", "a");
+        try (Streams _ = run(topology)) {
+            awaitValues("back-out", "a");
+        }
+        shell.run("jofka backup saved -t back-in").orFail();
+        send("back", "lost", "lost");
+        client.admin().topics().truncate("back-in", 0, 3);
+        try (Streams _ = run(topology)) {
+            Await.until(
+                    DEADLINE,
+                    "the gap is reported",
+                    () -> Committed.values(node, "back.errors").size() == 1);
+        }
+        shell.run("jofka topic delete back-in && jofka restore saved").orFail();
+        send("back", "b", "c", "d");
+        try (Streams _ = run(topology)) {
+            awaitValues("back-out", "a", "b", "c", "d");
         }
     }
 }

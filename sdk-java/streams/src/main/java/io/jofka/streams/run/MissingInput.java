@@ -71,27 +71,33 @@ final class MissingInput {
         if (position < 0) {
             return logStart;
         }
-        if (position > logEnd
-                || plan.own().containsKey(topic.name())
-                || topic.id().equals(processed.topicId())) {
+        if (plan.own().containsKey(topic.name()) || topic.id().equals(processed.topicId())) {
             return position;
         }
-        Comparison found =
-                isNewerThanState(topic.name()) ? compare(topic, partition, processed, logStart) : Comparison.SAME;
+        // offsets that were skipped in the old topic may have records in this one
+        long next = Math.max(processed.lastOffset() + 1, Math.min(position, logStart));
+        if (next > logEnd) {
+            return position;
+        }
+        boolean isNewer = isNewerThanState(topic.name());
+        boolean isKnown = processed.topicId() != null;
+        Comparison found = processed.lastOffset() >= 0 && (isKnown || isNewer)
+                ? compare(topic, partition, processed, logStart)
+                : Comparison.SAME;
         if (found == Comparison.DIFFERENT) {
             return logStart;
         }
-        if (found == Comparison.UNKNOWN && processed.topicId() != null) {
+        if (found == Comparison.UNKNOWN && isKnown && isNewer) {
             task.errors()
                     .skipped(
                             topic.name(),
                             partition + " was restored or created again, and has no record at offset "
                                     + processed.lastOffset()
-                                    + " to compare with the last one that was processed. The task continues at "
-                                    + position + "; earlier records of the new topic are not read.");
+                                    + " to compare with the last one that was processed. The task continues at " + next
+                                    + "; earlier records of the new topic are not read.");
         }
-        task.skipTo(topic.name(), position);
-        return position;
+        task.skipTo(topic.name(), next);
+        return next;
     }
 
     /** Whether a partition has the records that were processed. */
