@@ -2060,6 +2060,8 @@ components:
         partition: {type: integer, format: int32, minimum: 0}
         timestamp: {type: string, format: date-time, description: Defaults to the current time}
         timestampMs: {type: integer, format: int64, minimum: 0, maximum: 253402300799999, description: Milliseconds since 1970. Use instead of timestamp}
+        topic: {type: string, description: "Ignored, so that records that were read can be sent again"}
+        offset: {type: integer, format: int64, description: Ignored for the same reason}
       example: {key: o-17, value: {total: 12.5}, headers: [{name: src, value: web}]}
     CloudEvent:
       type: object

@@ -13,12 +13,24 @@ import org.jspecify.annotations.Nullable;
  *
  * @param superUsers principals that may do everything
  * @param allowIfNoAcl whether everyone may use a resource that no ACL of any principal names
+ * @param coversAnonymous whether that, and what is allowed to {@link AclRule#EVERYBODY}, applies to callers without a
+ *     login. What is denied to everybody always does
  */
-public record AccessRules(AclIndex acls, Set<String> superUsers, boolean allowIfNoAcl) {
+public record AccessRules(AclIndex acls, Set<String> superUsers, boolean allowIfNoAcl, boolean coversAnonymous) {
+    private static final String ANONYMOUS = Principal.ANONYMOUS.toString();
     private static final Verdict UNPROTECTED = new Verdict.Unprotected();
 
     public AccessRules {
         superUsers = Set.copyOf(superUsers);
+    }
+
+    /** With the rules of Kafka, for which anonymous callers are users like all others. */
+    public AccessRules(AclIndex acls, Set<String> superUsers, boolean allowIfNoAcl) {
+        this(acls, superUsers, allowIfNoAcl, true);
+    }
+
+    private boolean isCovered(List<String> principals) {
+        return coversAnonymous || !principals.contains(ANONYMOUS);
     }
 
     /** Decides an operation on one resource. {@code host} is the caller's IP address. */
@@ -27,11 +39,16 @@ public record AccessRules(AclIndex acls, Set<String> superUsers, boolean allowIf
         if (superUser != null) {
             return superUser;
         }
-        AclRule acl = acls.deciding(principals, host, operation, resource);
+        AclRule acl = acls.deciding(principals, true, host, operation, resource);
+        if (acl != null && acl.permission() == Permission.ALLOW && !isCovered(principals)) {
+            acl = acls.deciding(principals, false, host, operation, resource);
+        }
         if (acl != null) {
             return new Verdict.Matched(acl);
         }
-        return allowIfNoAcl && !acls.names(resource) ? UNPROTECTED : new Verdict.Missing(operation, resource);
+        return allowIfNoAcl && isCovered(principals) && !acls.names(resource)
+                ? UNPROTECTED
+                : new Verdict.Missing(operation, resource);
     }
 
     /**
@@ -43,11 +60,16 @@ public record AccessRules(AclIndex acls, Set<String> superUsers, boolean allowIf
         if (superUser != null) {
             return superUser;
         }
-        AclRule acl = acls.allowingAny(principals, host, operation, type);
+        AclRule acl = acls.allowingAny(principals, true, host, operation, type);
+        if (acl != null && !isCovered(principals)) {
+            acl = acls.allowingAny(principals, false, host, operation, type);
+        }
         if (acl != null) {
             return new Verdict.Matched(acl);
         }
-        return allowIfNoAcl && !acls.namesAll(type) ? UNPROTECTED : new Verdict.Missing(operation, Resource.all(type));
+        return allowIfNoAcl && isCovered(principals) && !acls.namesAll(type)
+                ? UNPROTECTED
+                : new Verdict.Missing(operation, Resource.all(type));
     }
 
     private @Nullable Verdict superUser(List<String> principals) {

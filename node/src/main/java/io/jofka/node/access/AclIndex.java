@@ -91,9 +91,10 @@ public final class AclIndex {
 
     /** Returns the ACL that decides an operation: a deny if there is one, else an allow. */
     @Nullable
-    AclRule deciding(List<String> principals, String host, AclOperation operation, Resource resource) {
+    AclRule deciding(
+            List<String> principals, boolean withEverybody, String host, AclOperation operation, Resource resource) {
         Search search = new Search(host, operation);
-        for (PatternMap<List<AclRule>> acls : ofCaller(principals)) {
+        for (PatternMap<List<AclRule>> acls : ofCaller(principals, withEverybody)) {
             if (acls.anyMatching(resource, search)) {
                 break;
             }
@@ -103,8 +104,9 @@ public final class AclIndex {
 
     /** Returns an ACL that allows an operation on resources of a type and that no deny covers completely. */
     @Nullable
-    AclRule allowingAny(List<String> principals, String host, AclOperation operation, ResourceType type) {
-        List<PatternMap<List<AclRule>>> own = ofCaller(principals);
+    AclRule allowingAny(
+            List<String> principals, boolean withEverybody, String host, AclOperation operation, ResourceType type) {
+        List<PatternMap<List<AclRule>>> own = ofCaller(principals, withEverybody);
         Search all = new Search(host, operation);
         for (PatternMap<List<AclRule>> acls : own) {
             if (acls.literalMatches(Resource.all(type), all)) {
@@ -136,9 +138,11 @@ public final class AclIndex {
                         : acls.anyPrefixOf(acl.resource(), search));
     }
 
-    private List<PatternMap<List<AclRule>>> ofCaller(List<String> principals) {
+    private List<PatternMap<List<AclRule>>> ofCaller(List<String> principals, boolean withEverybody) {
         List<PatternMap<List<AclRule>>> own = new ArrayList<>(principals.size() + 1);
-        own.add(of(AclRule.EVERYBODY));
+        if (withEverybody) {
+            own.add(of(AclRule.EVERYBODY));
+        }
         for (String principal : principals) {
             own.add(of(principal));
         }

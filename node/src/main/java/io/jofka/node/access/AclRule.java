@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  * An ACL: allows or denies a principal an operation on the resources of a pattern.
  *
  * @param principal type and name, such as {@code User:alice}; {@link #EVERYBODY} stands for every caller
- * @param host the caller's IP address, or {@link #ANY_HOST}
+ * @param host the caller's IP address, a range such as {@code 10.9.0.0/16}, or {@link #ANY_HOST}
  */
 public record AclRule(
         Resource resource,
@@ -53,13 +53,15 @@ public record AclRule(
         if (!PRINCIPAL.matcher(principal).matches()) {
             return Optional.of("The principal of an ACL must have a type and a name, such as 'User:alice'");
         }
-        if (!host.equals(ANY_HOST) && !isAddress(host)) {
+        if (!host.equals(ANY_HOST) && !(hasRange() ? AddressRange.parse(host).isPresent() : isAddress(host))) {
             return Optional.of(
-                    "The host of an ACL must be '*', an IPv4 address, or an IPv6 address with all eight groups, "
-                            + "such as '2001:db8:0:0:0:0:0:1', without leading zeros: neither host names nor address"
-                            + " ranges are compared");
+                    "The host of an ACL must be '*', an IPv4 address, a range such as '10.9.0.0/16', or an IPv6 address with all eight groups, such as '2001:db8:0:0:0:0:0:1', without leading zeros. Host names are not compared");
         }
         return Optional.empty();
+    }
+
+    public boolean hasRange() {
+        return host.indexOf('/') >= 0;
     }
 
     /** Whether a text is an IP address as {@code InetAddress} writes it. */
@@ -72,6 +74,12 @@ public record AclRule(
         boolean covered = operation == requested
                 || operation == AclOperation.ALL
                 || (permission == Permission.ALLOW && operation.implies(requested));
-        return covered && (host.equals(ANY_HOST) || host.equals(address));
+        return covered
+                && (host.equals(ANY_HOST)
+                        || host.equals(address)
+                        || (hasRange()
+                                && AddressRange.parse(host)
+                                        .filter(range -> range.contains(address))
+                                        .isPresent()));
     }
 }

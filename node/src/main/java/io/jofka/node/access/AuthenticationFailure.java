@@ -1,5 +1,7 @@
 package io.jofka.node.access;
 
+import io.jofka.api.VisibleText;
+
 /**
  * A login that was rejected. The message is for the log of the node: clients learn only that they are not
  * authenticated.
@@ -7,19 +9,30 @@ package io.jofka.node.access;
 public final class AuthenticationFailure extends Exception {
     private static final long serialVersionUID = 1L;
 
-    private final boolean throttled;
+    private static final int MAX_REASON = 500;
+
+    private final Kind kind;
+
+    /** Whether another attempt can succeed. */
+    public enum Kind {
+        /** The credentials are wrong. */
+        REJECTED,
+        /** There were too many attempts. */
+        THROTTLED,
+        /** The credentials cannot be checked at the moment. */
+        UNAVAILABLE
+    }
 
     public AuthenticationFailure(String reason) {
-        this(reason, false);
+        this(reason, Kind.REJECTED);
     }
 
-    /** @param throttled whether the password was not even checked, because of too many attempts */
-    public AuthenticationFailure(String reason, boolean throttled) {
-        super(reason, null, false, false);
-        this.throttled = throttled;
+    public AuthenticationFailure(String reason, Kind kind) {
+        super(VisibleText.of(VisibleText.shortened(reason, MAX_REASON)), null, false, false);
+        this.kind = kind;
     }
 
-    public boolean throttled() {
-        return throttled;
+    public Kind kind() {
+        return kind;
     }
 }

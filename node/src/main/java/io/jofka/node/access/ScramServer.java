@@ -18,6 +18,7 @@ public final class ScramServer {
     private final UserTable users;
     private final String serverNonce;
 
+    private String user = "";
     private @Nullable Challenge challenge;
     private @Nullable Login login;
 
@@ -55,6 +56,10 @@ public final class ScramServer {
             throw new AuthenticationFailure("delegation tokens are not supported");
         }
         String name = name(parts[2].substring(2));
+        if (name.length() > UserTable.MAX_NAME) {
+            throw new AuthenticationFailure("the user name has more than " + UserTable.MAX_NAME + " characters");
+        }
+        user = name;
         if (!parts[1].isEmpty() && !name(parts[1].substring(2)).equals(name)) {
             throw new AuthenticationFailure(shown(name) + " must not log in as another user");
         }
@@ -115,6 +120,15 @@ public final class ScramServer {
                 .getBytes(StandardCharsets.UTF_8);
     }
 
+    public ScramMechanism mechanism() {
+        return mechanism;
+    }
+
+    /** The name that the client has sent; empty before {@link #first}. */
+    public String user() {
+        return user;
+    }
+
     /** The result, after {@link #last}. */
     public Login login() {
         if (login == null) {
@@ -158,6 +172,6 @@ public final class ScramServer {
     }
 
     private static String shown(String name) {
-        return "user '" + name.replaceAll("\\p{Cntrl}", "?") + "'";
+        return "user '" + name + "'";
     }
 }

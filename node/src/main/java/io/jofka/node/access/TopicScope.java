@@ -10,8 +10,9 @@ import java.util.stream.Collectors;
  * so the scope is stored with the pattern, as text in front of it.
  *
  * @param allowIfNoAcl whether topics that no ACL names are visible
+ * @param coversAnonymous see {@link AccessRules}
  */
-public record TopicScope(List<String> principals, String address, boolean allowIfNoAcl) {
+public record TopicScope(List<String> principals, String address, boolean allowIfNoAcl, boolean coversAnonymous) {
     /** Control characters appear neither in expressions for topic names nor in names of the cluster's users. */
     private static final String END = "\u0001";
 
@@ -23,7 +24,7 @@ public record TopicScope(List<String> principals, String address, boolean allowI
      */
     public String with(String pattern) {
         return END
-                + (allowIfNoAcl ? "1" : "0")
+                + (!coversAnonymous ? "2" : allowIfNoAcl ? "1" : "0")
                 + SEPARATOR
                 + address
                 + SEPARATOR
@@ -42,8 +43,9 @@ public record TopicScope(List<String> principals, String address, boolean allowI
         String[] parts =
                 pattern.substring(1, Math.max(1, pattern.indexOf(END, 1))).split(SEPARATOR, 3);
         return parts.length < 3
-                ? Optional.of(new TopicScope(List.of(), "", false))
-                : Optional.of(new TopicScope(List.of(parts[2].split(SEPARATOR, -1)), parts[1], parts[0].equals("1")));
+                ? Optional.of(new TopicScope(List.of(), "", false, false))
+                : Optional.of(new TopicScope(
+                        List.of(parts[2].split(SEPARATOR, -1)), parts[1], parts[0].equals("1"), !parts[0].equals("2")));
     }
 
     /** A pattern without its scope. */
@@ -53,7 +55,7 @@ public record TopicScope(List<String> principals, String address, boolean allowI
 
     /** Whether the principals may know of a topic. */
     public boolean shows(AclIndex acls, String topic) {
-        return new AccessRules(acls, Set.of(), allowIfNoAcl)
+        return new AccessRules(acls, Set.of(), allowIfNoAcl, coversAnonymous)
                 .decide(principals, address, AclOperation.DESCRIBE, new Resource(ResourceType.TOPIC, topic))
                 .allowed();
     }

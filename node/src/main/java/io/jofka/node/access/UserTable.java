@@ -3,6 +3,8 @@ package io.jofka.node.access;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -11,8 +13,10 @@ import org.pcollections.TreePMap;
 /** All users with their credentials. Immutable: changes return another table that shares most of this one. */
 public final class UserTable {
     private static final UserTable EMPTY = new UserTable(TreePMap.empty(), "");
-    private static final int MAX_NAME = 249;
-    private static final int SALT_BYTES = 16;
+    public static final int MAX_NAME = 249;
+    /** Of the credentials that nodes compute. */
+    public static final int SALT_BYTES = 16;
+
     private static final int FINGERPRINT_BYTES = 16;
 
     private final TreePMap<String, TreePMap<ScramMechanism, ScramCredential>> users;
@@ -109,6 +113,34 @@ public final class UserTable {
                 Base64.getEncoder().encodeToString(salt),
                 Base64.getEncoder().encodeToString(secret),
                 Base64.getEncoder().encodeToString(secret),
-                ScramCredential.DEFAULT_ITERATIONS);
+                neighbour(user).values().stream()
+                        .mapToInt(ScramCredential::iterations)
+                        .findFirst()
+                        .orElse(ScramCredential.DEFAULT_ITERATIONS));
+    }
+
+    /** As many decoys as a real user has credentials, so that checking them takes as long. */
+    public List<ScramCredential> decoys(String user) {
+        return neighbour(user).keySet().stream()
+                .map(mechanism -> decoy(user, mechanism))
+                .toList();
+    }
+
+    /** The credentials of the user that a decoy imitates: tools differ in their mechanisms and iterations. */
+    private Map<ScramMechanism, ScramCredential> neighbour(String user) {
+        String next = users.ceilingKey(user);
+        return users.isEmpty() ? Map.of() : credentials(next == null ? users.firstKey() : next);
+    }
+
+    /**
+     * The credentials that a node has computed from one password: their salts have its length, and their iterations are
+     * equal. Kafka's clients send longer salts.
+     */
+    public Set<ScramMechanism> ofOnePassword(String user) {
+        Collection<ScramCredential> all = credentials(user).values();
+        boolean together = all.size() > 1
+                && all.stream().allMatch(one -> one.saltBytes().length == SALT_BYTES)
+                && all.stream().map(ScramCredential::iterations).distinct().count() == 1;
+        return together ? credentials(user).keySet() : Set.of();
     }
 }

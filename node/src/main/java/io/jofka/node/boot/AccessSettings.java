@@ -1,8 +1,10 @@
 package io.jofka.node.boot;
 
+import io.jofka.node.access.AddressRange;
 import io.jofka.node.security.AccessPolicy;
 import io.jofka.node.security.AccessPolicy.Enforcement;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -13,6 +15,8 @@ final class AccessSettings {
     static final String MODE = "jofka.security.mode";
     static final String SUPER_USERS = "jofka.security.super-users";
 
+    static final String ALLOW_ANONYMOUS = "jofka.security.allow-anonymous";
+    private static final Pattern JOINED = Pattern.compile("[,\\s]+(?=(User|Group):)");
     private static final Pattern PRINCIPAL = Pattern.compile("[^:\\s]+:.+");
 
     private AccessSettings() {}
@@ -47,12 +51,14 @@ final class AccessSettings {
                 mode.loginRequired,
                 mode.enforcement,
                 superUsers(settings),
-                settings.flag("jofka.security.allow-if-no-acl"));
+                settings.flag("jofka.security.allow-if-no-acl"),
+                settings.flag(ALLOW_ANONYMOUS));
     }
 
-    /** Distinguished names contain commas, so semicolons separate the principals, as in Kafka. */
+    /** Distinguished names contain commas, so semicolons separate the principals, as in Kafka. So does a comma before the next type. */
     private static Set<String> superUsers(Settings settings) {
         return Arrays.stream(settings.text(SUPER_USERS).split(";", -1))
+                .flatMap(part -> Arrays.stream(JOINED.split(part, -1)))
                 .map(String::strip)
                 .filter(principal -> !principal.isEmpty())
                 .collect(Collectors.toSet());
@@ -79,5 +85,16 @@ final class AccessSettings {
                 .findFirst()
                 .map(principal -> SUPER_USERS + ": '" + principal
                         + "' must have a type and a name, such as User:admin; semicolons separate several");
+    }
+
+    static List<AddressRange> trustedProxies(Settings settings) {
+        String key = "jofka.rest.trusted-proxies";
+        return Arrays.stream(settings.text(key).split(",", -1))
+                .map(String::strip)
+                .filter(entry -> !entry.isEmpty())
+                .map(entry -> AddressRange.parse(entry)
+                        .orElseThrow(() -> new Settings.BadSettings(List.of(
+                                key + ": '" + entry + "' must be an IP address or a range such as 10.0.0.0/8"))))
+                .toList();
     }
 }

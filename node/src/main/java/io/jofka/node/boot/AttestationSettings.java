@@ -1,15 +1,20 @@
 package io.jofka.node.boot;
 
+import io.jofka.api.TextFiles;
 import io.jofka.node.kafka.CertificateRules;
 import io.jofka.node.security.Attestations;
+import io.jofka.node.security.BadKeys;
 import io.jofka.node.security.CertificateNames;
+import io.jofka.node.security.KeyFiles;
 import io.jofka.node.security.TokenCheck;
+import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URI;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import javax.net.ssl.SSLSocketFactory;
 
 /** Reads whose tokens and certificates the node accepts. */
 final class AttestationSettings {
@@ -52,7 +57,8 @@ final class AttestationSettings {
                 settings.text(AUDIENCE),
                 keys(settings.text(KEYS)),
                 settings.text("jofka.oauth.user-claim"),
-                settings.text("jofka.oauth.groups-claim"))));
+                settings.text("jofka.oauth.groups-claim"),
+                tls(settings))));
     }
 
     /** Over plain http, anyone on the way could replace the keys. */
@@ -69,5 +75,20 @@ final class AttestationSettings {
             throw new StartFailure(KEYS + "=" + text + " is invalid: " + e.getMessage(), e);
         }
         throw new StartFailure(KEYS + "=" + text + " must be an https address or a readable file.", null);
+    }
+
+    private static Optional<SSLSocketFactory> tls(Settings settings) {
+        String key = "jofka.oauth.ca";
+        if (settings.text(key).isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(KeyFiles.trusting(settings.text(key), Files.readAllBytes(settings.path(key)))
+                    .getSocketFactory());
+        } catch (IOException e) {
+            throw new StartFailure(key + "=" + TextFiles.describe(e) + ".", e);
+        } catch (BadKeys e) {
+            throw new StartFailure(key + "=" + e.getMessage() + ".", e);
+        }
     }
 }

@@ -1,7 +1,9 @@
 package io.jofka.node.boot;
 
+import io.jofka.api.TextFiles;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
@@ -24,17 +26,16 @@ public final class CertificateCommand {
                            [--admin] [--cluster ID] [--renew | --replace-ca]
 
         Creates a certificate authority in FOLDER, and for each node a folder for its setting jofka.tls.dir.
-        What exists is kept. Certificates are valid for a year.
+        What exists is kept, unless it lacks a name. Certificates are valid for a year.
 
           NODE          id of a node, with the host names and addresses at which clients reach it:
                         1=kafka-1.example.com,10.0.0.5 (localhost, 127.0.0.1 and ::1 are always added)
           --user USER   creates USER.pem with a key and a certificate, with which a client logs in
           --admin       creates the first user, admin: admin.password with a new password, and users, the file for
                         jofka.security.bootstrap-file
-          --cluster ID  jofka.cluster.id of the nodes (default: jofka)
+          --cluster ID  jofka.cluster.id of the nodes (default: that of the folder, or jofka)
           --renew       replaces the certificates of these nodes and users; running nodes use the new ones within 10 seconds
-          --replace-ca  replaces the certificate authority without a pause, in three steps: call it three times with
-                        all nodes, and do what it prints after each
+          --replace-ca  replaces the certificate authority without a pause, in three steps: call it three times and do what it prints after each
         """;
 
     private CertificateCommand() {}
@@ -71,7 +72,8 @@ public final class CertificateCommand {
             err.print(USAGE);
             return 2;
         } catch (IOException | GeneralSecurityException e) {
-            err.println("jofka: the certificates cannot be created: " + e);
+            err.println("jofka: the certificates cannot be created: "
+                    + (e instanceof IOException file ? TextFiles.describe(file) : e.getMessage()));
             return 1;
         }
     }
@@ -79,17 +81,15 @@ public final class CertificateCommand {
     private static Order read(List<String> arguments) {
         Deque<String> left = new ArrayDeque<>(arguments);
         String folder = "";
-        String cluster = "jofka";
+        String cluster = "";
         boolean admin = false;
         Change change = Change.ADD;
         List<String> users = new ArrayList<>();
         Map<Integer, List<String>> nodes = new LinkedHashMap<>();
         while (!left.isEmpty()) {
             String next = left.removeFirst();
-            if (next.equals("--renew")) {
-                change = Change.RENEW;
-            } else if (next.equals("--replace-ca")) {
-                change = Change.REPLACE_AUTHORITY;
+            if (next.equals("--renew") || next.equals("--replace-ca")) {
+                change = change(change, next);
             } else if (next.equals("--admin")) {
                 admin = true;
             } else if (next.equals("--cluster")) {
@@ -114,16 +114,31 @@ public final class CertificateCommand {
                     throw new IllegalArgumentException("'" + next + "' is not of the form NODE or NODE=NAME,...");
                 }
                 String names = node.group(2);
-                nodes.put(Integer.valueOf(node.group(1)), names == null ? List.of() : List.of(names.split(",", -1)));
+                nodes.computeIfAbsent(Integer.valueOf(node.group(1)), _ -> new ArrayList<>())
+                        .addAll(names == null ? List.of() : List.of(names.split(",", -1)));
             }
         }
-        if (folder.isEmpty() || (nodes.isEmpty() && users.isEmpty())) {
+        if (folder.isEmpty() || (nodes.isEmpty() && users.isEmpty() && !admin && change != Change.REPLACE_AUTHORITY)) {
             throw new IllegalArgumentException("a folder and at least one node or user are required");
         }
         return new Order(Path.of(folder), nodes, users, admin, cluster, change);
     }
 
+    private static Change change(Change before, String option) {
+        if (before != Change.ADD) {
+            throw new IllegalArgumentException("use only one of --renew and --replace-ca");
+        }
+        return option.equals("--renew") ? Change.RENEW : Change.REPLACE_AUTHORITY;
+    }
+
     private static void create(Order order, PrintStream out) throws IOException, GeneralSecurityException {
+        if (order.change() != Change.ADD && !Files.exists(order.folder().resolve("ca.p12"))) {
+            throw new IllegalArgumentException(
+                    order.folder() + " has no certificate authority (ca.p12); a new one would not be trusted");
+        }
+        if (order.change() == Change.REPLACE_AUTHORITY && !order.users().isEmpty()) {
+            throw new IllegalArgumentException("--user cannot be combined with --replace-ca; renew users after step 2");
+        }
         CertificateFolder certificates = new CertificateFolder(order.folder(), order.cluster(), Instant.now());
         out.println(order.folder().resolve("ca.crt") + "  for clients: curl --cacert, JOFKA_CACERT");
         if (order.admin()) {
@@ -132,6 +147,8 @@ public final class CertificateCommand {
                     + (added ? "" : " (kept)"));
         }
         if (order.change() == Change.REPLACE_AUTHORITY) {
+            // a node that was left out would be refused by the others
+            certificates.nodes().forEach(node -> order.nodes().putIfAbsent(node, List.of()));
             out.println(
                     switch (certificates.replaceAuthority(order.nodes())) {
                         case BOTH_TRUSTED ->

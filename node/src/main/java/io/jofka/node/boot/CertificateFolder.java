@@ -25,12 +25,17 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A folder with a certificate authority ({@code ca.crt}, {@code ca.p12}, {@code ca.password}), a folder for {@code
@@ -60,12 +65,16 @@ final class CertificateFolder {
     private final Instant now;
     private Issued authority;
 
-    /** Opens the authority, or creates it if the folder has none. */
+    /**
+     * Opens the authority, or creates it if the folder has none.
+     *
+     * @param cluster empty for the one that the folder has issued certificates for
+     */
     CertificateFolder(Path folder, String cluster, Instant now) throws IOException, GeneralSecurityException {
         this.folder = folder;
-        this.cluster = cluster;
         this.now = now;
         createFolder(folder);
+        this.cluster = cluster.isEmpty() ? storedCluster() : cluster;
         if (Files.exists(folder.resolve(CURRENT))) {
             authority = read(folder.resolve(CURRENT), folder.resolve(PASSWORD));
         } else {
@@ -73,6 +82,50 @@ final class CertificateFolder {
             trust(List.of(authority.certificate()));
             write(folder.resolve(CURRENT), store(authority, password(folder.resolve(PASSWORD)), List.of()));
         }
+    }
+
+    /** The ids of the nodes that have a certificate. */
+    SortedSet<Integer> nodes() throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(own -> Files.exists(own.resolve(NODE_KEYS)))
+                    .map(own -> String.valueOf(own.getFileName()))
+                    .filter(name -> name.matches("node-\\d{1,9}"))
+                    .map(name -> Integer.valueOf(name.substring("node-".length())))
+                    .collect(Collectors.toCollection(TreeSet::new));
+        }
+    }
+
+    private X509Certificate certificate(int node) throws IOException, GeneralSecurityException {
+        Path own = folder.resolve("node-" + node);
+        return read(own.resolve(NODE_KEYS), own.resolve(NODE_PASSWORD)).certificate();
+    }
+
+    /** That of the nodes' certificates or, if they have been moved away, of the authority's name. */
+    private String storedCluster() throws IOException, GeneralSecurityException {
+        Set<String> clusters = new TreeSet<>();
+        for (int node : nodes()) {
+            clusters.addAll(clusters(certificate(node)));
+        }
+        if (clusters.size() > 1) {
+            throw new IllegalArgumentException(
+                    folder + " has certificates for the clusters " + clusters + "; choose one with --cluster");
+        }
+        if (clusters.isEmpty() && Files.exists(folder.resolve(CURRENT))) {
+            String name = read(folder.resolve(CURRENT), folder.resolve(PASSWORD))
+                    .certificate()
+                    .getSubjectX500Principal()
+                    .getName();
+            return name.substring(name.lastIndexOf(' ') + 1);
+        }
+        return clusters.stream().findFirst().orElse("jofka");
+    }
+
+    private static List<String> clusters(X509Certificate certificate) throws GeneralSecurityException {
+        return certificate.getSubjectAlternativeNames().stream()
+                .map(name -> String.valueOf(name.get(1)))
+                .filter(name -> name.startsWith("jofka://"))
+                .map(name -> name.split("/", -1)[2])
+                .toList();
     }
 
     private Issued newAuthority() throws GeneralSecurityException {
@@ -151,21 +204,23 @@ final class CertificateFolder {
     }
 
     /**
-     * Creates the keys of a node. Returns false if it has some.
+     * Creates the keys of a node. Returns false if its certificate has these names and this cluster already.
      *
-     * @param names further DNS names and IP addresses, besides those of the local machine; if empty, a renewed
-     *     certificate keeps those that the node has
+     * @param names further DNS names and IP addresses, besides those of the local machine; a renewed certificate has only
+     *     these, or keeps its names if there are none
      * @param renew replaces the certificate that the node has
      */
     boolean addNode(int id, List<String> names, boolean renew) throws IOException, GeneralSecurityException {
         Path own = folder.resolve("node-" + id);
         Path store = own.resolve(NODE_KEYS);
-        if (Files.exists(store) && !renew) {
-            return false;
+        List<String> more = new ArrayList<>(names);
+        if (Files.exists(store) && (!renew || names.isEmpty())) {
+            X509Certificate before = certificate(id);
+            if (!renew && names(before).containsAll(names) && clusters(before).contains(cluster)) {
+                return false;
+            }
+            more.addAll(0, names(before));
         }
-        List<String> more = names.isEmpty() && Files.exists(store)
-                ? names(read(store, own.resolve(NODE_PASSWORD)).certificate())
-                : names;
         createFolder(own);
         Issued issued = new CertificateIssuer(authority).issue("node-" + id, names(id, more), validity(NODE_DAYS));
         write(store, store(issued, password(own.resolve(NODE_PASSWORD)), trusted()));
@@ -205,7 +260,10 @@ final class CertificateFolder {
         List<byte[]> addresses = new ArrayList<>();
         for (String name : all) {
             try {
-                addresses.add(InetAddress.ofLiteral(name).getAddress());
+                byte[] address = InetAddress.ofLiteral(name).getAddress();
+                if (addresses.stream().noneMatch(known -> Arrays.equals(known, address))) {
+                    addresses.add(address);
+                }
             } catch (IllegalArgumentException noAddress) {
                 dns.add(name);
             }

@@ -1,7 +1,11 @@
 package io.jofka.node.boot;
 
+import io.jofka.api.TextFiles;
+import java.io.IOException;
+import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -32,6 +36,10 @@ final class DataFolder {
             if (!Files.isDirectory(part)) {
                 return Optional.of("The data folder " + folder + " cannot be used: " + part + " is not a folder.");
             }
+            if (!writable.test(part) && isReadOnly(part)) {
+                return Optional.of("The data folder " + folder + " cannot be used: " + part
+                        + " is on a read-only file system. With systemd, add it to ReadWritePaths= (docs/install.md).");
+            }
             if (!writable.test(part)) {
                 return Optional.of("The data folder " + folder + " cannot be used: permission denied for user "
                         + System.getProperty("user.name") + " in " + part
@@ -39,5 +47,44 @@ final class DataFolder {
             }
         }
         return Optional.empty();
+    }
+
+    private static boolean isReadOnly(Path folder) {
+        try {
+            folder.getFileSystem().provider().checkAccess(folder, AccessMode.WRITE);
+            return false;
+        } catch (IOException refused) {
+            return TextFiles.reason(refused).contains("read-only");
+        }
+    }
+
+    /** Creates a missing folder so that only its owner can open it. */
+    static void create(Path folder) {
+        try {
+            if (!Files.exists(folder)) {
+                Files.createDirectories(folder);
+                restrict(folder);
+            }
+        } catch (IOException e) {
+            throw new StartFailure("The data folder cannot be created: " + TextFiles.describe(e) + ".", e);
+        }
+    }
+
+    /** The metadata has the password hashes of all users. */
+    static void protect(Path folder) {
+        restrict(folder.resolve("metadata"));
+    }
+
+    private static void restrict(Path folder) {
+        try {
+            Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+        } catch (IOException | UnsupportedOperationException e) {
+            System.getLogger(DataFolder.class.getName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "other users of this machine may be able to read {0}: {1}",
+                            folder,
+                            e.toString());
+        }
     }
 }

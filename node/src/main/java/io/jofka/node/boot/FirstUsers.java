@@ -1,20 +1,28 @@
 package io.jofka.node.boot;
 
+import io.jofka.api.TextFiles;
 import io.jofka.node.access.ScramCredential;
 import io.jofka.node.access.UserTable;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the file with the first users: one {@code user:password} per line, or what {@link KafkaCredentials} reads. */
 final class FirstUsers {
     private static final int MIN_PASSWORD = 8;
 
+    /** The file is read only once, so a misread password could not be corrected. */
+    private static final Pattern DOUBTFUL =
+            Pattern.compile("[\"'\u201c\u201e].*[\"'\u201c\u201d]|.*\\s(#|//).*|(\\$(apr1|2[aby]|[156])\\$|\\{SHA}).*");
+
     private FirstUsers() {}
+
+    private static String strip(String text) {
+        return text.replaceAll("^[\\s\\p{Z}\\p{Cf}]+|[\\s\\p{Z}\\p{Cf}]+$", "");
+    }
 
     /** A user with a password, or with credentials computed from it. */
     record Entry(String name, String password, List<ScramCredential> credentials) {
@@ -27,11 +35,9 @@ final class FirstUsers {
     static List<Entry> read(Path file) {
         List<String> lines;
         try {
-            lines = Files.readAllLines(file);
-        } catch (CharacterCodingException e) {
-            throw fault(file, "it is not UTF-8", e);
+            lines = TextFiles.read(file).lines().toList();
         } catch (IOException e) {
-            throw fault(file, "it does not exist or cannot be read", e);
+            throw new StartFailure(UserAccess.FIRST_USERS + " cannot be used: " + e.getMessage() + ".", e);
         }
         List<Entry> entries = new ArrayList<>();
         if (KafkaCredentials.isDump(lines)) {
@@ -46,19 +52,30 @@ final class FirstUsers {
             return entries;
         }
         for (int i = 0; i < lines.size(); i++) {
-            String line = i == 0 ? lines.get(i).replace("\ufeff", "") : lines.get(i);
-            int colon = line.indexOf(':');
-            if (line.isBlank()) {
+            String line = strip(lines.get(i));
+            if (line.isEmpty() || line.matches("(#|;|//).*")) {
                 continue;
             }
-            if (colon <= 0 || line.length() - colon - 1 < MIN_PASSWORD) {
+            int colon = line.indexOf(':');
+            String name = strip(line.substring(0, Math.max(0, colon)));
+            String password = strip(line.substring(colon + 1));
+            String place = "line " + (i + 1);
+            if (name.isEmpty() || password.length() < MIN_PASSWORD) {
                 throw fault(
                         file,
-                        "line " + (i + 1) + " must be user:password, with a password of at least " + MIN_PASSWORD
-                                + " characters",
+                        place + " must be user:password, with a password of at least " + MIN_PASSWORD + " characters",
                         null);
             }
-            entries.add(new Entry(line.substring(0, colon), line.substring(colon + 1), List.of()));
+            if (DOUBTFUL.matcher(password).matches() || DOUBTFUL.matcher(name).matches() || name.equals("User")) {
+                throw fault(
+                        file,
+                        place + " has quotes, a comment, a hash or the prefix User:; write only user:password",
+                        null);
+            }
+            if (entries.stream().anyMatch(entry -> entry.name().equals(name))) {
+                throw fault(file, place + " names " + name + " again", null);
+            }
+            entries.add(new Entry(name, password, List.of()));
         }
         if (entries.isEmpty()) {
             throw fault(file, "it is empty", null);

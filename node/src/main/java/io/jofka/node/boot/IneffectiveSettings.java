@@ -109,6 +109,11 @@ final class IneffectiveSettings {
         return all;
     }
 
+    /** Whether {@link #warnings} knows the key or variable. */
+    static boolean isReported(String given) {
+        return meant(given).isPresent();
+    }
+
     /** Whether the key is the name of one of Kafka's settings, or an item of a list under that name. */
     static boolean isKafkas(String key) {
         return KafkaBrokerKeys.names().contains(withoutIndex(key)) || key.startsWith(KafkaBrokerKeys.OF_LISTENER);

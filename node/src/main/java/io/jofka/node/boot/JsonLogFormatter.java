@@ -2,14 +2,15 @@ package io.jofka.node.boot;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.jofka.node.security.AuditLog;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.logging.Formatter;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
@@ -28,17 +29,21 @@ final class JsonLogFormatter extends Formatter {
         this.node = node;
     }
 
-    /** Gives all handlers the format that is set; {@code text} leaves them as logging.properties says. */
+    /** Gives all handlers the format that is set; {@code text} keeps the layout of logging.properties. */
     static void apply(Settings settings) {
-        String format = settings.text(KEY);
-        if (format.equals("json")) {
-            JsonLogFormatter formatter = new JsonLogFormatter(settings.integer("server.node-id"));
-            for (Handler handler : Logger.getLogger("").getHandlers()) {
-                handler.setFormatter(formatter);
-            }
-        } else if (!format.equals("text")) {
-            throw new Settings.BadSettings(List.of(KEY + "=" + format + " must be text or json"));
+        for (Handler handler : Logger.getLogger("").getHandlers()) {
+            handler.setFormatter(
+                    settings.text(KEY).equals("json")
+                            ? new JsonLogFormatter(settings.integer("server.node-id"))
+                            : new TextLogFormatter(handler.getFormatter()));
         }
+    }
+
+    static Optional<String> fault(Settings settings) {
+        String format = settings.text(KEY);
+        return format.equals("json") || format.equals("text")
+                ? Optional.empty()
+                : Optional.of(KEY + "=" + format + " must be text or json");
     }
 
     @Override
@@ -56,6 +61,10 @@ final class JsonLogFormatter extends Formatter {
             if (error != null) {
                 out.writeStringField("error", trace(error));
             }
+            if (AuditLog.LOGGER.equals(record.getLoggerName())) {
+                out.writeFieldName("audit");
+                out.writeRawValue(record.getMessage());
+            }
             out.writeEndObject();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -69,7 +78,7 @@ final class JsonLogFormatter extends Formatter {
         return current.getName().isEmpty() ? "#" + current.threadId() : current.getName();
     }
 
-    private static String trace(Throwable error) {
+    static String trace(Throwable error) {
         StringWriter lines = new StringWriter(1_024);
         error.printStackTrace(new PrintWriter(lines, true));
         return lines.toString().strip();

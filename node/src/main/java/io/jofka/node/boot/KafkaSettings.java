@@ -1,5 +1,6 @@
 package io.jofka.node.boot;
 
+import io.jofka.api.Units;
 import io.jofka.node.metadata.ConfigCheck.Whole;
 import io.jofka.node.metadata.ConfigKey;
 import io.jofka.node.metadata.ConfigKey.ValueType;
@@ -100,12 +101,17 @@ final class KafkaSettings {
         return Set.copyOf(read);
     }
 
+    /** Kafka's name by which a setting was given, by the key of the setting. */
+    Map<String, String> givenAs() {
+        return Map.copyOf(setBy);
+    }
+
     List<String> warnings() {
         return List.copyOf(warnings);
     }
 
     private Optional<String> given(String name) {
-        Optional<String> value = lookup.apply(name).map(String::strip);
+        Optional<String> value = lookup.apply(name).map(text -> Units.ofConfig(name, text.strip()));
         value.ifPresent(_ -> read.add(name));
         return value;
     }
@@ -161,6 +167,9 @@ final class KafkaSettings {
                 return Optional.of(Long.parseLong(text));
             }
             if (new Whole(1, Long.MAX_VALUE).problem(text).isPresent()) {
+                if (SettingKeyCheck.isCritical(name)) {
+                    throw new Settings.BadSettings(List.of(name + " " + problem.get()));
+                }
                 warnings.add(name + " has no effect: it " + problem.get());
                 return Optional.empty();
             }

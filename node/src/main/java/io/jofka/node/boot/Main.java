@@ -73,7 +73,7 @@ public final class Main {
     }
 
     /** The message for the operator; the stack trace is logged only for unexpected failures. */
-    private static String reason(Throwable failure) {
+    static String reason(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof Settings.BadSettings || cause instanceof StartFailure) {
                 return String.valueOf(cause.getMessage());

@@ -271,7 +271,11 @@ final class NodeConfigFactory {
             hosts.add(settings.text("server.address").toLowerCase(Locale.ROOT));
             hosts.add(advertisedHost.toLowerCase(Locale.ROOT));
         }
-        return new RestConfig(hosts, origins, RestConfig.defaults().metadataWaitMs());
+        return new RestConfig(
+                hosts,
+                origins,
+                AccessSettings.trustedProxies(settings),
+                RestConfig.defaults().metadataWaitMs());
     }
 
     /** The entries of a comma-separated list, in lower case and without the trailing slash of a copied address. */

@@ -49,9 +49,9 @@ import io.jofka.node.rest.data.DataPath;
 import io.jofka.node.rest.data.exchange.DataMetrics;
 import io.jofka.node.rest.transport.ConnectionGuard;
 import io.jofka.node.rest.transport.Transport;
+import io.jofka.node.security.ReloadableKeys;
 import io.jofka.node.storage.LogDirectory;
 import io.jofka.node.storage.NioDisk;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -85,7 +85,7 @@ final class NodeCore implements AutoCloseable {
 
     private final Settings settings;
     private final NodeAddresses addresses;
-    private final Optional<TlsFolder> tls;
+    private final NodeTls tls;
     private final OrderlyStop stop = new OrderlyStop(STOP_MS, NodeCore::exitLate);
     private final NodeContext node;
     private final NodeHealth health = new NodeHealth();
@@ -120,7 +120,7 @@ final class NodeCore implements AutoCloseable {
     NodeCore(Settings settings, NodeAddresses addresses) {
         this.settings = settings;
         this.addresses = addresses;
-        tls = TlsFolder.of(settings);
+        tls = new NodeTls(settings);
         Clock clock = new SystemClock();
         RandomSource random = new SecureRandomSource();
         int nodeId = settings.integer("server.node-id");
@@ -139,7 +139,7 @@ final class NodeCore implements AutoCloseable {
                         cluster,
                         cluster.id(),
                         () -> Optional.ofNullable(images).map(MetadataImages::current),
-                        tls.map(TlsFolder::keys));
+                        tls.forPeers());
         controllers = new ControllerWait(cluster, nodeId, peers == null ? _ -> Optional.empty() : peers::failure);
         health.waitsFor(controllers::missing);
         Network bare = peers == null ? new NoNetwork() : peers;
@@ -223,13 +223,7 @@ final class NodeCore implements AutoCloseable {
                 settings.flag("jofka.rest.trace-headers"));
         kafka = kafkaListener().limitedBy(metadata.images(), configs);
         ScheduledFuture<?> _ = ticker.scheduleWithFixedDelay(this::sweep, 1, 1, TimeUnit.SECONDS);
-        tls.ifPresent(folder -> {
-            Gauge.builder("jofka.tls.certificate.days", folder, TlsFolder::daysLeft)
-                    .description("Days until the certificate of the node expires")
-                    .register(metrics);
-            ScheduledFuture<?> _ = ticker.scheduleWithFixedDelay(
-                    () -> folder.look(events), 0, TlsFolder.LOOK_SECONDS, TimeUnit.SECONDS);
-        });
+        tls.watch(ticker, events, metrics);
     }
 
     /** Opens the internal port, since the controllers need each other, and reports those that the node waits for. */
@@ -261,6 +255,7 @@ final class NodeCore implements AutoCloseable {
     private void sweep() {
         try {
             connections.sweep();
+            access.audit().flush();
             if (lab != null) {
                 lab.sweep();
             }
@@ -289,7 +284,7 @@ final class NodeCore implements AutoCloseable {
                 every.withProduce(live.counted(every.produce())),
                 broker.producerIds(),
                 new HandlerServices.Coordinators(access.audited(groups, false), access.audited(transactions)),
-                access.accounts(),
+                new HandlerServices.Access(access.accounts(), access.audit()::changed),
                 live.traffic());
         try {
             return new KafkaListener(
@@ -297,7 +292,7 @@ final class NodeCore implements AutoCloseable {
                     Handlers.of(config, services),
                     node.clock(),
                     metrics,
-                    () -> tls.orElseThrow().keys().serverEngine(),
+                    () -> tls.forClients().orElseThrow().serverEngine(),
                     access.control());
         } catch (IOException e) {
             throw new StartFailure("The Kafka listener cannot be created: " + e.getMessage(), e);
@@ -313,8 +308,7 @@ final class NodeCore implements AutoCloseable {
                 .harden(server);
         server.contentEncoding(data.contentEncoding());
         boolean all = AccessSettings.policy(settings).acceptsAllClients();
-        tls.ifPresent(folder -> Transport.encrypt(
-                server, all ? folder.keys().serverForAll() : folder.keys().server()));
+        tls.forClients().ifPresent(keys -> Transport.encrypt(server, all ? keys.serverForAll() : keys.server()));
     }
 
     /** Registers all routes of this node. Returns what initializes those that can wait; their first request does it too. */
@@ -409,11 +403,11 @@ final class NodeCore implements AutoCloseable {
 
     /** How clients call REST: http or https. */
     String scheme() {
-        return tls.isPresent() ? "https" : "http";
+        return tls.forClients().isPresent() ? "https" : "http";
     }
 
     private Optional<SSLContext> ownClient() {
-        return tls.map(folder -> folder.keys().ownClient());
+        return tls.forClients().map(ReloadableKeys::ownClient);
     }
 
     AotCacheTraining training(int restPort, int kafkaPort) {

@@ -40,21 +40,9 @@ public class NodeExtension implements Extension {
         Settings read = SettingsSources.read(ConfigProvider.getConfig());
         JsonLogFormatter.apply(read);
         ShutdownLogging.keep();
-        read.warnings().forEach(warning -> LOGGER.log(System.Logger.Level.WARNING, "Setting: " + warning));
         NodeAddresses addresses = NodeAddresses.of(read, ThisMachine.real());
-        addresses
-                .exposed(read.text("server.address"))
-                .filter(_ -> !read.flag("jofka.security.allow-anonymous") && !AccessSettings.isProtected(read))
-                .ifPresent(exposed -> {
-                    throw new StartFailure(
-                            exposed + " is reachable from other machines, and clients are not authenticated. Bind to"
-                                    + " 127.0.0.1, let clients log in over TLS (docs/security.md), or allow this with"
-                                    + " jofka.security.allow-anonymous=true.",
-                            null);
-                });
-        DataFolder.fault(read.path("jofka.data-dir"), DataFolder::isWritable).ifPresent(fault -> {
-            throw new StartFailure(fault, null);
-        });
+        StartChecks.run(read, addresses)
+                .forEach(warning -> LOGGER.log(System.Logger.Level.WARNING, "Setting: " + warning));
         ListenAddress.requireFree(read.text("server.address"), read.integer("server.port"));
         LOGGER.log(
                 System.Logger.Level.INFO,
@@ -63,7 +51,9 @@ public class NodeExtension implements Extension {
                 read.path("jofka.data-dir"),
                 read.changed().isEmpty() ? "none" : String.join(", ", read.changed()));
         settings = read;
+        DataFolder.create(read.path("jofka.data-dir"));
         NodeCore built = build(read, addresses);
+        DataFolder.protect(read.path("jofka.data-dir"));
         core = built;
         ServerCdiExtension server = beans.getExtension(ServerCdiExtension.class);
         built.customise(ServerBuilderAccess.of(server));

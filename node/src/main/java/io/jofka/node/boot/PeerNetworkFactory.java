@@ -36,7 +36,7 @@ final class PeerNetworkFactory {
         return new PeerNetwork(config, node -> address(cluster, image.get(), node), tls(settings, clusterId, keys));
     }
 
-    private static Optional<PeerTls> tls(Settings settings, String clusterId, Optional<ReloadableKeys> keys) {
+    static Optional<PeerTls> tls(Settings settings, String clusterId, Optional<ReloadableKeys> keys) {
         String mode = settings.text(TLS);
         if (mode.equals("false")) {
             return Optional.empty();
@@ -50,7 +50,11 @@ final class PeerNetworkFactory {
         try {
             return Optional.of(new PeerTls(keys.get(), clusterId, mode.equals("true")));
         } catch (BadKeys e) {
-            throw new StartFailure(TLS + "=" + mode + ", but in jofka.tls.dir " + e.getMessage() + ".", e);
+            throw new StartFailure(
+                    TLS + "=" + mode + ", but in "
+                            + (settings.isSet("jofka.peer.tls-dir") ? "jofka.peer.tls-dir " : "jofka.tls.dir ")
+                            + e.getMessage() + ".",
+                    e);
         }
     }
 

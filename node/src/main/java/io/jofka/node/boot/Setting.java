@@ -1,5 +1,6 @@
 package io.jofka.node.boot;
 
+import io.jofka.api.Units;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -96,8 +97,8 @@ record Setting(String key, String defaultValue, Kind kind, long min, long max, S
     long parse(String value) {
         String text = value.strip();
         return switch (kind) {
-            case DURATION -> UnitParser.durationMs(text);
-            case SIZE -> UnitParser.sizeBytes(text);
+            case DURATION -> Units.durationMs(text);
+            case SIZE -> Units.sizeBytes(text);
             case NUMBER, TEXT, FLAG, PATH -> Long.parseLong(text);
         };
     }

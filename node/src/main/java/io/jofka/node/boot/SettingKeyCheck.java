@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -66,6 +68,9 @@ final class SettingKeyCheck {
                     NodeConfigKeys.table().keys().stream().map(ConfigKey::name))
             .toList();
 
+    private static final Pattern CRITICAL = Pattern.compile(
+            "jofka\\.(data-dir|security\\..*|tls\\..*|oauth\\..*|peer\\.tls.*|rest\\.allowed-hosts)|log\\.(retention\\..*|cleanup\\.policy)");
+
     private static final String VARIABLE_PREFIX = "JOFKA_";
 
     /** Variables of the launcher, the command line and the packages, without the prefix. */
@@ -109,6 +114,7 @@ final class SettingKeyCheck {
         boolean ours = key.startsWith(SettingsTable.PREFIX) || key.startsWith("log.") || isOurServerKey(key);
         if (ours) {
             String advice = nearest(key, MOST_TYPOS)
+                    .or(() -> meant(key))
                     .map(known -> " (did you mean " + known + "?)")
                     .orElse("; docs/config.md and docs/config-topics.md list all keys");
             return Optional.of(visible(key) + " is not a known key" + advice);
@@ -122,6 +128,53 @@ final class SettingKeyCheck {
     /** The name from which a key that may belong to something else differs by a letter or two. */
     static Optional<String> misspelt(String key, List<String> names) {
         return key.length() < SHORT_KEY ? Optional.empty() : nearest(names, key, FEWEST_TYPOS);
+    }
+
+    /** Whether a node that goes on without this setting may lose data or let strangers in. */
+    static boolean isCritical(String key) {
+        return CRITICAL.matcher(key).matches();
+    }
+
+    /** Whether the key is a setting, or some other check reports it. */
+    static boolean isChecked(String key) {
+        return KNOWN.contains(key)
+                || IneffectiveSettings.isKafkas(key)
+                || key.equals(NodeConfigKeys.SECURITY_MODE)
+                || fault(key).isPresent();
+    }
+
+    /** The setting that a key or variable stands for if it lacks its first parts, has others in front, or is spelled in another style. */
+    static Optional<String> meant(String given) {
+        List<String> parts = List.of(given.split("\\.", -1));
+        return IntStream.range(0, Math.max(1, parts.size() - 1))
+                .mapToObj(from -> letters(String.join("", parts.subList(from, parts.size()))))
+                .flatMap(rest -> KNOWN.stream()
+                        .filter(known -> endings(known).anyMatch(rest::equals))
+                        .sorted(Comparator.comparingInt(String::length)))
+                .findFirst();
+    }
+
+    private static Stream<String> endings(String key) {
+        return IntStream.range(0, key.length())
+                .filter(i -> i == 0 || key.charAt(i - 1) == '.')
+                .mapToObj(i -> letters(key.substring(i)));
+    }
+
+    private static String letters(String key) {
+        return key.replaceAll("[^A-Za-z0-9]", "").toLowerCase(Locale.ROOT);
+    }
+
+    /** The variable of a setting that this one resembles, although it does not start with JOFKA_. */
+    static Optional<String> meantVariable(String name) {
+        if (name.startsWith(VARIABLE_PREFIX)
+                || VARIABLES.contains(name)
+                || VARIABLES.contains(name.replaceFirst(ValueFiles.SUFFIX + "$", ""))) {
+            return Optional.empty();
+        }
+        return Optional.of(VARIABLE_PREFIX + name)
+                .filter(VARIABLES::contains)
+                .or(() -> misspelt(name, VARIABLES))
+                .or(() -> Optional.of("LOG_RETENTION_MS").filter(_ -> name.startsWith("LOG_RETENTION")));
     }
 
     /** Whether the key is only the first part of other keys, such as {@code server}. */
@@ -148,6 +201,10 @@ final class SettingKeyCheck {
 
     static String environmentName(String key) {
         return key.replaceAll("[^A-Za-z0-9]", "_").toUpperCase(Locale.ROOT);
+    }
+
+    static boolean isOfWebServer(String key) {
+        return key.startsWith("server.") && !isOurServerKey(key);
     }
 
     private static boolean isOurServerKey(String key) {

@@ -1,5 +1,6 @@
 package io.jofka.node.boot;
 
+import io.jofka.api.Units;
 import io.jofka.node.metadata.ConfigKey;
 import io.jofka.node.metadata.NodeConfigKeys;
 import java.nio.file.Path;
@@ -17,9 +18,15 @@ import java.util.stream.Stream;
 final class Settings {
     private final Map<String, String> values;
     private final Map<String, String> brokerConfigs;
+    private final Map<String, String> givenAs;
     private final List<String> warnings;
 
-    private Settings(Map<String, String> values, Map<String, String> brokerConfigs, List<String> warnings) {
+    private Settings(
+            Map<String, String> values,
+            Map<String, String> brokerConfigs,
+            Map<String, String> givenAs,
+            List<String> warnings) {
+        this.givenAs = givenAs;
         this.values = Map.copyOf(values);
         this.brokerConfigs = Map.copyOf(brokerConfigs);
         this.warnings = List.copyOf(warnings);
@@ -54,18 +61,21 @@ final class Settings {
         Set<String> read = new HashSet<>(kafka.read());
         read.addAll(brokerConfigs.keySet());
         List<String> warnings = new ArrayList<>(kafka.warnings());
-        warnings.addAll(IneffectiveSettings.warnings(named, read, new Settings(values, brokerConfigs, List.of())));
-        return new Settings(values, brokerConfigs, warnings);
+        warnings.addAll(
+                IneffectiveSettings.warnings(named, read, new Settings(values, brokerConfigs, Map.of(), List.of())));
+        return new Settings(values, brokerConfigs, kafka.givenAs(), warnings);
     }
 
     /** Kafka's broker configs that are set, such as {@code log.retention.ms}; validated like later changes to them. */
     private static Map<String, String> dynamicConfigs(Function<String, Optional<String>> lookup, List<String> faults) {
         Map<String, String> values = new LinkedHashMap<>();
         for (ConfigKey key : NodeConfigKeys.table().keys()) {
-            lookup.apply(key.name()).ifPresent(value -> {
-                key.problem(value).ifPresent(wrong -> faults.add(key.name() + " " + wrong));
-                values.put(key.name(), value.strip());
-            });
+            lookup.apply(key.name())
+                    .map(text -> Units.ofConfig(key.name(), text))
+                    .ifPresent(value -> {
+                        key.problem(value).ifPresent(wrong -> faults.add(key.name() + " " + wrong));
+                        values.put(key.name(), value.strip());
+                    });
         }
         return values;
     }
@@ -80,9 +90,27 @@ final class Settings {
         return warnings;
     }
 
+    Settings withWarnings(List<String> more) {
+        return new Settings(
+                values,
+                brokerConfigs,
+                givenAs,
+                Stream.concat(more.stream(), warnings.stream()).distinct().toList());
+    }
+
     /** Whether the key was given, under any of its names. */
     boolean isSet(String key) {
         return values.containsKey(key) || brokerConfigs.containsKey(key);
+    }
+
+    /** The name under which the key was given: its own, or one of Kafka's. */
+    String givenAs(String key) {
+        return givenAs.getOrDefault(key, key);
+    }
+
+    /** That name in parentheses, if it is another one. */
+    String origin(String key) {
+        return givenAs.containsKey(key) ? " (" + givenAs(key) + ")" : "";
     }
 
     String text(String key) {
@@ -111,9 +139,10 @@ final class Settings {
     List<String> changed() {
         Stream<String> own = SettingsTable.ALL.stream()
                 .filter(setting -> !setting.defaultValue().equals(text(setting.key())))
-                .map(setting -> setting.key() + "=" + text(setting.key()));
-        Stream<String> defaults =
-                brokerConfigs.entrySet().stream().map(Object::toString).sorted();
+                .map(setting -> setting.key() + "=" + text(setting.key()) + origin(setting.key()));
+        Stream<String> defaults = brokerConfigs.entrySet().stream()
+                .map(entry -> entry + origin(entry.getKey()))
+                .sorted();
         return Stream.concat(own, defaults).toList();
     }
 

@@ -1,13 +1,11 @@
 package io.jofka.node.boot;
 
-import io.helidon.config.yaml.mp.YamlMpConfigSource;
+import io.jofka.api.TextFiles;
 import java.io.IOException;
-import java.io.StringReader;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,27 +13,59 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 
 /** Reads {@code jofka.yaml} as editors save it, and reports the line of an error. */
-final class SettingsFile {
+record SettingsFile(Path path, Map<String, String> values, List<String> warnings) {
     private static final Pattern STRANGE_SPACE = Pattern.compile("[\\p{Z}\\p{Cf}&&[^ ]]");
 
-    private SettingsFile() {}
+    private static final String DATA = "jofka.data-dir";
 
-    static Map<String, String> read(Path file) {
-        String text = text(file);
-        Map<String, String> values;
+    static SettingsFile read(Path file) {
+        String text;
         try {
-            values = WrittenScalars.restore(
-                    YamlMpConfigSource.create(file.toString(), new StringReader(text))
-                            .getProperties(),
-                    text);
+            text = TextFiles.read(file);
+        } catch (IOException failure) {
+            throw new Settings.BadSettings(List.of(String.valueOf(failure.getMessage())));
+        }
+        List<YamlValues.Entry> entries;
+        try {
+            entries = YamlValues.of(text);
         } catch (RuntimeException failure) {
             throw refused(file, reason(failure, text));
         }
+        Map<String, YamlValues.Entry> byKey = new LinkedHashMap<>();
+        List<String> warnings = new ArrayList<>();
+        for (YamlValues.Entry entry : entries) {
+            YamlValues.Entry before = byKey.put(entry.key(), entry);
+            if (before != null && !before.value().equals(entry.value()) && !SettingKeyCheck.isPrefix(entry.key())) {
+                String twice =
+                        file + " sets " + entry.key() + " twice, in lines " + before.line() + " and " + entry.line();
+                if (SettingKeyCheck.isCritical(entry.key())) {
+                    throw new Settings.BadSettings(List.of(twice + "; remove one of them"));
+                }
+                warnings.add(twice + "; the last one applies");
+            }
+        }
+        requireSameData(file, byKey.get(DATA));
+        Map<String, String> values = new LinkedHashMap<>();
+        byKey.forEach((key, entry) -> values.put(key, entry.value()));
         requireSpaceAfterColon(file, text, values);
-        return withoutEmptyGroups(values);
+        return new SettingsFile(file, withoutEmptyGroups(values), List.copyOf(warnings));
+    }
+
+    /** Earlier versions dropped a section that was repeated, and kept their data in the default folder. */
+    private static void requireSameData(Path file, YamlValues.@Nullable Entry data) {
+        Path usual = Path.of(SettingsTable.byKey(DATA).defaultValue());
+        if (data != null
+                && data.isRepeated()
+                && Files.isDirectory(usual.resolve("metadata"))
+                && !Files.isDirectory(Path.of(data.value(), "metadata"))) {
+            throw new Settings.BadSettings(List.of(file + " sets " + DATA + " in line " + data.line()
+                    + ", in a section that appears twice, but the data is in " + usual.toAbsolutePath()
+                    + ". Move the data, or remove that line"));
+        }
     }
 
     /** A group may be empty, for example because all its lines are comments. */
@@ -58,57 +88,6 @@ final class SettingsFile {
         });
     }
 
-    /** The text of the UTF-8 file, without its byte order mark. */
-    private static String text(Path file) {
-        byte[] bytes;
-        try {
-            bytes = Files.readAllBytes(file);
-        } catch (IOException failure) {
-            throw refused(file, "it cannot be opened");
-        }
-        int from = 0;
-        if (startsWith(bytes, 0xEF, 0xBB, 0xBF)) {
-            from = 3;
-        } else if (startsWith(bytes, 0xFF, 0xFE) || startsWith(bytes, 0xFE, 0xFF) || hasNul(bytes)) {
-            throw refused(file, "it is saved as UTF-16; save it as UTF-8");
-        }
-        ByteBuffer content = ByteBuffer.wrap(bytes, from, bytes.length - from);
-        try {
-            return StandardCharsets.UTF_8.newDecoder().decode(content).toString();
-        } catch (CharacterCodingException failure) {
-            throw refused(file, "line " + line(bytes, content.position()) + " is not UTF-8; save the file as UTF-8");
-        }
-    }
-
-    private static boolean startsWith(byte[] bytes, int... mark) {
-        if (bytes.length < mark.length) {
-            return false;
-        }
-        for (int i = 0; i < mark.length; i++) {
-            if ((bytes[i] & 0xFF) != mark[i]) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private static boolean hasNul(byte[] bytes) {
-        for (byte each : bytes) {
-            if (each == 0) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static int line(byte[] bytes, int end) {
-        int line = 1;
-        for (int i = 0; i < end; i++) {
-            line += bytes[i] == '\n' ? 1 : 0;
-        }
-        return line;
-    }
-
     private static String reason(RuntimeException failure, String text) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof MarkedYAMLException marked && marked.getProblemMark() != null) {
@@ -122,7 +101,11 @@ final class SettingsFile {
                                         : problem));
             }
         }
-        return strangeSpace(text, 1, Integer.MAX_VALUE).orElse("it must contain lines of the form key: value");
+        return strangeSpace(text, 1, Integer.MAX_VALUE)
+                .orElse(
+                        text.contains("=")
+                                ? "it must contain lines of the form key: value, not key=value"
+                                : "it must contain lines of the form key: value");
     }
 
     /** Finds the first of these lines with a character that looks like a space but is not one for YAML. */

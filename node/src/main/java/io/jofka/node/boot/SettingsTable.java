@@ -89,7 +89,7 @@ final class SettingsTable {
             flag(
                     "jofka.security.allow-anonymous",
                     false,
-                    "Allows a bind address other than loopback, although clients are not authenticated."),
+                    "Allows a bind address other than loopback, although clients are not authenticated. Also lets callers without a login do what User:* and allow-if-no-acl allow."),
             path(
                     "jofka.tls.dir",
                     "",
@@ -102,19 +102,23 @@ final class SettingsTable {
                     "true: encrypts the connections between nodes, and accepts only nodes with a certificate of this"
                             + " cluster. Needs jofka.tls.dir with a certificate authority. optional: also talks to nodes"
                             + " that do not, while a cluster changes to TLS node by node."),
+            path(
+                    "jofka.peer.tls-dir",
+                    "",
+                    "Folder like jofka.tls.dir with another certificate for the connections between nodes."),
             text(
                     "jofka.security.mode",
                     "off",
                     "off: anyone may do everything. authenticated: clients must log in, over REST with Basic"
                             + " authentication and over Kafka with SASL; every user may do everything. enforce: the ACLs"
-                            + " decide what users, and callers without a login, may do. observe: as off, but reports what"
+                            + " decide what users may do. observe: as off, but reports what"
                             + " the ACLs deny. See docs/security.md."),
             text(
                     "jofka.security.super-users",
                     "",
                     "Principals that may do everything, whatever the ACLs say, such as User:admin; separated by"
                             + " semicolons."),
-            flag("jofka.security.allow-if-no-acl", false, "Allows everyone to use a resource that no ACL names."),
+            flag("jofka.security.allow-if-no-acl", false, "Allows every user to use a resource that no ACL names."),
             text(
                     "jofka.tls.principal",
                     "",
@@ -126,12 +130,16 @@ final class SettingsTable {
                     "Accepts tokens (JWT) of the identity provider with this issuer; see docs/security.md."),
             text("jofka.oauth.audience", "", "Audience that the tokens must name."),
             text("jofka.oauth.jwks", "", "Public keys of the identity provider (JWKS): an https address or a file."),
+            path(
+                    "jofka.oauth.ca",
+                    "",
+                    "File with the certificate authorities of that address, in PEM. Empty: those of the JVM."),
             text("jofka.oauth.user-claim", "sub", "Claim of the token that names the user."),
             text(
                     "jofka.oauth.groups-claim",
                     "groups",
                     "Claim of the token that lists the user's groups. ACLs can name them, such as Group:admins."),
-            text(
+            path(
                     "jofka.security.bootstrap-file",
                     "",
                     "File with lines of the form user:password. The node creates these users if the cluster has none."),
@@ -197,6 +205,10 @@ final class SettingsTable {
                     "",
                     "Other origins whose pages may send changes to this node, such as https://kafka.example.com,"
                             + " separated by commas."),
+            text(
+                    "jofka.rest.trusted-proxies",
+                    "",
+                    "Addresses or ranges of proxies, such as 10.0.0.0/8, separated by commas. Their X-Forwarded-For names the client for ACLs, the audit log and the limit on failed logins."),
             number(
                     "jofka.rest.max-connections",
                     12_000,
@@ -375,6 +387,10 @@ final class SettingsTable {
             ALL.stream().collect(Collectors.toUnmodifiableMap(Setting::key, Function.identity()));
 
     private SettingsTable() {}
+
+    static boolean is(String key, Setting.Kind kind) {
+        return BY_KEY.containsKey(key) && byKey(key).kind() == kind;
+    }
 
     static Setting byKey(String key) {
         Setting setting = BY_KEY.get(key);

@@ -1,5 +1,6 @@
 package io.jofka.node.boot;
 
+import io.jofka.api.TextFiles;
 import io.jofka.node.common.EventSink;
 import io.jofka.node.security.BadKeys;
 import io.jofka.node.security.KeyFiles;
@@ -39,29 +40,29 @@ final class TlsFolder {
     private int warnedDays = Integer.MAX_VALUE;
 
     /** @throws StartFailure if the files cannot be used */
-    TlsFolder(Path folder, int nodeId, InstantSource clock) {
+    TlsFolder(String setting, Path folder, int nodeId, InstantSource clock) {
         this.folder = folder;
         this.nodeId = nodeId;
         this.clock = clock;
         try {
             if (!Files.isDirectory(folder)) {
-                throw new StartFailure("jofka.tls.dir=" + folder + " is not a directory.", null);
+                throw new StartFailure(setting + "=" + folder + " is not a directory.", null);
             }
             used = files();
             keys = new ReloadableKeys(KeyFiles.read(used, clock.instant()));
         } catch (IOException e) {
-            throw new StartFailure("jofka.tls.dir=" + folder + " cannot be read: " + e.getMessage(), e);
+            throw new StartFailure(setting + "=" + folder + " cannot be read: " + TextFiles.describe(e), e);
         } catch (BadKeys e) {
-            throw new StartFailure("jofka.tls.dir=" + folder + ": " + e.getMessage() + ".", e);
+            throw new StartFailure(setting + "=" + folder + ": " + e.getMessage() + ".", e);
         }
     }
 
-    /** Empty if the node does not use TLS. */
-    static Optional<TlsFolder> of(Settings settings) {
-        return settings.text("jofka.tls.dir").isEmpty()
+    /** Empty if the setting names no folder. */
+    static Optional<TlsFolder> of(Settings settings, String setting) {
+        return settings.text(setting).isEmpty()
                 ? Optional.empty()
                 : Optional.of(new TlsFolder(
-                        settings.path("jofka.tls.dir"), settings.integer("server.node-id"), InstantSource.system()));
+                        setting, settings.path(setting), settings.integer("server.node-id"), InstantSource.system()));
     }
 
     ReloadableKeys keys() {

@@ -17,6 +17,7 @@ import io.jofka.node.metadata.MetadataCommand.UserChange;
 import io.jofka.node.rest.admin.AdminServices;
 import io.jofka.node.rest.admin.ClusterDenials;
 import io.jofka.node.security.AccessControl;
+import io.jofka.node.security.Attestations;
 import io.jofka.node.security.AuditLog;
 import io.jofka.node.security.AuditedGroups;
 import io.jofka.node.security.AuditedMarkers;
@@ -31,12 +32,17 @@ import io.jofka.node.security.UserAccounts;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 
 /** Connects users, logins and ACLs to the metadata, and creates the first users. */
 final class UserAccess {
     static final String FIRST_USERS = "jofka.security.bootstrap-file";
 
     private static final System.Logger LOGGER = System.getLogger(UserAccess.class.getName());
+    /** Held, since a logger without references loses its level. */
+    private static final Logger AUDIT_LOGGER = Logger.getLogger(AuditLog.LOGGER);
+
     private static final int CREATE_MS = 60_000;
     private static final int CREATED_AT_ONCE = 1_000;
 
@@ -56,16 +62,25 @@ final class UserAccess {
         this.node = node.nodeId();
         this.clock = node.clock();
         System.Logger lines = System.getLogger(AuditLog.LOGGER);
+        if (AUDIT_LOGGER.getLevel() == null) {
+            // otherwise the level of the root logger would turn it off
+            AUDIT_LOGGER.setLevel(Level.INFO);
+        }
+        Attestations attestations = AttestationSettings.read(settings);
+        attestations
+                .tokens()
+                .ifPresent(tokens -> Thread.ofVirtual().name("jofka-token-keys").start(tokens::prefetch));
+        Authenticator authenticator = new Authenticator(users, attestations, node.clock(), node.random());
         this.images = metadata.images();
         this.audit = new AuditLog(
                 node.nodeId(),
                 node.clock(),
                 node.metrics(),
-                () -> !users.get().isEmpty(),
+                () -> !authenticator.hasNoUsers(),
                 line -> lines.log(System.Logger.Level.INFO, line));
         this.denials = new DenialLog(node.clock(), audit::denied);
         this.control = new AccessControl(
-                new Authenticator(users, AttestationSettings.read(settings), node.clock(), node.random()),
+                authenticator,
                 new Authorizer(
                         AccessSettings.policy(settings), () -> metadata.images().current(), denials),
                 new ClientQuotas(() -> metadata.images().current().access().quotas(), node.clock(), node.metrics()));
@@ -73,6 +88,10 @@ final class UserAccess {
         metadata.reportTo(audit::changed);
         this.accounts = new UserAccounts(users, metadata.users(), node.random());
         this.sessions = new Sessions(node.nodeId(), users, metadata.images(), metadata.access(), node.clock());
+    }
+
+    AuditLog audit() {
+        return audit;
     }
 
     AccessControl control() {

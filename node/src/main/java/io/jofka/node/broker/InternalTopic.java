@@ -25,7 +25,7 @@ import java.util.concurrent.TimeoutException;
 public final class InternalTopic {
     private static final int MAX_REPLICAS = 3;
     /**
-     * Maximum wait for known nodes that are not online yet: a topic keeps the number of replicas it was created with.
+     * Maximum wait for expected nodes that have not registered yet: a topic keeps the number of replicas it was created with.
      */
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -111,19 +111,17 @@ public final class InternalTopic {
         }
     }
 
-    /** Up to three replicas, if there are enough nodes; -1, the cluster's default, if no node is online. */
+    /** Up to three replicas, if there are enough nodes; -1, the cluster's default, if there is none. */
     private int replicas(int timeoutMs) throws InterruptedException {
         long sinceNanos = clock.nanos();
         long patienceNanos = Math.min(PATIENCE_NANOS, TimeUnit.MILLISECONDS.toNanos(timeoutMs) / 2);
         while (true) {
             ClusterImage image = images.current();
-            long known = image.nodes().stream()
-                    .filter(node -> node.broker() && !node.draining())
-                    .count();
+            long known = image.nodes().stream().filter(NodeImage::takesReplicas).count();
             long usable = image.nodes().stream().filter(NodeImage::isUsable).count();
             long wanted = Math.min(MAX_REPLICAS, Math.max(known, expectedNodes));
-            if (usable >= wanted || clock.nanos() - sinceNanos > patienceNanos) {
-                return usable == 0 ? -1 : (int) Math.min(MAX_REPLICAS, usable);
+            if ((known >= wanted && usable > 0) || clock.nanos() - sinceNanos > patienceNanos) {
+                return known == 0 ? -1 : (int) Math.min(MAX_REPLICAS, known);
             }
             images.await(image.index() + 1, LOOK_MS);
         }

@@ -5,8 +5,6 @@ import io.jofka.node.common.Clock;
 import io.jofka.node.common.EventSink;
 import io.jofka.node.common.Network;
 import jakarta.json.Json;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonValue;
 import jakarta.json.bind.Jsonb;
 import jakarta.json.bind.JsonbBuilder;
 import jakarta.json.bind.JsonbException;
@@ -34,7 +32,7 @@ public final class DemoLoads implements AutoCloseable {
     private static final int MAX_KEPT = 20;
     private static final int ASK_MS = 1_000;
     private static final int CALL_MS = 15_000;
-    private static final int MAX_REPLICAS = 3;
+
     private static final String LIST = "list";
     private static final String STOP = "stop ";
 
@@ -114,17 +112,10 @@ public final class DemoLoads implements AutoCloseable {
         return client;
     }
 
-    /** Creates the topic with one replica for each live broker, up to three. */
     private static DemoClient.Answer topic(DemoClient calls, DemoPlan plan) throws IOException, InterruptedException {
-        JsonObject nodes = calls.call("GET", "/api/v1/nodes", "", CALL_MS).body();
-        long brokers = nodes.getJsonArray("items").stream()
-                .map(JsonValue::asJsonObject)
-                .filter(node -> node.getJsonArray("roles").toString().contains("broker") && !node.getBoolean("fenced"))
-                .count();
         String spec = Json.createObjectBuilder()
                 .add("name", plan.topic())
                 .add("partitions", plan.partitions())
-                .add("replicationFactor", Math.clamp(brokers, 1, MAX_REPLICAS))
                 .build()
                 .toString();
         return calls.call("POST", "/api/v1/topics", spec, CALL_MS);

@@ -11,6 +11,7 @@ import io.jofka.node.security.Authorizer;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiKeys;
 
@@ -19,7 +20,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * or the login changes, since clients send the same requests again and again. Thread-safe.
  */
 public final class ClientAccess {
-    private static final int MAX_REMEMBERED = 1_000;
+    private static final int MAX_REMEMBERED_BYTES = 32 << 10;
+    private static final int ENTRY_BYTES = 128;
 
     private final Authorizer authorizer;
     private final Supplier<Caller> caller;
@@ -27,9 +29,9 @@ public final class ClientAccess {
 
     private record Permission(ApiKeys api, Resource resource) {}
 
-    private record Remembered(AccessRules rules, List<String> principals, Set<Permission> permitted) {
+    private record Remembered(AccessRules rules, List<String> principals, Set<Permission> permitted, AtomicLong bytes) {
         static Remembered nothing(AccessRules rules, List<String> principals) {
-            return new Remembered(rules, principals, ConcurrentHashMap.newKeySet());
+            return new Remembered(rules, principals, ConcurrentHashMap.newKeySet(), new AtomicLong());
         }
 
         boolean isOf(AccessRules current, List<String> caller) {
@@ -62,7 +64,7 @@ public final class ClientAccess {
         }
         ApiRights rights = ApiRights.of(api);
         Verdict verdict = rights.decide(rules, who.principals(), who.address(), asked.resource());
-        if (verdict.allowed() && known.permitted().size() < MAX_REMEMBERED) {
+        if (verdict.allowed() && known.bytes().addAndGet(ENTRY_BYTES + 2L * name.length()) <= MAX_REMEMBERED_BYTES) {
             known.permitted().add(asked);
         }
         return authorizer.permits(who, api.name, rights.operation(type), asked.resource(), verdict);

@@ -7,7 +7,6 @@ import io.jofka.node.access.ScramMechanism;
 import io.jofka.node.access.ScramServer;
 import io.jofka.node.security.AccessControl;
 import io.jofka.node.security.Authenticator;
-import io.jofka.node.security.LoginAttempt;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import javax.security.sasl.SaslException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.security.oauthbearer.internals.OAuthBearerClientInitialResponse;
@@ -29,6 +29,7 @@ public final class SaslExchange {
     private static final String PLAIN = "PLAIN";
     private static final String TOKEN = "OAUTHBEARER";
     private static final int MAX_REQUESTS = 10;
+    private static final int MAX_EXTENSIONS = 50;
 
     private final Authenticator authenticator;
     private final ListenerProtocol protocol;
@@ -133,12 +134,7 @@ public final class SaslExchange {
             complete(bearer(token));
             return new byte[0];
         }
-        try {
-            return scram(token);
-        } catch (AuthenticationFailure failure) {
-            authenticator.report(new LoginAttempt("", mechanism, address, String.valueOf(failure.getMessage())));
-            throw failure;
-        }
+        return scram(token);
     }
 
     /** What the client learns of a failure. Unlike passwords, tokens cannot be guessed: the reason is no secret. */
@@ -153,14 +149,12 @@ public final class SaslExchange {
         if (begun == null) {
             ScramServer server =
                     authenticator.scram(ScramMechanism.named(mechanism).orElseThrow());
-            byte[] challenge = server.first(token);
+            byte[] challenge = authenticator.challenge(server, token, address);
             scram = server;
             return challenge;
         }
-        byte[] signature = begun.last(token);
-        Login login = begun.login();
-        complete(login);
-        authenticator.report(new LoginAttempt(login.principal().name(), login.mechanism(), address, ""));
+        byte[] signature = authenticator.verify(begun, token, address);
+        complete(begun.login());
         return signature;
     }
 
@@ -191,6 +185,10 @@ public final class SaslExchange {
 
     /** RFC 7628. */
     private Login bearer(byte[] token) throws AuthenticationFailure {
+        // the parser recurses for each extension
+        if (IntStream.range(0, token.length).filter(i -> token[i] == 1).count() > MAX_EXTENSIONS) {
+            throw new AuthenticationFailure("the OAUTHBEARER token has more than " + MAX_EXTENSIONS + " extensions");
+        }
         OAuthBearerClientInitialResponse response;
         try {
             response = new OAuthBearerClientInitialResponse(token);

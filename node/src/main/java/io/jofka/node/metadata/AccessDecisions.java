@@ -31,7 +31,11 @@ final class AccessDecisions {
     private static final int MAX_NAME = 1_000;
 
     Decision<List<ItemResult<Integer>>> create(MetadataImage image, CreateAcls command) {
-        Optional<String> obstacle = MetadataLevel.obstacle(image, Feature.ACCESS_LEVEL);
+        int level = command.acls().stream()
+                        .anyMatch(acl -> acl.hasRange() && acl.problem().isEmpty())
+                ? Feature.ADDRESS_RANGES_LEVEL
+                : Feature.ACCESS_LEVEL;
+        Optional<String> obstacle = MetadataLevel.obstacle(image, level);
         if (obstacle.isPresent()) {
             return unsupported(command.acls().size(), obstacle.get());
         }
@@ -53,7 +57,7 @@ final class AccessDecisions {
                 results.add(new Accepted<>(1));
             }
         }
-        return decision(image, records, results);
+        return decision(image, level, records, results);
     }
 
     Decision<List<ItemResult<DeletedAcls>>> delete(MetadataImage image, DeleteAcls command) {
@@ -149,11 +153,15 @@ final class AccessDecisions {
         return Optional.empty();
     }
 
-    /** Raises the level of the metadata first if there are records that need it. */
     private static <A> Decision<A> decision(MetadataImage image, List<MetadataRecord> records, A answer) {
+        return decision(image, Feature.ACCESS_LEVEL, records, answer);
+    }
+
+    /** Raises the level of the metadata first if there are records that need it. */
+    private static <A> Decision<A> decision(MetadataImage image, int level, List<MetadataRecord> records, A answer) {
         List<MetadataRecord> all = new ArrayList<>(records);
         if (!all.isEmpty()) {
-            all.addAll(0, MetadataLevel.raised(image, Feature.ACCESS_LEVEL));
+            all.addAll(0, MetadataLevel.raised(image, level));
         }
         return new Decision<>(all, answer);
     }

@@ -40,7 +40,7 @@ public final class EffectiveConfigs {
         for (ConfigKey key : NodeConfigKeys.table().keys()) {
             List<Setting> settings = new ArrayList<>();
             addNodeSettings(settings, image, key.name(), id);
-            all.add(effective(key, settings));
+            all.add(effective(inCluster(image, key), settings));
         }
         return all;
     }
@@ -126,7 +126,23 @@ public final class EffectiveConfigs {
 
     /** The effective value of a key on this node. */
     public String nodeValue(ClusterImage image, ConfigKey key) {
-        return nodeValue(image, key.name()).orElse(key.defaultValue());
+        return nodeValue(image, key.name())
+                .orElseGet(() -> inCluster(image, key).defaultValue());
+    }
+
+    /** Whether a dynamic key is set for this node, in any way. */
+    boolean isSet(ClusterImage image, String name) {
+        return nodeValue(image, name).isPresent();
+    }
+
+    /** The key with the default that fits the number of brokers. Those that are down count. */
+    private static ConfigKey inCluster(ClusterImage image, ConfigKey key) {
+        boolean isTooHigh = key.name().equals(NodeConfigKeys.DEFAULT_REPLICATION_FACTOR)
+                && image.nodes().stream().filter(NodeImage::takesReplicas).count()
+                        < Integer.parseInt(key.defaultValue());
+        return isTooHigh
+                ? new ConfigKey(key.name(), key.type(), "1", key.check(), key.nodeKey(), key.effect(), key.doc())
+                : key;
     }
 
     /** The effective settings of a topic. Topics without their own settings should share one result. */

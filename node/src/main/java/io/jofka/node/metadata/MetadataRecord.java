@@ -93,8 +93,10 @@ public sealed interface MetadataRecord {
         static final int STREAMS_GROUPS_LEVEL = 4;
         /** Nodes that support this level understand the producer epochs of idempotency keys. */
         static final int KEY_EPOCHS_LEVEL = 5;
+        /** From this level on, ACLs may have address ranges. Earlier versions would ignore such a deny. */
+        static final int ADDRESS_RANGES_LEVEL = 6;
         /** The highest level that this version supports. */
-        static final int METADATA_LEVEL = KEY_EPOCHS_LEVEL;
+        static final int METADATA_LEVEL = ADDRESS_RANGES_LEVEL;
     }
 
     /** Sets a credential of a user; the first one creates the user. */

@@ -55,14 +55,15 @@ public final class NodeConfigKeys {
                 "",
                 Effect.HONOURED,
                 "Whether a metadata request for a missing topic creates it."));
-        rows.add(new ConfigKey(
-                DEFAULT_REPLICATION_FACTOR,
-                ValueType.INT,
-                "1",
-                new Whole(1, Short.MAX_VALUE),
-                "",
-                Effect.HONOURED,
-                "Replicas per partition of a new topic if the request does not specify them."));
+        rows.add(
+                new ConfigKey(
+                        DEFAULT_REPLICATION_FACTOR,
+                        ValueType.INT,
+                        "3",
+                        new Whole(1, Short.MAX_VALUE),
+                        "",
+                        Effect.HONOURED,
+                        "Replicas per partition of a new topic if the request does not specify them. Unless this is set, such a topic also gets min.insync.replicas=2, and a cluster with fewer than three brokers uses 1."));
         rows.add(new ConfigKey(
                 MOVE_RATE,
                 ValueType.LONG,

@@ -9,8 +9,7 @@ import java.util.UUID;
 /**
  * A registered node. {@code endpoints} are by listener name: rest, kafka, peer
  * (see also {@link #listeners}). {@code rack} is empty if not set. A
- * node that is {@code draining} keeps its replicas in sync, leads only what no other node can lead, and gets no new
- * replicas. A node that is {@code decommissioning} drains, and its replicas are moved to other nodes until it can be
+ * node that is {@code draining} keeps its replicas in sync, leads only what no other node can lead, and gets new replicas only if no other node can. A node that is {@code decommissioning} drains, and its replicas are moved to other nodes until it can be
  * removed.
  */
 public record NodeImage(
@@ -80,6 +79,11 @@ public record NodeImage(
     /** Whether the node can lead and get new replicas. */
     public boolean isUsable() {
         return broker && !fenced && !draining;
+    }
+
+    /** Whether new partitions may have a replica here, if there are too few usable nodes. */
+    public boolean takesReplicas() {
+        return broker && !decommissioning;
     }
 
     /** The advertised address of a listener. */

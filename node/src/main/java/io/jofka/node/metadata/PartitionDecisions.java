@@ -5,6 +5,7 @@ import io.jofka.node.metadata.ItemResult.Accepted;
 import io.jofka.node.metadata.MetadataCommand.Growth;
 import io.jofka.node.metadata.MetadataCommand.NewTopic;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,22 @@ final class PartitionDecisions {
             return bad.get();
         }
         return new Accepted<>(place(placement, 0, partitions, replicas));
+    }
+
+    /** A topic that gets three replicas by default needs two of them in sync, unless something else is set. */
+    NewTopic withDefaults(MetadataImage image, NewTopic topic) {
+        String minIsr = WeakestSettings.MIN_INSYNC_REPLICAS;
+        if (topic.replicationFactor() != -1
+                || !topic.assignment().isEmpty()
+                || topic.configs().containsKey(minIsr)
+                || defaults.isSet(image, minIsr)
+                || defaults.isSet(image, NodeConfigKeys.DEFAULT_REPLICATION_FACTOR)
+                || defaultOf(image, NodeConfigKeys.DEFAULT_REPLICATION_FACTOR) == 1) {
+            return topic;
+        }
+        Map<String, String> configs = new HashMap<>(topic.configs());
+        configs.put(minIsr, "2");
+        return new NewTopic(topic.name(), topic.id(), topic.partitions(), -1, Map.of(), configs);
     }
 
     /** Returns the replicas of the added partitions, in order. */
@@ -178,10 +195,12 @@ final class PartitionDecisions {
                     "A partition must have 1 to " + limits.maxReplicationFactor() + " replicas, not " + replicas,
                     "/replicationFactor"));
         }
-        if (replicas > placement.usableNodes()) {
+        if (replicas > placement.brokers() || !placement.hasLeader()) {
             return Optional.of(ItemResult.refused(
                     Fault.INVALID_REPLICATION_FACTOR,
-                    replicas + " replicas require as many nodes; " + placement.usableNodes() + " are online",
+                    placement.hasLeader()
+                            ? replicas + " replicas require as many brokers; the cluster has " + placement.brokers()
+                            : "No broker is online",
                     "/replicationFactor"));
         }
         return Optional.empty();

@@ -11,7 +11,8 @@ import java.util.Set;
 /**
  * Places the replicas of new partitions by load and rack. The first replica, which leads, goes to the node with the
  * fewest leaders. Each further one goes to a rack that has none of this partition yet, and there to the node with the
- * fewest replicas. Ties are broken round-robin, starting with the partition's number, so that the same two nodes do not
+ * fewest replicas. Nodes that are down or drained come last.
+ * Ties are broken round-robin, starting with the partition's number, so that the same two nodes do not
  * always share partitions. The same image and request give the same result. Confined to one decision.
  */
 final class ReplicaPlacement {
@@ -20,15 +21,20 @@ final class ReplicaPlacement {
 
     /** Counts the partitions in the image; call {@link #add} for new ones that are not in it yet. */
     ReplicaPlacement(MetadataImage image) {
-        nodes = image.nodes().stream().filter(NodeImage::isUsable).toList();
+        nodes = image.nodes().stream().filter(NodeImage::takesReplicas).toList();
         nodes.forEach(node -> loads.put(node.id(), image.load(node.id())));
     }
 
-    int usableNodes() {
+    /** Brokers that can get replicas, also while they are down or drained. */
+    int brokers() {
         return nodes.size();
     }
 
-    /** Node ids in order of preference. {@code replicas} is at most {@link #usableNodes}. */
+    boolean hasLeader() {
+        return nodes.stream().anyMatch(NodeImage::isUsable);
+    }
+
+    /** Node ids in order of preference. {@code replicas} is at most {@link #brokers}. */
     List<Integer> place(int partition, int replicas) {
         List<Integer> chosen = new ArrayList<>(replicas);
         Set<String> racks = new HashSet<>();
@@ -36,7 +42,8 @@ final class ReplicaPlacement {
             boolean first = chosen.isEmpty();
             NodeImage next = nodes.stream()
                     .filter(node -> !chosen.contains(node.id()))
-                    .min(Comparator.<NodeImage>comparingInt(node -> usedRack(racks, node))
+                    .min(Comparator.<NodeImage, Boolean>comparing(node -> !node.isUsable())
+                            .thenComparingInt(node -> usedRack(racks, node))
                             .thenComparingInt(node -> first ? load(node).leaders() : 0)
                             .thenComparingInt(node -> load(node).replicas())
                             .thenComparingInt(node -> Math.floorMod(nodes.indexOf(node) - partition, nodes.size())))

@@ -44,7 +44,7 @@ final class TopicDecisions {
                         "Topic '" + QuotedText.of(topic.name()) + "' is listed twice",
                         "/name"));
             } else {
-                verdicts.add(create(batch, topic));
+                verdicts.add(create(batch, partitions.withDefaults(image, topic)));
             }
         }
         return new Decision<>(batch.records, verdicts);

@@ -11,6 +11,8 @@ import io.jofka.node.metadata.MetadataRecord.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Decides changes of users and their credentials. */
 final class UserDecisions {
@@ -30,11 +32,12 @@ final class UserDecisions {
                 results.add(refusal.get());
                 continue;
             }
+            Set<ScramMechanism> removed = removed(users, change);
             for (ScramCredential credential : change.credentials()) {
                 users = users.with(change.user(), credential);
                 records.add(new MetadataRecord.UserCredential(change.user(), credential));
             }
-            for (ScramMechanism mechanism : change.removed()) {
+            for (ScramMechanism mechanism : removed) {
                 users = users.without(change.user(), mechanism);
                 records.add(new MetadataRecord.RemoveUserCredential(change.user(), mechanism));
             }
@@ -47,6 +50,15 @@ final class UserDecisions {
             records.addAll(0, MetadataLevel.raised(image, Feature.USERS_LEVEL));
         }
         return new Decision<>(records, results);
+    }
+
+    /** A new password for one mechanism also ends the old one for the other, if both came from one password. */
+    private static Set<ScramMechanism> removed(UserTable users, UserChange change) {
+        Set<ScramMechanism> removed =
+                new TreeSet<>(change.credentials().isEmpty() ? Set.of() : users.ofOnePassword(change.user()));
+        change.credentials().forEach(credential -> removed.remove(credential.mechanism()));
+        removed.addAll(change.removed());
+        return removed;
     }
 
     private static Optional<ItemResult<String>> refusal(UserTable users, UserChange change) {

@@ -11,6 +11,7 @@ import io.jofka.node.security.AccessControl;
 import io.jofka.node.security.AccessPolicy.Enforcement;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Requires the rights of the operation that a request calls, as the OpenAPI document states them, and binds {@link
@@ -30,23 +31,21 @@ public final class AccessFilter implements Filter {
     @Override
     public void filter(FilterChain chain, RoutingRequest request, RoutingResponse response) {
         Caller caller = Caller.of(
-                request.context().get(Login.class).orElse(Login.ANONYMOUS),
-                request.remotePeer().host());
+                request.context().get(Login.class).orElse(Login.ANONYMOUS), TrustedProxies.clientAddress(request));
         boolean authorizes = control.authorizer().isActive();
+        String path = request.prologue().uriPath().rawPath();
+        String method = request.prologue().method().text();
+        // streams ask again later, when ACLs may have been turned on
+        Predicate<CallerAccess> right = asked -> contract.find(method, path)
+                .map(known -> known.right().isPermitted(asked, known.names(path)))
+                .orElse(false);
         if (!authorizes && !control.quotas().isActive()) {
-            CallerAccess.of(control, caller, "", _ -> true).serve(chain::proceed);
+            CallerAccess.of(control, caller, "", right).serve(chain::proceed);
             return;
         }
-        String path = request.prologue().uriPath().rawPath();
-        Optional<OpenApiContract.Operation> operation =
-                contract.find(request.prologue().method().text(), path);
+        Optional<OpenApiContract.Operation> operation = contract.find(method, path);
         CallerAccess access = CallerAccess.of(
-                control,
-                caller,
-                operation.map(OpenApiContract.Operation::id).orElse(""),
-                asked -> operation
-                        .map(known -> known.right().isPermitted(asked, known.names(path)))
-                        .orElse(true));
+                control, caller, operation.map(OpenApiContract.Operation::id).orElse(""), right);
         try {
             operation.filter(_ -> authorizes).ifPresent(known -> require(access, known, known.names(path)));
             if (operation.isEmpty() && access.enforcement() == Enforcement.ENFORCE) {

@@ -85,7 +85,7 @@ public final class AuthenticationFilter implements Filter {
 
     /** Returns why the caller is rejected who has sent no credentials, if so. */
     private Optional<Problem> identify(RoutingRequest request, boolean required) {
-        String address = request.remotePeer().host();
+        String address = TrustedProxies.clientAddress(request);
         try {
             Optional<X509Certificate> certificate = certificate(request);
             Optional<Login> login =
@@ -95,24 +95,17 @@ public final class AuthenticationFilter implements Filter {
                     ? Optional.empty()
                     : Optional.of(Problem.of(Fault.UNAUTHENTICATED, "Log in with a user name and a password."));
         } catch (AuthenticationFailure failure) {
-            return Optional.of(explained(failure));
+            return Optional.of(LoginProblems.explained(failure));
         }
-    }
-
-    /** Unlike passwords, tokens and certificates cannot be guessed: the reason is no secret. */
-    private static Problem explained(AuthenticationFailure failure) {
-        return Problem.of(Fault.UNAUTHENTICATED, "Login failed: " + failure.getMessage() + ".");
     }
 
     /** Returns why the caller is rejected, if so. */
     private Optional<Problem> accept(RoutingRequest request, String token) {
         try {
-            request.context()
-                    .register(authenticator.token(
-                            token, "Bearer", request.remotePeer().host()));
+            request.context().register(authenticator.token(token, "Bearer", TrustedProxies.clientAddress(request)));
             return Optional.empty();
         } catch (AuthenticationFailure failure) {
-            return Optional.of(explained(failure));
+            return Optional.of(LoginProblems.explained(failure));
         }
     }
 
@@ -123,7 +116,7 @@ public final class AuthenticationFilter implements Filter {
                     request,
                     authorization.substring(authorization.indexOf(' ') + 1).strip());
         }
-        String address = request.remotePeer().host();
+        String address = TrustedProxies.clientAddress(request);
         try {
             BasicCredentials given = BasicCredentials.parse(authorization);
             request.context().register(authenticator.password(given.user(), given.password(), "Basic", address));
@@ -153,7 +146,7 @@ public final class AuthenticationFilter implements Filter {
             LOGGER.log(
                     System.Logger.Level.DEBUG,
                     "a session from {0} was rejected: {1}",
-                    request.remotePeer().host(),
+                    TrustedProxies.clientAddress(request),
                     failure.getMessage());
             return Optional.of(Problem.of(Fault.UNAUTHENTICATED, "The session has ended. Log in again."));
         }

@@ -4,7 +4,6 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.access.AccessRules;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.Caller;
-import io.jofka.node.access.Login;
 import io.jofka.node.access.QuotaKey;
 import io.jofka.node.access.Resource;
 import io.jofka.node.access.ResourceType;
@@ -20,7 +19,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What the caller of a request may do. Handlers ask the {@link #current} one about resources that the address does not
@@ -32,18 +30,17 @@ public final class CallerAccess {
     private static final int MAX_RETRY_S = 3_600;
     private static final String NO_CLIENT_ID = "";
 
-    private final @Nullable Authenticator authenticator;
-    private final @Nullable Authorizer authorizer;
-    private final @Nullable ClientQuotas quotas;
+    private final Authenticator authenticator;
+    private final Authorizer authorizer;
+    private final ClientQuotas quotas;
     private final Caller caller;
     private final String operation;
     private final Predicate<CallerAccess> right;
 
-    private CallerAccess(
-            @Nullable AccessControl access, Caller caller, String operation, Predicate<CallerAccess> right) {
-        this.authenticator = access == null ? null : access.authenticator();
-        this.authorizer = access == null ? null : access.authorizer();
-        this.quotas = access == null ? null : access.quotas();
+    private CallerAccess(AccessControl access, Caller caller, String operation, Predicate<CallerAccess> right) {
+        this.authenticator = access.authenticator();
+        this.authorizer = access.authorizer();
+        this.quotas = access.quotas();
         this.caller = caller;
         this.operation = operation;
         this.right = right;
@@ -54,18 +51,27 @@ public final class CallerAccess {
         return new CallerAccess(access, caller, operation, right);
     }
 
-    /** Of the request that the calling thread serves; unlimited if there is none. */
+    /** Of the request that the calling thread serves. Other threads have no rights: they get an exception. */
     public static CallerAccess current() {
-        return CURRENT.isBound()
-                ? CURRENT.get()
-                : new CallerAccess(null, Caller.of(Login.ANONYMOUS, ""), "", _ -> true);
+        return CURRENT.orElseThrow(() -> new IllegalStateException("this thread serves no caller"));
     }
 
     /** Whether the login and the right to the operation are still valid; streams end with them. */
     public boolean isValid() {
-        return authenticator == null
-                || (authenticator.isValid(caller.login())
-                        && (enforcement() != Enforcement.ENFORCE || right.test(this)));
+        return authenticator.isValid(caller.login()) && (enforcement() != Enforcement.ENFORCE || right.test(this));
+    }
+
+    /** After a wait: throws a problem if the login or the right to the operation has ended meanwhile. */
+    public void requireValid() {
+        if (!isValid()) {
+            throw new ProblemException(
+                    Fault.FORBIDDEN, "The login or the right of the caller ended during the request.");
+        }
+    }
+
+    /** An {@code Authorization} header with which this node can call itself as the caller; empty without a login. */
+    public String delegation() {
+        return caller.isAnonymous() ? "" : "Bearer " + authenticator.delegate(caller.login());
     }
 
     /** Serves a request with this access. */
@@ -82,28 +88,26 @@ public final class CallerAccess {
     }
 
     public boolean isSuperUser() {
-        return authorizer != null && authorizer.isSuperUser(caller);
+        return authorizer.isSuperUser(caller);
     }
 
     /** Whether the caller may change or delete a user, if it may change users at all. */
     public boolean mayChangeUser(String user) {
-        return authorizer == null || authorizer.mayChangeUser(caller, user);
+        return authorizer.mayChangeUser(caller, user);
     }
 
     public AccessPolicy policy() {
-        return authorizer == null ? AccessPolicy.OPEN : authorizer.policy();
+        return authorizer.policy();
     }
 
     /** What happens with denied requests at the moment. */
     public Enforcement enforcement() {
-        return authorizer == null ? Enforcement.NONE : authorizer.enforcement();
+        return authorizer.enforcement();
     }
 
     /** Whether the caller may use a resource. A denial is reported. */
     public boolean permits(AclOperation right, ResourceType type, String name) {
-        return authorizer == null
-                || !authorizer.isActive()
-                || authorizer.permits(caller, operation, right, new Resource(type, name));
+        return !authorizer.isActive() || authorizer.permits(caller, operation, right, new Resource(type, name));
     }
 
     /** Throws a problem if the caller may not use a resource. */
@@ -122,7 +126,7 @@ public final class CallerAccess {
 
     /** Whether the caller may do this with at least one resource of a type. A denial is reported. */
     boolean permitsAny(AclOperation right, ResourceType type) {
-        if (authorizer == null || !authorizer.isActive()) {
+        if (!authorizer.isActive()) {
             return true;
         }
         AccessRules rules = authorizer.rules();
@@ -139,7 +143,7 @@ public final class CallerAccess {
 
     /** A pattern for topic names that matches only what the caller may describe. */
     public String scoped(String pattern) {
-        return authorizer == null ? pattern : authorizer.scoped(caller, pattern);
+        return authorizer.scoped(caller, pattern);
     }
 
     /** Whether a list may show a resource. */
@@ -160,11 +164,10 @@ public final class CallerAccess {
 
     /** Decides without a report; for alternatives and descriptions. */
     boolean mayDo(AclOperation right, Resource resource) {
-        return authorizer == null
-                || authorizer
-                        .rules()
-                        .decide(caller.principals(), caller.address(), right, resource)
-                        .allowed();
+        return authorizer
+                .rules()
+                .decide(caller.principals(), caller.address(), right, resource)
+                .allowed();
     }
 
     /** Throws a problem if the caller has to wait for more than a second to keep to a quota. */
@@ -187,22 +190,23 @@ public final class CallerAccess {
         }
     }
 
-    private long delayNanos(QuotaKey key) {
-        return quotas == null || !quotas.isActive()
+    /** How long the caller has to wait to keep to a quota. */
+    public long delayNanos(QuotaKey key) {
+        return !quotas.isActive()
                 ? 0
                 : quotas.delayNanos(key, caller.login().principal().name(), NO_CLIENT_ID);
     }
 
     /** How much of a quota one response may use; infinite without a quota. */
     public double burst(QuotaKey key) {
-        return quotas == null || !quotas.isActive()
+        return !quotas.isActive()
                 ? Double.POSITIVE_INFINITY
                 : quotas.burst(key, caller.login().principal().name(), NO_CLIENT_ID);
     }
 
     /** Counts what the request has used of a quota. */
     public void use(QuotaKey key, double amount) {
-        if (quotas != null && quotas.isActive()) {
+        if (quotas.isActive()) {
             long _ = quotas.use(key, caller.login().principal().name(), NO_CLIENT_ID, amount);
         }
     }

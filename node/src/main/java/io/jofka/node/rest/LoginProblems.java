@@ -12,12 +12,22 @@ public final class LoginProblems {
 
     /** Logs the failure, too. */
     public static Problem of(AuthenticationFailure failure, String address) {
-        if (failure.throttled()) {
+        if (failure.kind() == AuthenticationFailure.Kind.UNAVAILABLE) {
+            return explained(failure);
+        }
+        if (failure.kind() == AuthenticationFailure.Kind.THROTTLED) {
             return Problem.of(Fault.TOO_MANY_REQUESTS, "Too many failed logins; try again in a minute.")
                     .retryAfter(RETRY_SECONDS);
         }
         // an address has few attempts per minute, so it cannot fill the log
         LOGGER.log(System.Logger.Level.WARNING, "a REST login from {0} failed: {1}", address, failure.getMessage());
         return Problem.of(Fault.UNAUTHENTICATED, "The user does not exist or has another password.");
+    }
+
+    /** Unlike passwords, tokens and certificates cannot be guessed: the reason is no secret. */
+    static Problem explained(AuthenticationFailure failure) {
+        return Problem.of(
+                failure.kind() == AuthenticationFailure.Kind.REJECTED ? Fault.UNAUTHENTICATED : Fault.OVERLOADED,
+                "Login failed: " + failure.getMessage() + ".");
     }
 }

@@ -1,5 +1,7 @@
 package io.jofka.node.rest;
 
+import io.jofka.node.access.AddressRange;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -8,9 +10,11 @@ import java.util.Set;
  * @param allowedHosts host names accepted in the {@code Host} header, lower case, without port; empty allows all. On a
  *     loopback bind: {@link #loopbackHosts} and the advertised name
  * @param allowedOrigins origins of other sites whose pages may make changes, as browsers send them; empty by default
+ * @param trustedProxies whose {@code X-Forwarded-For} names the client
  * @param metadataWaitMs maximum time a request with {@code Jofka-Min-Metadata-Index} may wait, 0 to 60,000
  */
-public record RestConfig(Set<String> allowedHosts, Set<String> allowedOrigins, int metadataWaitMs) {
+public record RestConfig(
+        Set<String> allowedHosts, Set<String> allowedOrigins, List<AddressRange> trustedProxies, int metadataWaitMs) {
     public RestConfig {
         allowedHosts = Set.copyOf(allowedHosts);
         allowedOrigins = Set.copyOf(allowedOrigins);
@@ -18,7 +22,7 @@ public record RestConfig(Set<String> allowedHosts, Set<String> allowedOrigins, i
 
     /** Defaults for a loopback listener. */
     public static RestConfig defaults() {
-        return new RestConfig(loopbackHosts(), Set.of(), 5_000);
+        return new RestConfig(loopbackHosts(), Set.of(), List.of(), 5_000);
     }
 
     /** The names by which this machine reaches itself. */

@@ -1,5 +1,6 @@
 package io.jofka.node.security;
 
+import io.jofka.api.VisibleText;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.Caller;
 import io.jofka.node.access.Resource;
@@ -14,6 +15,12 @@ import io.jofka.node.access.Verdict;
  */
 public record AccessDenial(
         Caller caller, String request, AclOperation operation, Resource resource, Verdict verdict, boolean rejected) {
+    private static final int MAX_NAME = 1_000;
+
+    public AccessDenial {
+        resource = new Resource(resource.type(), VisibleText.shortened(resource.name(), MAX_NAME));
+    }
+
     /** For example: {@code User:ann at 10.0.0.1 may not READ TOPIC orders (Fetch): no ACL allows it}. */
     @Override
     public String toString() {

@@ -1,5 +1,7 @@
 package io.jofka.node.security;
 
+import io.jofka.node.access.AccessRules;
+import io.jofka.node.access.AclIndex;
 import java.util.Set;
 
 /**
@@ -9,11 +11,16 @@ import java.util.Set;
  * @param enforcement the least that happens with requests that the ACLs deny
  * @param superUsers principals that may do everything, such as {@code User:admin}
  * @param allowIfNoAcl whether everyone may use a resource that no ACL names
+ * @param allowAnonymous whether "everyone" includes callers without a login
  */
 public record AccessPolicy(
-        boolean loginRequired, Enforcement enforcement, Set<String> superUsers, boolean allowIfNoAcl) {
+        boolean loginRequired,
+        Enforcement enforcement,
+        Set<String> superUsers,
+        boolean allowIfNoAcl,
+        boolean allowAnonymous) {
     /** Everyone may do everything. */
-    public static final AccessPolicy OPEN = new AccessPolicy(false, Enforcement.NONE, Set.of(), false);
+    public static final AccessPolicy OPEN = new AccessPolicy(false, Enforcement.NONE, Set.of(), false, false);
 
     /** What happens with requests that the ACLs deny. Sorted from lax to strict. */
     public enum Enforcement {
@@ -31,6 +38,10 @@ public record AccessPolicy(
      */
     public boolean acceptsAllClients() {
         return enforcement == Enforcement.OBSERVE && !loginRequired;
+    }
+
+    public AccessRules rules(AclIndex acls) {
+        return new AccessRules(acls, superUsers, allowIfNoAcl, allowAnonymous);
     }
 
     public AccessPolicy {

@@ -2,6 +2,7 @@ package io.jofka.node.security;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.jofka.api.VisibleText;
 import io.jofka.node.access.Caller;
 import io.jofka.node.access.Verdict;
 import io.jofka.node.common.Clock;
@@ -27,6 +28,7 @@ public final class AuditLog {
     /** Logger that gets the lines. */
     public static final String LOGGER = "jofka.audit";
 
+    private static final int MAX_TEXT = 2_000;
     private static final int LINES_PER_SECOND = 1_000;
     private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -117,6 +119,20 @@ public final class AuditLog {
     }
 
     private void writeSome(Map<String, Object> line) {
+        flush();
+        synchronized (this) {
+            if (written >= LINES_PER_SECOND) {
+                skipped++;
+                leftOut.increment();
+                return;
+            }
+            written++;
+        }
+        lines.accept(text(line));
+    }
+
+    /** Says how many lines were left out in the last second. Call regularly. */
+    public void flush() {
         int before = 0;
         synchronized (this) {
             long now = clock.nanos();
@@ -126,19 +142,12 @@ public final class AuditLog {
                 before = skipped;
                 skipped = 0;
             }
-            if (written >= LINES_PER_SECOND) {
-                skipped++;
-                leftOut.increment();
-                return;
-            }
-            written++;
         }
         if (before > 0) {
             Map<String, Object> gap = line("left.out");
             gap.put("count", before);
             lines.accept(text(gap));
         }
-        lines.accept(text(line));
     }
 
     private String text(Map<String, Object> line) {
@@ -150,7 +159,7 @@ public final class AuditLog {
                 if (member.getValue() instanceof Integer number) {
                     out.writeNumber(number);
                 } else {
-                    out.writeString(member.getValue().toString());
+                    out.writeString(VisibleText.shortened(member.getValue().toString(), MAX_TEXT));
                 }
             }
             out.writeEndObject();

@@ -12,9 +12,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.Base64;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,24 +32,25 @@ public final class Authenticator {
     private static final int NONCE_BYTES = 24;
     private static final int KEY_BYTES = 32;
     private static final int MAX_KNOWN = 10_000;
-    private static final long KNOWN_NANOS = TimeUnit.MINUTES.toNanos(10);
+    private static final int MAX_DELEGATIONS = 100;
+    private static final String DELEGATION = "jofka-delegated-";
     private static final long COMPUTE_WAIT_S = 10;
 
     private final Supplier<UserTable> users;
     private final Attestations others;
     private final Clock clock;
     private final RandomSource random;
-    private final FailureLimit failures;
+    private final LoginLimit limit;
     private final RecentReports<LoginAttempt> reported;
     private volatile Consumer<LoginAttempt> attempts = _ -> {};
     private final SecretKeySpec key;
     private final Semaphore computing =
             new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), true);
 
-    /** Good passwords by fingerprint, oldest first. Guarded by itself. */
-    private final Map<String, Known> known = new LinkedHashMap<>();
+    /** Good passwords by fingerprint. */
+    private final RecentValues<String, ScramCredential> known;
 
-    private record Known(ScramCredential credential, long sinceNanos) {}
+    private final RecentValues<String, Login> delegated;
 
     /** Accepts passwords only. */
     public Authenticator(Supplier<UserTable> users, Clock clock, RandomSource random) {
@@ -63,18 +63,19 @@ public final class Authenticator {
         this.others = others;
         this.clock = clock;
         this.random = random;
-        this.failures = new FailureLimit(clock);
+        this.limit = new LoginLimit(clock);
+        this.known = new RecentValues<>(clock, Duration.ofMinutes(10), MAX_KNOWN);
+        this.delegated = new RecentValues<>(clock, Duration.ofHours(2), MAX_DELEGATIONS);
         this.reported = new RecentReports<>(clock);
         this.key = new SecretKeySpec(bytes(KEY_BYTES), "HmacSHA256");
     }
 
-    /** Reports logins. Those with a password that was correct within the last minutes do not count. */
+    /** Reports logins. Those that repeat one of the last minutes are left out, except with SCRAM. */
     public void reportTo(Consumer<LoginAttempt> listener) {
         attempts = listener;
     }
 
-    /** Reports a login with another method than {@link #password}. */
-    public void report(LoginAttempt attempt) {
+    private void report(LoginAttempt attempt) {
         attempts.accept(attempt);
     }
 
@@ -88,33 +89,66 @@ public final class Authenticator {
         return new ScramServer(mechanism, users.get(), Base64.getEncoder().encodeToString(bytes(NONCE_BYTES)));
     }
 
-    /**
-     * Logs in with a password.
+    /** Takes the first message of a SCRAM login and returns the challenge. */
+    public byte[] challenge(ScramServer login, byte[] message, String address) throws AuthenticationFailure {
+        try {
+            return login.first(message);
+        } catch (AuthenticationFailure failure) {
+            report(new LoginAttempt("", login.mechanism().text(), address, String.valueOf(failure.getMessage())));
+            throw failure;
+        }
+    }
+
+    /** Takes the last message of a SCRAM login and returns the server's signature. */
+    public byte[] verify(ScramServer login, byte[] message, String address) throws AuthenticationFailure {
+        limit.admit(login.user(), address);
+        byte[] signature;
+        try {
+            signature = login.last(message);
+        } catch (AuthenticationFailure failure) {
+            report(new LoginAttempt(
+                    login.user(), login.mechanism().text(), address, String.valueOf(failure.getMessage())));
+            limit.checked(login.user(), address, false);
+            throw failure;
+        }
+        limit.checked(login.user(), address, true);
+        report(new LoginAttempt(login.user(), login.mechanism().text(), address, ""));
+        return signature;
+    }
+
+    /** Logs in with a password.
      *
      * @param mechanism of the face, for example Basic
      * @param address of the client, without a port; after some failures it has to wait
      */
     public Login password(String user, String password, String mechanism, String address) throws AuthenticationFailure {
+        limit.admit(user, address);
         UserTable current = users.get();
         String fingerprint = fingerprint(user, password);
-        Optional<ScramCredential> credential = remembered(current, user, fingerprint);
+        Optional<ScramCredential> remembered = known.get(fingerprint)
+                .filter(good -> current.credential(user, good.mechanism()).equals(Optional.of(good)));
+        Optional<ScramCredential> credential = remembered.isPresent() ? remembered : compute(current, user, password);
         if (credential.isEmpty()) {
-            if (failures.isReached(address)) {
-                throw new AuthenticationFailure("too many failed logins from " + address, true);
-            }
-            credential = compute(current, user, password);
-            credential.ifPresent(fits -> {
-                remember(fingerprint, fits);
-                attempts.accept(new LoginAttempt(user, mechanism, address, ""));
-            });
+            report(new LoginAttempt(user, mechanism, address, "unknown user or wrong password"));
+            limit.checked(user, address, false);
+            throw new AuthenticationFailure("user '" + user + "' is unknown or has another password");
         }
-        if (credential.isEmpty()) {
-            failures.failed(address);
-            attempts.accept(new LoginAttempt(user, mechanism, address, "unknown user or wrong password"));
-            throw new AuthenticationFailure(
-                    "user '" + user.replaceAll("\\p{Cntrl}", "?") + "' is unknown or has another password");
+        limit.checked(user, address, true);
+        LoginAttempt attempt = new LoginAttempt(user, mechanism, address, "");
+        if (reported.add(attempt) || remembered.isEmpty()) {
+            report(attempt);
+        }
+        if (remembered.isEmpty()) {
+            known.put(fingerprint, credential.get());
         }
         return Login.of(user, mechanism, credential.get());
+    }
+
+    /** A bearer token with which a part of this node calls it on behalf of a user. It ends with the login, or after two hours. */
+    public String delegate(Login login) {
+        String token = DELEGATION + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes(KEY_BYTES));
+        delegated.put(token, login);
+        return token;
     }
 
     /** Whether a login has not ended, and its user still exists and has the same password. */
@@ -155,6 +189,12 @@ public final class Authenticator {
     }
 
     private Login check(String token, String mechanism) throws AuthenticationFailure {
+        if (token.startsWith(DELEGATION)) {
+            return delegated
+                    .get(token)
+                    .filter(this::isValid)
+                    .orElseThrow(() -> new AuthenticationFailure("the token has expired"));
+        }
         if (others.tokens().isEmpty()) {
             throw new AuthenticationFailure("the node accepts no tokens: jofka.oauth.issuer is not set");
         }
@@ -179,29 +219,6 @@ public final class Authenticator {
         return Optional.of(login);
     }
 
-    private Optional<ScramCredential> remembered(UserTable current, String user, String fingerprint) {
-        synchronized (known) {
-            Known found = known.get(fingerprint);
-            return Optional.ofNullable(found)
-                    .filter(good -> clock.nanos() - good.sinceNanos() < KNOWN_NANOS)
-                    .map(Known::credential)
-                    .filter(credential ->
-                            current.credential(user, credential.mechanism()).equals(Optional.of(credential)));
-        }
-    }
-
-    private void remember(String fingerprint, ScramCredential credential) {
-        synchronized (known) {
-            known.remove(fingerprint);
-            known.put(fingerprint, new Known(credential, clock.nanos()));
-            if (known.size() > MAX_KNOWN) {
-                Iterator<String> oldest = known.keySet().iterator();
-                oldest.next();
-                oldest.remove();
-            }
-        }
-    }
-
     /** Takes as long for a user that does not exist. */
     private Optional<ScramCredential> compute(UserTable current, String user, String password)
             throws AuthenticationFailure {
@@ -209,18 +226,21 @@ public final class Authenticator {
         try {
             free = computing.tryAcquire(COMPUTE_WAIT_S, TimeUnit.SECONDS);
             if (!free) {
-                throw new AuthenticationFailure("too many logins at the same time", true);
+                throw new AuthenticationFailure(
+                        "too many logins at the same time", AuthenticationFailure.Kind.UNAVAILABLE);
             }
             Map<ScramMechanism, ScramCredential> credentials = current.credentials(user);
             if (credentials.isEmpty()) {
-                boolean _ = current.decoy(user, ScramMechanism.SHA_256).matches(password);
+                current.decoys(user).forEach(decoy -> {
+                    boolean _ = decoy.matches(password);
+                });
             }
             return credentials.values().stream()
                     .filter(credential -> credential.matches(password))
                     .findFirst();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new AuthenticationFailure("the node is shutting down", true);
+            throw new AuthenticationFailure("the node is shutting down", AuthenticationFailure.Kind.UNAVAILABLE);
         } finally {
             if (free) {
                 computing.release();

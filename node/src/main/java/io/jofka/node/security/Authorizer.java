@@ -29,7 +29,7 @@ public final class Authorizer {
         this.policy = policy;
         this.images = images;
         this.denials = denials;
-        this.rules = new AccessRules(AclIndex.empty(), policy.superUsers(), policy.allowIfNoAcl());
+        this.rules = policy.rules(AclIndex.empty());
     }
 
     public AccessPolicy policy() {
@@ -64,7 +64,7 @@ public final class Authorizer {
         AclIndex acls = images.get().access().acls();
         AccessRules last = rules;
         if (last.acls() != acls) {
-            last = new AccessRules(acls, policy.superUsers(), policy.allowIfNoAcl());
+            last = policy.rules(acls);
             rules = last;
         }
         return last;
@@ -97,14 +97,17 @@ public final class Authorizer {
     public String scoped(Caller caller, String pattern) {
         return pattern.isEmpty() || isSuperUser(caller) || enforcement() != Enforcement.ENFORCE
                 ? pattern
-                : new TopicScope(caller.principals(), caller.address(), policy.allowIfNoAcl()).with(pattern);
+                : new TopicScope(
+                                caller.principals(),
+                                caller.address(),
+                                policy.allowIfNoAcl(),
+                                policy.allowAnonymous() || !caller.isAnonymous())
+                        .with(pattern);
     }
 
     /** Whoever sets the password of a super user could log in as one: only super users may. */
     public boolean mayChangeUser(Caller caller, String user) {
-        return enforcement() != Enforcement.ENFORCE
-                || !policy.superUsers().contains("User:" + user)
-                || isSuperUser(caller);
+        return !isActive() || !policy.superUsers().contains("User:" + user) || isSuperUser(caller);
     }
 
     public boolean isSuperUser(Caller caller) {

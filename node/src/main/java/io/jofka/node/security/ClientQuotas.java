@@ -6,9 +6,11 @@ import io.jofka.node.access.TokenBucket;
 import io.jofka.node.common.Clock;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
@@ -31,7 +33,21 @@ public final class ClientQuotas {
     private long cleanedNanos;
 
     /** Clients that share a rate. */
-    private record Group(QuotaKey key, String user, String clientId) {}
+    private record Group(QuotaKey key, String user, String clientId) {
+        private static final int MAX_NAME = 64;
+
+        Group {
+            user = bounded(user);
+            clientId = bounded(clientId);
+        }
+
+        private static String bounded(String name) {
+            return name.length() <= MAX_NAME
+                    ? name
+                    : UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))
+                            .toString();
+        }
+    }
 
     private record Bucket(TokenBucket tokens, double rate) {}
 

@@ -65,6 +65,8 @@ public final class DenialLog implements Consumer<AccessDenial> {
         int count = count(withoutLogin(denial));
         if (count > 0) {
             audit.accept(denial, count);
+        }
+        if (count > 0 && hasLine(clock.nanos())) {
             LOGGER.log(
                     System.Logger.Level.WARNING,
                     count == 1 ? denial.toString() : denial + ", " + count + " times since the last message");
@@ -76,7 +78,7 @@ public final class DenialLog implements Consumer<AccessDenial> {
         long now = clock.nanos();
         Folded last = folded.remove(denial);
         int unreported = last == null ? 1 : last.unreported() + 1;
-        boolean due = (last == null || now - last.loggedNanos() >= PERIOD_NANOS) && hasLine(now);
+        boolean due = last == null || now - last.loggedNanos() >= PERIOD_NANOS;
         folded.put(
                 denial,
                 new Folded(
@@ -92,8 +94,8 @@ public final class DenialLog implements Consumer<AccessDenial> {
         return due ? unreported : 0;
     }
 
-    /** A client that asks for many names must not fill the disk. */
-    private boolean hasLine(long now) {
+    /** A client that asks for many names must not fill the disk. The audit log has a limit of its own. */
+    private synchronized boolean hasLine(long now) {
         if (now - secondSinceNanos >= SECOND_NANOS) {
             secondSinceNanos = now;
             lines = 0;

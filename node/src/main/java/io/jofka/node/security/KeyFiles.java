@@ -2,7 +2,6 @@ package io.jofka.node.security;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
@@ -15,9 +14,12 @@ import java.security.interfaces.RSAKey;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 
 /**
  * Reads and checks the files of a node's keys: {@code tls.crt}, {@code tls.key} and {@code ca.crt} as in a Kubernetes TLS
@@ -42,10 +44,26 @@ public final class KeyFiles {
     /** @param files contents by name, without those that do not exist */
     public static NodeKeys read(Map<String, byte[]> files, Instant now) throws BadKeys {
         try {
-            return checked(files, now);
+            Map<String, byte[]> filled = new HashMap<>(files);
+            // secrets of Kubernetes often have an empty ca.crt
+            filled.entrySet()
+                    .removeIf(file -> file.getKey().equals(AUTHORITIES)
+                            && Pem.text(file.getValue()).isBlank());
+            return checked(filled, now);
         } catch (RuntimeException damaged) {
             // not every parser of keys and certificates foresees all damage
             throw new BadKeys("the keys or certificates are damaged: " + damaged.getMessage());
+        }
+    }
+
+    /** A context for clients that trusts only the authorities in a file. */
+    public static SSLContext trusting(String file, byte[] content) throws BadKeys {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, new TrustManager[] {ReloadableKeys.trustManager(Pem.certificates(file, content))}, null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this Java runtime has no TLS", e);
         }
     }
 
@@ -82,8 +100,7 @@ public final class KeyFiles {
 
     private NodeKeys store() throws BadKeys {
         byte[] content = file(STORE);
-        char[] password =
-                new String(file(PASSWORD), StandardCharsets.UTF_8).strip().toCharArray();
+        char[] password = Pem.text(file(PASSWORD)).strip().toCharArray();
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(new ByteArrayInputStream(content), password);
@@ -99,7 +116,8 @@ public final class KeyFiles {
                         throw new BadKeys(STORE + " has a private key without its certificate");
                     }
                     found = Optional.of(new NodeKeys(key, x509(chain), List.of()));
-                } else if (store.getCertificate(alias) instanceof X509Certificate trusted) {
+                } else if (!files.containsKey(AUTHORITIES)
+                        && store.getCertificate(alias) instanceof X509Certificate trusted) {
                     authorities.add(trusted);
                 }
             }

@@ -2,9 +2,12 @@ package io.jofka.node.security;
 
 import io.jofka.node.security.ServerContext.ClientCertificate;
 import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
 
 /**
  * TLS between the nodes of a cluster. Both sides present a certificate, which must name a node of this cluster; host names
@@ -30,6 +33,7 @@ public final class PeerTls {
                 throw new BadKeys("the certificate does not name a node of cluster " + clusterId + "; create it with"
                         + " './jofka certs FOLDER NODE --cluster " + clusterId + "'");
             }
+            requireTrusted(used);
         });
         try {
             context = SSLContext.getInstance("TLS");
@@ -39,6 +43,20 @@ public final class PeerTls {
             server = new ServerContext(context, () -> ClientCertificate.REQUIRED, !required);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java runtime has no TLS", e);
+        }
+    }
+
+    /** Other nodes check the certificate as that of a server and of a client. */
+    private static void requireTrusted(NodeKeys keys) throws BadKeys {
+        X509TrustManager trust = ReloadableKeys.trustManager(keys.authorities());
+        X509Certificate[] chain = keys.chain().toArray(X509Certificate[]::new);
+        try {
+            trust.checkServerTrusted(chain, "UNKNOWN");
+            trust.checkClientTrusted(chain, "UNKNOWN");
+        } catch (CertificateException e) {
+            throw new BadKeys(
+                    "other nodes would refuse the certificate: it must be from an authority in ca.crt and allow serverAuth and clientAuth ("
+                            + e.getMessage() + ")");
         }
     }
 

@@ -1,6 +1,8 @@
 package io.jofka.node.security;
 
+import io.jofka.api.TextFiles;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -28,8 +30,17 @@ final class Pem {
     /** One text block: what it is, and its binary content. */
     private record Block(String type, byte[] content) {}
 
+    /** Comments between the blocks may have any encoding. */
+    static String text(byte[] bytes) {
+        try {
+            return TextFiles.decode(bytes);
+        } catch (IOException other) {
+            return new String(bytes, StandardCharsets.ISO_8859_1);
+        }
+    }
+
     private static List<Block> blocks(String file, byte[] bytes) throws BadKeys {
-        String text = new String(bytes, StandardCharsets.ISO_8859_1);
+        String text = text(bytes);
         List<Block> blocks = new ArrayList<>();
         Matcher match = BLOCK.matcher(text);
         while (match.find()) {
@@ -56,14 +67,16 @@ final class Pem {
             throw new BadKeys(file + " has a damaged certificate: " + e.getMessage());
         }
         if (found.isEmpty()) {
-            throw new BadKeys(file + " has no certificate in PEM (-----BEGIN CERTIFICATE-----)");
+            throw new BadKeys(
+                    file
+                            + " has no certificate in PEM (-----BEGIN CERTIFICATE-----); convert DER with 'openssl x509 -inform der'");
         }
         return found;
     }
 
     /** @param certified the public key, which says what kind of key to expect */
     static PrivateKey key(String file, byte[] bytes, PublicKey certified) throws BadKeys {
-        if (new String(bytes, StandardCharsets.ISO_8859_1).contains(ENCRYPTED)) {
+        if (text(bytes).contains(ENCRYPTED)) {
             throw new BadKeys(file + " is encrypted; store it without a password, or use tls.p12 with tls.password");
         }
         for (Block block : blocks(file, bytes)) {

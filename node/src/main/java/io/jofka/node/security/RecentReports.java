@@ -1,10 +1,7 @@
 package io.jofka.node.security;
 
 import io.jofka.node.common.Clock;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 
 /**
  * Finds out whether something is new, or was reported within the last minutes: REST callers log in with each request, for
@@ -13,32 +10,15 @@ import java.util.concurrent.TimeUnit;
  * @param <E> events that are equal if one of them is enough
  */
 final class RecentReports<E> {
-    private static final int MAX = 10_000;
-    private static final long NEW_AFTER_NANOS = TimeUnit.MINUTES.toNanos(10);
-
-    private final Clock clock;
-
-    /** When each was reported, oldest first. Guarded by this. */
-    private final Map<E, Long> nanos = new LinkedHashMap<>();
+    private final RecentValues<E, Object> reported;
 
     RecentReports(Clock clock) {
-        this.clock = clock;
+        reported = new RecentValues<>(clock, Duration.ofMinutes(10), 10_000);
     }
 
     /** Whether there was none within the last minutes. */
-    synchronized boolean add(E event) {
-        long now = clock.nanos();
-        Long before = nanos.get(event);
-        if (before != null && now - before < NEW_AFTER_NANOS) {
-            return false;
-        }
-        nanos.remove(event);
-        nanos.put(event, now);
-        if (nanos.size() > MAX) {
-            Iterator<E> oldest = nanos.keySet().iterator();
-            oldest.next();
-            oldest.remove();
-        }
-        return true;
+    boolean add(E event) {
+        Object mark = new Object();
+        return reported.getOrPut(event, mark).equals(mark);
     }
 }

@@ -131,18 +131,27 @@ public final class ReloadableKeys {
             own.setKeyEntry("node", keys.key(), NO_PASSWORD, keys.chain().toArray(Certificate[]::new));
             KeyManagerFactory keyManagers = KeyManagerFactory.getInstance("SunX509");
             keyManagers.init(own, NO_PASSWORD);
+            return new Generation(
+                    number,
+                    keys,
+                    (X509ExtendedKeyManager) keyManagers.getKeyManagers()[0],
+                    trustManager(keys.authorities()));
+        } catch (GeneralSecurityException | IOException e) {
+            throw new BadKeys("the keys cannot be used: " + e.getMessage());
+        }
+    }
+
+    static X509ExtendedTrustManager trustManager(List<X509Certificate> authorities) throws BadKeys {
+        try {
             KeyStore trusted = emptyStore();
-            List<X509Certificate> authorities = keys.authorities();
             for (int i = 0; i < authorities.size(); i++) {
                 trusted.setCertificateEntry("ca-" + i, authorities.get(i));
             }
             TrustManagerFactory trustManagers = TrustManagerFactory.getInstance("PKIX");
             trustManagers.init(trusted);
-            return new Generation(
-                    number, keys, (X509ExtendedKeyManager) keyManagers.getKeyManagers()[0], (X509ExtendedTrustManager)
-                            trustManagers.getTrustManagers()[0]);
+            return (X509ExtendedTrustManager) trustManagers.getTrustManagers()[0];
         } catch (GeneralSecurityException | IOException e) {
-            throw new BadKeys("the keys cannot be used: " + e.getMessage());
+            throw new BadKeys("the certificate authorities cannot be used: " + e.getMessage());
         }
     }
 

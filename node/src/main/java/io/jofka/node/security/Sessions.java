@@ -33,7 +33,7 @@ import java.util.function.Supplier;
  */
 public final class Sessions {
     private static final System.Logger LOGGER = System.getLogger(Sessions.class.getName());
-    private static final String MECHANISM = "Session";
+    public static final String MECHANISM = "Session";
     private static final String ALGORITHM = "Ed25519";
     private static final int PUBLISH_MS = 5_000;
 

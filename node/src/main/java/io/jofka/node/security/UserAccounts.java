@@ -16,7 +16,6 @@ import java.util.function.Supplier;
 
 /** Reads and changes the users of the cluster. Thread-safe. */
 public final class UserAccounts {
-    private static final int SALT_BYTES = 16;
 
     private final Supplier<UserTable> users;
     private final UserAdmin admin;
@@ -63,7 +62,7 @@ public final class UserAccounts {
     }
 
     private byte[] random16() {
-        return ByteBuffer.allocate(SALT_BYTES)
+        return ByteBuffer.allocate(UserTable.SALT_BYTES)
                 .putLong(random.nextLong())
                 .putLong(random.nextLong())
                 .array();

@@ -52,7 +52,7 @@ final class AclRuleTest {
             strings = {
                 "",
                 "broker.example.com",
-                "10.0.0.0/24",
+                "10.0.0.0/33",
                 "10.0.0.256",
                 "10.0.0.07",
                 "::1",

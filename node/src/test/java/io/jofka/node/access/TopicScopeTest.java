@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 final class TopicScopeTest {
     @Test
     void aPatternKeepsItsScopeAsText() {
-        TopicScope scope = new TopicScope(List.of("User:ann", "Group:billing"), "10.0.0.1", true);
+        TopicScope scope = new TopicScope(List.of("User:ann", "Group:billing"), "10.0.0.1", true, true);
         String scoped = scope.with("orders-.*");
         assertThat(TopicScope.of(scoped), is(Optional.of(scope)));
         assertThat(TopicScope.expression(scoped), is("orders-.*"));
@@ -21,7 +21,7 @@ final class TopicScopeTest {
     @Test
     void aNameWithASeparatorDoesNotBecomeAnotherPrincipal() {
         for (String name : List.of("User:x\u0002User:admin", "User:x\u0001.*")) {
-            String scoped = new TopicScope(List.of(name), "10.0.0.1", false).with("orders");
+            String scoped = new TopicScope(List.of(name), "10.0.0.1", false, true).with("orders");
             assertThat(TopicScope.of(scoped).orElseThrow().principals(), is(List.of("")));
             assertThat(TopicScope.expression(scoped), is("orders"));
         }

@@ -1,14 +1,20 @@
 package io.jofka.node.boot;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.allOf;
+import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.matchesPattern;
 import static org.hamcrest.Matchers.not;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.jofka.node.security.BadKeys;
 import io.jofka.node.security.NodeKeys;
+import io.jofka.node.security.PeerTls;
+import io.jofka.node.security.ReloadableKeys;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -38,7 +44,7 @@ final class CertificateCommandTest {
     }
 
     private NodeKeys keys(int node) {
-        return new TlsFolder(folder.resolve("made/node-" + node), node, InstantSource.system())
+        return new TlsFolder("jofka.tls.dir", folder.resolve("made/node-" + node), node, InstantSource.system())
                 .keys()
                 .keys();
     }
@@ -141,5 +147,39 @@ final class CertificateCommandTest {
             assertThat(wrong.toString(), run(wrong.toArray(String[]::new)), is(2));
         }
         assertThat(Files.exists(folder.resolve("made")), is(false));
+    }
+
+    @Test
+    void theFolderRemembersItsClusterAndAddsNames() throws Exception {
+        String made = folder.resolve("made").toString();
+        assertThat("a renewal in the wrong folder", run(made, "1", "--renew"), is(2));
+        run(made, "1=old.example.com", "--cluster", "orders");
+        run(made, "1", "--renew");
+        run(made, "1=new.example.com", "2");
+        assertThat(
+                keys(1).certificate().getSubjectAlternativeNames().toString(),
+                allOf(
+                        containsString("old.example.com"),
+                        containsString("new.example.com"),
+                        containsString("jofka://orders/node/1")));
+        assertThat(
+                keys(2).certificate().getSubjectAlternativeNames().toString(), containsString("jofka://orders/node/2"));
+        run(made, "1", "--replace-ca");
+        assertThat("also the node that was not named", keys(2).authorities(), hasSize(2));
+    }
+
+    @Test
+    void authoritiesInAFileReplaceThoseOfTheStoreUnlessItIsEmpty() throws IOException {
+        run(folder.resolve("made").toString(), "1", "--cluster", "orders");
+        run(folder.resolve("other").toString(), "1");
+        NodeKeys own = keys(1);
+        Path file = Files.writeString(folder.resolve("made/node-1/ca.crt"), "\n");
+        assertThat(keys(1).authorities(), is(own.authorities()));
+        Files.writeString(file, Files.readString(folder.resolve("other/ca.crt")), StandardCharsets.UTF_16);
+        assertThat(keys(1).authorities(), contains(not(own.authorities().getFirst())));
+        assertThat(
+                assertThrows(BadKeys.class, () -> new PeerTls(new ReloadableKeys(keys(1)), "orders", true))
+                        .getMessage(),
+                containsString("other nodes would refuse"));
     }
 }

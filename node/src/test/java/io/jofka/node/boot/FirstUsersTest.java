@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class FirstUsersTest {
     /** Printed by Kafka 4.3 for the user ann with the password secret-1. */
@@ -60,9 +62,9 @@ final class FirstUsersTest {
     @Test
     void aNameThatNoUserCanHaveIsAFaultOfTheFile() {
         assertThat(
-                String.valueOf(assertThrows(StartFailure.class, () -> read("ann:secret of ann\n bob:12345678"))
+                String.valueOf(assertThrows(StartFailure.class, () -> read("ann:secret of ann\nb\tob:12345678"))
                         .getMessage()),
-                containsString("must not contain control characters, nor start or end with a space, unlike ' bob'"));
+                containsString("must not contain control characters, nor start or end with a space, unlike 'b\tob'"));
     }
 
     @Test
@@ -80,5 +82,28 @@ final class FirstUsersTest {
                         .getMessage()),
                 containsString("line 3 is not a complete record"));
         assertThat(read(DUMP + REMOVED).getFirst().credentials(), hasSize(1));
+    }
+
+    @Test
+    void commentsAndSpacesAreNoPartOfUsers() throws IOException {
+        List<Entry> users = read("# first users\n#bob:old-secret-1\n ann : secret-one\u00a0\n");
+        assertThat(users.toString(), is("[ann]"));
+        assertThat(users.getFirst().password(), is("secret-one"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "bob:\"secret-two\"",
+                "bob:secret-two # temporary",
+                "bob:$apr1$abc$defghijk",
+                "User:bob:secret-two",
+                "ann:secret-two"
+            })
+    void whatIsProbablyMisreadIsRefused(String line) {
+        assertThat(
+                assertThrows(StartFailure.class, () -> read("ann:secret-one\n" + line))
+                        .getMessage(),
+                containsString("line 2"));
     }
 }

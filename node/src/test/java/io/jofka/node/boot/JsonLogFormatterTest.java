@@ -5,7 +5,6 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.startsWith;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -80,7 +79,7 @@ class JsonLogFormatterTest {
     void anotherFormatIsRejected() {
         Map<String, String> values = Map.of("jofka.logging.format", "xml");
         Settings settings = Settings.read(key -> Optional.ofNullable(values.get(key)), List.of());
-        Settings.BadSettings refused = assertThrows(Settings.BadSettings.class, () -> JsonLogFormatter.apply(settings));
-        assertThat(refused.faults(), is(List.of("jofka.logging.format=xml must be text or json")));
+        String refused = JsonLogFormatter.fault(settings).orElse("");
+        assertThat(refused, is("jofka.logging.format=xml must be text or json"));
     }
 }

@@ -1,6 +1,7 @@
 package io.jofka.node.boot;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.hasEntry;
 import static org.hamcrest.Matchers.is;
@@ -36,13 +37,13 @@ final class SettingsFileTest {
     void aByteOrderMarkAndWindowsLineEndsAreNoPartOfTheSettings() throws IOException {
         Path file = file("\ufeff" + TEXT.replace("\n", "\r\n"), StandardCharsets.UTF_8);
 
-        assertThat(SettingsFile.read(file), hasEntry("jofka.rack", "Süd"));
+        assertThat(SettingsFile.read(file).values(), hasEntry("jofka.rack", "Süd"));
     }
 
     @Test
     void anotherEncodingIsNamed() throws IOException {
-        assertThat(refusal(TEXT, StandardCharsets.UTF_16), containsString("saved as UTF-16"));
-        assertThat(refusal(TEXT, StandardCharsets.UTF_16LE), containsString("saved as UTF-16"));
+        assertThat(SettingsFile.read(file(TEXT, StandardCharsets.UTF_16)).values(), hasEntry("jofka.rack", "Süd"));
+        assertThat(refusal(TEXT, StandardCharsets.UTF_16LE), containsString("UTF-16 without a byte order mark"));
         assertThat(refusal(TEXT, StandardCharsets.ISO_8859_1), containsString("line 2 is not UTF-8"));
     }
 
@@ -70,7 +71,7 @@ final class SettingsFileTest {
     void aGroupMayBeEmpty() throws IOException {
         String text = "server:\njofka:\n  log:\n    # retention-interval: 10m\n  rack: a\n";
 
-        assertThat(SettingsFile.read(file(text, StandardCharsets.UTF_8)), is(Map.of("jofka.rack", "a")));
+        assertThat(SettingsFile.read(file(text, StandardCharsets.UTF_8)).values(), is(Map.of("jofka.rack", "a")));
     }
 
     @Test
@@ -86,7 +87,8 @@ final class SettingsFileTest {
               port: 9_000
             num.partitions: "08"
             """;
-        Map<String, String> read = SettingsFile.read(file(text, StandardCharsets.UTF_8));
+        Map<String, String> read =
+                SettingsFile.read(file(text, StandardCharsets.UTF_8)).values();
 
         assertThat(read, hasEntry("jofka.rack", "no"));
         assertThat(read, hasEntry("jofka.cluster.id", "2027-03-01"));
@@ -100,8 +102,8 @@ final class SettingsFileTest {
     @Test
     void spacesThatAreNoneAreLeftOutAtTheEndOfAValueAndNamedElsewhere() throws IOException {
         Path file = file("jofka.rack: west\u00a0\nserver.port: \u202f81 \n", StandardCharsets.UTF_8);
-        assertThat(SettingsFile.read(file), hasEntry("jofka.rack", "west"));
-        assertThat(SettingsFile.read(file), hasEntry("server.port", "81"));
+        assertThat(SettingsFile.read(file).values(), hasEntry("jofka.rack", "west"));
+        assertThat(SettingsFile.read(file).values(), hasEntry("server.port", "81"));
 
         String named = "has the character U+00A0";
         assertThat(
@@ -116,5 +118,34 @@ final class SettingsFileTest {
         assertThat(
                 SettingKeyCheck.fault("log.cleaner.min.compaction.lag.hours").orElse(""),
                 containsString("set log.cleaner.min.compaction.lag.ms"));
+    }
+
+    @Test
+    void sectionsOfOneNameAreMergedAndListsAreJoined() throws IOException {
+        SettingsFile read = SettingsFile.read(file("""
+   jofka:
+     rack: a
+     security:
+       mode: enforce
+       super-users: ["User:CN=a,O=b", "User:c"]
+   jofka:
+     rack: b
+     rest.allowed-hosts: [x, y]
+   """, StandardCharsets.UTF_8));
+        assertThat(
+                read.values(),
+                is(Map.of(
+                        "jofka.rack",
+                        "b",
+                        "jofka.security.mode",
+                        "enforce",
+                        AccessSettings.SUPER_USERS,
+                        "User:CN=a,O=b;User:c",
+                        "jofka.rest.allowed-hosts",
+                        "x,y")));
+        assertThat(read.warnings(), contains(containsString("sets jofka.rack twice, in lines 2 and 7")));
+        assertThat(
+                refusal("jofka.security.mode: enforce\njofka:\n  security:\n    mode: off\n", StandardCharsets.UTF_8),
+                containsString("in lines 1 and 4"));
     }
 }

@@ -9,6 +9,7 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.startsWith;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.jofka.api.Units;
 import io.jofka.node.metadata.StartKeys;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -147,13 +148,13 @@ final class SettingsTest {
     @ParameterizedTest
     @CsvSource({"250ms,250", "30s,30000", "10m,600000", "7d,604800000", "PT1.5S,1500", "12,12"})
     void durationsAreReadInMilliseconds(String text, long expectedMs) {
-        assertThat(UnitParser.durationMs(text), is(expectedMs));
+        assertThat(Units.durationMs(text), is(expectedMs));
     }
 
     @ParameterizedTest
     @CsvSource({"512,512", "64KiB,65536", "16MiB,16777216", "1g,1073741824", "2 TiB,2199023255552"})
     void sizesAreReadInBytes(String text, long expected) {
-        assertThat(UnitParser.sizeBytes(text), is(expected));
+        assertThat(Units.sizeBytes(text), is(expected));
     }
 
     @ParameterizedTest
@@ -176,12 +177,24 @@ final class SettingsTest {
 
             Set these keys in `jofka.yaml` (in the node's working directory, or the file named by `-Djofka.config=FILE`
             or `JOFKA_CONFIG`), as environment variables (`JOFKA_KAFKA_PORT` for `jofka.kafka.port`) or on the command
-            line (`./jofka up jofka.kafka.port=9093`). Later sources override earlier ones. A variable that ends in
-            `_FILE` names a file with the value: `JOFKA_CLUSTER_ID_FILE=/run/secrets/id`. If a value is invalid or a key
-            or variable is unknown, the node does not start and reports all errors. [Kafka's broker
-            settings](#kafkas-broker-settings) such as `num.partitions` and `log.retention.ms` are set the same way. Sizes
-            accept KiB, MiB and GiB; durations accept ms, s, m, h, d and ISO 8601. Text in `jofka.yaml` is taken
-            literally: the rack `010` does not become 8, and `no` does not become false.
+            line (`./jofka up jofka.kafka.port=9093`). Later sources override earlier ones, and all override the defaults
+            of `--secure`. A variable that ends in `_FILE` names a file with the value: `JOFKA_CLUSTER_ID_FILE=/run/secrets/id`.
+            [Kafka's broker settings](#kafkas-broker-settings) such as `num.partitions` and `log.retention.ms` are set the same way.
+
+            This prints every setting with its source, and the warnings, without starting a node:
+
+            ```sh
+            ./jofka config check jofka.kafka.port=9093 log.retention.ms=30d
+            ```
+
+            - **Every setting counts or is named.** An invalid value or a misspelled key stops the start. Anything else that looks like
+              a setting and has no effect causes a warning, or stops the start if it concerns the data folder, retention or security.
+            - **Units.** Sizes accept KiB, MiB, GiB and TiB (also as `k` or `Ki`), and KB, MB, GB and TB as powers of 1,000. Durations
+              accept ms, s, m, h, d, w and ISO 8601. This also holds for Kafka's names, and for configurations that REST or the command
+              line set.
+            - **Variables.** `${NAME}` and `${NAME:default}` are replaced in all values; `~` and `$NAME` only in paths.
+            - **The file** is UTF-8, or UTF-16 with a byte order mark. Sections of one name are merged, and a list can stand for
+              values with commas. Other text is taken literally: the rack `010` does not become 8, and `no` does not become false.
 
             | key | default | range | meaning |
             |---|---|---|---|
@@ -216,7 +229,7 @@ final class SettingsTest {
             like. The warning says which protection the node has; [security.md](security.md) says how to set it up.
 
             In the next two tables, a positive number outside the range is replaced by the nearest valid one, and any
-            other invalid number is ignored, both with a warning.
+            other invalid number is ignored, both with a warning. An invalid `log.retention.*` stops the start instead.
 
             | key | default | valid | meaning |
             |---|---|---|---|

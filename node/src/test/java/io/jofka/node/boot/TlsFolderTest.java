@@ -41,7 +41,7 @@ final class TlsFolderTest {
     }
 
     private TlsFolder open() {
-        return new TlsFolder(folder, 1, () -> now);
+        return new TlsFolder("jofka.tls.dir", folder, 1, () -> now);
     }
 
     private String fault() {

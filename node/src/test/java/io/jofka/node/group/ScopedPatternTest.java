@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 final class ScopedPatternTest {
     private static final FakeTopics TOPICS =
             FakeTopics.NONE.with("orders", 1).with("orders-secret", 1).with("other", 1);
-    private static final String PATTERN = new TopicScope(List.of("User:ann"), "10.0.0.1", false).with("orders.*");
+    private static final String PATTERN = new TopicScope(List.of("User:ann"), "10.0.0.1", false, true).with("orders.*");
 
     private final PatternMatches matches = new PatternMatches();
 
@@ -81,7 +81,8 @@ final class ScopedPatternTest {
     void theScopeIsNotPartOfTheExpression() {
         assertThat(TopicScope.expression(PATTERN), is("orders.*"));
         assertThat(TopicScope.expression("^a"), is("^a"));
-        assertThat(TopicScope.of(PATTERN), is(Optional.of(new TopicScope(List.of("User:ann"), "10.0.0.1", false))));
+        assertThat(
+                TopicScope.of(PATTERN), is(Optional.of(new TopicScope(List.of("User:ann"), "10.0.0.1", false, true))));
         assertThat(matches.refusal("\u0001broken", new Guarded(AclIndex.empty())), is(Optional.empty()));
     }
 }

@@ -41,7 +41,7 @@ final class ClientAccessTest {
                         Permission.ALLOW))),
                 1,
                 1);
-        AccessPolicy policy = new AccessPolicy(false, Enforcement.ENFORCE, Set.of(), false);
+        AccessPolicy policy = new AccessPolicy(false, Enforcement.ENFORCE, Set.of(), false, false);
         AtomicReference<Caller> caller = new AtomicReference<>(ann("billing"));
         ClientAccess access = new ClientAccess(new Authorizer(policy, () -> image, _ -> {}), caller::get);
         assertThat(access.permits(ApiKeys.FETCH, ResourceType.TOPIC, "orders"), is(true));

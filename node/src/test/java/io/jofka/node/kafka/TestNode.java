@@ -85,7 +85,7 @@ final class TestNode implements AutoCloseable {
                 new PartitionServices(log, log, log, admin),
                 admin,
                 new HandlerServices.Coordinators(groups, transactions),
-                new UserAccounts(users, users, new SimulatedSeed(1)),
+                new HandlerServices.Access(new UserAccounts(users, users, new SimulatedSeed(1)), _ -> {}),
                 TrafficListener.UNWATCHED);
         apis = Handlers.of(config, services);
         listener = new KafkaListener(
@@ -97,7 +97,7 @@ final class TestNode implements AutoCloseable {
                 new AccessControl(
                         new Authenticator(users, attestations, new SystemClock(), new SecureRandomSource()),
                         new Authorizer(
-                                new AccessPolicy(false, enforcement, Set.of("User:root"), false),
+                                new AccessPolicy(false, enforcement, Set.of("User:root"), false, false),
                                 cluster::current,
                                 denials::add),
                         new ClientQuotas(() -> cluster.current().access().quotas(), new SystemClock(), registry)));

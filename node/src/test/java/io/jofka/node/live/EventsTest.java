@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.startsWith;
 
 import io.helidon.webserver.WebServer;
 import io.helidon.webserver.http.HttpRouting;
+import io.jofka.node.rest.OpenAccess;
 import io.jofka.node.rest.data.Http2Caller;
 import io.jofka.node.sim.AdvancingClock;
 import java.io.BufferedReader;
@@ -41,7 +42,7 @@ class EventsTest {
     private final long base = live.events().lastId();
 
     private HttpRouting.Builder routing() {
-        HttpRouting.Builder routing = HttpRouting.builder();
+        HttpRouting.Builder routing = HttpRouting.builder().addFilter(OpenAccess.filter());
         live.register(routing);
         return routing;
     }

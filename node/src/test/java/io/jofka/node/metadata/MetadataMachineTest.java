@@ -146,12 +146,16 @@ class MetadataMachineTest {
     void minusOneTakesTheDefaultOfTheCluster() {
         CreatedTopic one = accepted(cluster.create(cluster.topic("a", -1, -1)));
         assertThat(one.partitions(), is(1));
-        assertThat(one.replicationFactor(), is(1));
+        assertThat(one.replicationFactor(), is(3));
+        assertThat(one.configs(), is(Map.of("min.insync.replicas", "2")));
         setNode("", NodeConfigKeys.NUM_PARTITIONS, "4");
-        setNode("", NodeConfigKeys.DEFAULT_REPLICATION_FACTOR, "3");
+        setNode("", NodeConfigKeys.DEFAULT_REPLICATION_FACTOR, "1");
         CreatedTopic two = accepted(cluster.create(cluster.topic("b", -1, -1)));
         assertThat(two.partitions(), is(4));
-        assertThat(two.replicationFactor(), is(3));
+        assertThat(two.replicationFactor(), is(1));
+        assertThat(two.configs(), is(Map.of()));
+        MachineFixture small = new MachineFixture().nodes(2);
+        assertThat(accepted(small.create(small.topic("c", -1, -1))).replicationFactor(), is(1));
     }
 
     @Test
@@ -210,9 +214,12 @@ class MetadataMachineTest {
     }
 
     @Test
-    void fencedNodesGetNoReplicas() {
+    void fencedNodesGetReplicasOnlyIfOthersCannot() {
         cluster.run(new FenceNode(2, new UUID(7, 2), true));
-        assertThat(cluster.refusal(cluster.topic("t", 1, 3)), is(Fault.INVALID_REPLICATION_FACTOR));
+        accepted(cluster.create(cluster.topic("all", 1, -1)));
+        PartitionImage onAll =
+                cluster.image.topic("all").orElseThrow().partitions().getFirst();
+        assertThat(List.of(onAll.replicas(), onAll.isr()), is(List.of(List.of(1, 3, 2), List.of(1, 3))));
         accepted(cluster.create(cluster.topic("t", 10, 2)));
         cluster.image
                 .topic("t")

@@ -57,14 +57,19 @@ final class AuthenticatorTest {
     void anAddressThatGuessesHasToWaitWhileOthersLogIn() throws AuthenticationFailure {
         users.set("ann", "first");
         for (int i = 0; i < 10; i++) {
-            assertThat(failure("ann", "guess" + i, "a").throttled(), is(false));
+            assertThat(failure("ann", "guess" + i, "a").kind(), is(AuthenticationFailure.Kind.REJECTED));
         }
-        assertThat(failure("ann", "first", "a").throttled(), is(true));
+        assertThat(failure("ann", "first", "a").kind(), is(AuthenticationFailure.Kind.THROTTLED));
         login("ann", "first", "b");
-        login("ann", "first", "a");
-        assertThat(failure("ann", "guess", "a").throttled(), is(true));
+        assertThat(
+                "not from the cache either",
+                failure("ann", "first", "a").kind(),
+                is(AuthenticationFailure.Kind.THROTTLED));
+        users.set("bob", "second");
+        login("bob", "second", "a");
+        assertThat(failure("ann", "guess", "a").kind(), is(AuthenticationFailure.Kind.THROTTLED));
         clock.advanceMs(TimeUnit.MINUTES.toMillis(1));
-        assertThat(failure("ann", "guess", "a").throttled(), is(false));
+        assertThat(failure("ann", "guess", "a").kind(), is(AuthenticationFailure.Kind.REJECTED));
     }
 
     @Test

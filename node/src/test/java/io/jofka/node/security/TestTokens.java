@@ -54,7 +54,7 @@ public final class TestTokens {
             Path file = publish(Files.createTempFile("provider", ".json"));
             file.toFile().deleteOnExit();
             TokenCheck.Provider provider =
-                    new TokenCheck.Provider(ISSUER, AUDIENCE, file.toUri().toURL(), "sub", "groups");
+                    new TokenCheck.Provider(ISSUER, AUDIENCE, file.toUri().toURL(), "sub", "groups", Optional.empty());
             return new Attestations(
                     Optional.of(new TokenCheck(provider)), Optional.of(subject -> subject.replaceFirst("^CN=", "")));
         } catch (IOException failure) {

@@ -9,12 +9,14 @@ import io.jofka.node.access.AuthenticationFailure;
 import io.jofka.node.access.Caller;
 import io.jofka.node.access.Login;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,7 +37,7 @@ final class TokenCheckTest {
     void publishKeys() throws IOException {
         Path keys = provider.publish(folder.resolve("keys.json"));
         check = new TokenCheck(new TokenCheck.Provider(
-                TestTokens.ISSUER, TestTokens.AUDIENCE, keys.toUri().toURL(), "sub", "groups"));
+                TestTokens.ISSUER, TestTokens.AUDIENCE, keys.toUri().toURL(), "sub", "groups", Optional.empty()));
     }
 
     /** Good claims, one of them changed; null removes it. */
@@ -91,5 +93,36 @@ final class TokenCheckTest {
         refuses(other.substring(0, other.lastIndexOf('.')) + good.substring(good.lastIndexOf('.')));
         refuses("");
         refuses("x.y.z");
+    }
+
+    @Test
+    void groupsThatCannotBeReadRefuseTheToken() throws AuthenticationFailure {
+        assertThat(check.login(provider.sign(claims("groups", "ops")), "Bearer").groups(), contains("ops"));
+        refuses(provider.sign(claims("groups", Map.of("name", "ops"))));
+        refuses(provider.sign(claims("groups", List.of(List.of("ops")))));
+        refuses(provider.sign(claims("_claim_names", Map.of("groups", "src1"))));
+        refuses(provider.sign(claims("sub", " ")));
+    }
+
+    @Test
+    void aNestedClaimCanNameTheGroupsAndMissingKeysAreTemporary() throws IOException, AuthenticationFailure {
+        TokenCheck.Provider nested = new TokenCheck.Provider(
+                TestTokens.ISSUER,
+                TestTokens.AUDIENCE,
+                folder.resolve("keys.json").toUri().toURL(),
+                "sub",
+                "realm.roles",
+                Optional.empty());
+        String token = provider.sign(claims("realm", Map.of("roles", List.of("ops"))));
+        assertThat(new TokenCheck(nested).login(token, "Bearer").groups(), contains("ops"));
+        assertThrows(
+                AuthenticationFailure.class,
+                () -> new TokenCheck(nested)
+                        .login(provider.sign(claims("realm", List.of(Map.of("roles", "ops")))), "Bearer"));
+        Files.delete(folder.resolve("keys.json"));
+        assertThat(
+                assertThrows(AuthenticationFailure.class, () -> check.login(token, "Bearer"))
+                        .kind(),
+                is(AuthenticationFailure.Kind.UNAVAILABLE));
     }
 }

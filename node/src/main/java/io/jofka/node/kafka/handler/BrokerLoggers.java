@@ -1,5 +1,6 @@
 package io.jofka.node.kafka.handler;
 
+import io.jofka.node.security.AuditLog;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -80,6 +81,9 @@ final class BrokerLoggers {
     Optional<String> problem(String name, Optional<String> level) {
         if (!levels().containsKey(name)) {
             return Optional.of("The logger does not exist");
+        }
+        if (name.equals(AuditLog.LOGGER)) {
+            return Optional.of("The level of the audit log can be set only in logging.properties");
         }
         return level.isEmpty() || LEVELS.containsKey(level.get())
                 ? Optional.empty()

@@ -1,5 +1,7 @@
 package io.jofka.node.kafka.handler;
 
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.Resource;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.MetadataServices;
@@ -111,10 +113,12 @@ final class DeleteTopicsHandler {
             List<DeleteTopicState> states, RequestContext call, DeleteTopicsResponseData response) {
         List<DeleteTopicState> permitted = new ArrayList<>();
         for (DeleteTopicState state : states) {
-            // an id that does not exist gives nothing away
             Optional<String> name =
                     Optional.ofNullable(state.name()).or(() -> topic(state).map(TopicImage::name));
-            if (name.isPresent() && !call.permits(ResourceType.TOPIC, name.get())) {
+            if (name.isEmpty() && !call.client().access().mayDo(AclOperation.DELETE, Resource.CLUSTER)) {
+                // the controller may know the id already, and would delete the topic without a check
+                refuse(response, state, Errors.UNKNOWN_TOPIC_ID, Errors.UNKNOWN_TOPIC_ID.message());
+            } else if (name.isPresent() && !call.permits(ResourceType.TOPIC, name.get())) {
                 Errors error = Errors.TOPIC_AUTHORIZATION_FAILED;
                 Uuid id = state.name() == null ? state.topicId() : Uuid.ZERO_UUID;
                 response.responses().add(result(state.name(), id, error, error.message()));

@@ -1,6 +1,7 @@
 package io.jofka.node.kafka.handler;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.access.ResourceType;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.FetchService.FetchOutcome;
 import io.jofka.node.broker.FetchService.FetchPosition;
@@ -75,6 +76,7 @@ final class FetchHandler {
         ClusterImage image = images.current();
         List<FetchPosition> positions = new ArrayList<>();
         List<FetchResponseBuilder.Slot> slots = new ArrayList<>();
+        List<String> readable = new ArrayList<>();
         int topicIndex = -1;
         for (FetchTopic topic : topics) {
             topicIndex++;
@@ -83,6 +85,7 @@ final class FetchHandler {
                     : image.topic(topic.topic());
             // also for the topics of a session, since ACLs may have changed
             boolean permitted = TopicAccess.permits(call, known, topic.topic());
+            known.filter(_ -> permitted).ifPresent(found -> readable.add(found.name()));
             for (FetchPartition partition : topic.partitions()) {
                 Fault fault = permitted ? check(known, partition, request, call) : Fault.FORBIDDEN;
                 if (fault == null) {
@@ -104,6 +107,11 @@ final class FetchHandler {
                 : call.client()
                         .interruptibly(
                                 () -> comparesReplicas(request) ? service.fetchHere(wanted) : service.fetch(wanted));
+        if (waitMs > 0 && !readable.stream().allMatch(name -> call.permits(ResourceType.TOPIC, name))) {
+            // a right has ended during the wait
+            FetchResponseBuilder.closeRest(outcomes, 0);
+            return fetch(topics, request.setMaxWaitMs(0), call, last);
+        }
         count(positions, outcomes, call.clientId());
         return FetchResponseBuilder.of(
                 slots,

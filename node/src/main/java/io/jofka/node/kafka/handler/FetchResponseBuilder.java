@@ -83,7 +83,7 @@ final class FetchResponseBuilder {
     }
 
     /** Closes slices that were not added to the response. Each data outcome has one slice, in order. */
-    private static void closeRest(List<FetchOutcome> outcomes, int taken) {
+    static void closeRest(List<FetchOutcome> outcomes, int taken) {
         int seen = 0;
         for (FetchOutcome outcome : outcomes) {
             if (outcome instanceof FetchOutcome.Data data && seen++ >= taken) {

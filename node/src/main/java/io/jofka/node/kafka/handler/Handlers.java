@@ -166,8 +166,8 @@ public final class Handlers {
 
     private static List<ServedApi<?>> configs(KafkaConfig config, HandlerServices services) {
         BrokerLoggers loggers = new BrokerLoggers();
-        IncrementalAlterConfigsHandler incremental =
-                new IncrementalAlterConfigsHandler(services.metadata(), config, loggers);
+        IncrementalAlterConfigsHandler incremental = new IncrementalAlterConfigsHandler(
+                services.metadata(), config, loggers, services.access().audit());
         KafkaConfigs texts = new KafkaConfigs(services.metadata().configs(), services.images());
         return List.of(
                 new ServedApi<DescribeConfigsRequestData>(

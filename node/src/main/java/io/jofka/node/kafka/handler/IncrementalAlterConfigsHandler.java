@@ -1,6 +1,8 @@
 package io.jofka.node.kafka.handler;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.controller.ChangeAuthor;
+import io.jofka.node.controller.ClientChange;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.MetadataServices;
 import io.jofka.node.controller.TopicAdmin;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
@@ -49,8 +52,11 @@ final class IncrementalAlterConfigsHandler {
     private final MetadataImages images;
     private final KafkaConfig node;
     private final BrokerLoggers loggers;
+    private final Consumer<ClientChange> audit;
 
-    IncrementalAlterConfigsHandler(MetadataServices metadata, KafkaConfig node, BrokerLoggers loggers) {
+    IncrementalAlterConfigsHandler(
+            MetadataServices metadata, KafkaConfig node, BrokerLoggers loggers, Consumer<ClientChange> audit) {
+        this.audit = audit;
         this.topics = metadata.topics();
         this.images = metadata.images();
         this.node = node;
@@ -123,7 +129,16 @@ final class IncrementalAlterConfigsHandler {
             }
         }
         if (!validateOnly) {
-            resource.configs().forEach(config -> loggers.set(config.name(), level(config)));
+            for (AlterableConfig config : resource.configs()) {
+                ChangeAuthor.current()
+                        .ifPresent(author -> audit.accept(new ClientChange(
+                                author,
+                                "setLogLevel",
+                                "logger " + config.name(),
+                                level(config).orElse("default"),
+                                ClientChange.OK)));
+                loggers.set(config.name(), level(config));
+            }
         }
         add(response, resource, Errors.NONE, null);
     }

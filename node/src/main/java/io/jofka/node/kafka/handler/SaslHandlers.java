@@ -61,6 +61,11 @@ final class SaslHandlers {
             return new HandlerReply.Now(response.setAuthBytes(answer).setSessionLifetimeMs(exchange.remainingMs()));
         } catch (AuthenticationFailure failure) {
             LockSupport.parkNanos(FAILURE_DELAY_NANOS);
+            if (failure.kind() != AuthenticationFailure.Kind.REJECTED) {
+                // clients give up after an error code, and connect again without one
+                call.client().disconnect("the login failed: " + failure.getMessage());
+                return HandlerReply.NONE;
+            }
             call.client().endAfterResponses("the login failed: " + failure.getMessage());
             return new HandlerReply.Now(response.setErrorCode(Errors.SASL_AUTHENTICATION_FAILED.code())
                     .setErrorMessage(exchange.explained(failure)));

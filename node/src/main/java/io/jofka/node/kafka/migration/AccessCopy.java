@@ -1,46 +1,52 @@
 package io.jofka.node.kafka.migration;
 
+import io.jofka.api.VisibleText;
 import java.io.PrintStream;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterClientQuotasOptions;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 
-/** Copies ACLs and quotas that the target does not have, and lists users without a password there. */
+/**
+ * Copies the ACLs and quotas that the target does not have: all of them or none. Denies come first, so that no allow
+ * is there without them at any time.
+ */
 final class AccessCopy {
-    private final Admin source;
     private final Admin target;
     private final PrintStream out;
-    private final boolean changes;
+    private final List<AclBinding> acls = new ArrayList<>();
+    private final Map<ClientQuotaEntity, Map<String, Double>> quotas = new LinkedHashMap<>();
+    private final List<String> unsupported = new ArrayList<>();
 
-    /** @param changes whether to copy; otherwise the copy is only described */
-    AccessCopy(Admin source, Admin target, PrintStream out, boolean changes) {
-        this.source = source;
+    AccessCopy(Admin target, PrintStream out) {
         this.target = target;
         this.out = out;
-        this.changes = changes;
     }
 
-    void run() throws ExecutionException, InterruptedException {
-        int acls = copyAcls();
-        int quotas = copyQuotas();
-        out.println((changes ? "Copied" : "Would copy") + " ACLs: " + acls + ", quotas: " + quotas);
-        listUsers();
-    }
-
-    private static Collection<AclBinding> acls(Admin cluster) throws ExecutionException, InterruptedException {
+    /** Empty if the cluster has no authorizer. */
+    static Collection<AclBinding> acls(Admin cluster) throws ExecutionException, InterruptedException {
         try {
             return cluster.describeAcls(AclBindingFilter.ANY).values().get();
         } catch (ExecutionException e) {
@@ -51,61 +57,114 @@ final class AccessCopy {
         }
     }
 
-    private int copyAcls() throws ExecutionException, InterruptedException {
-        Set<AclBinding> missing = new LinkedHashSet<>(acls(source));
-        missing.removeAll(acls(target));
-        missing.forEach(acl ->
-                out.println(acl.entry().permissionType() + " " + acl.entry().principal() + " "
-                        + acl.entry().operation() + " " + acl.pattern().resourceType() + " "
-                        + acl.pattern().patternType() + " "
-                        + acl.pattern().name() + " from " + acl.entry().host()));
-        if (changes && !missing.isEmpty()) {
-            target.createAcls(missing).all().get();
-        }
-        return missing.size();
-    }
-
-    private static Map<ClientQuotaEntity, Map<String, Double>> quotas(Admin cluster)
+    static Map<ClientQuotaEntity, Map<String, Double>> quotas(Admin cluster)
             throws ExecutionException, InterruptedException {
         return cluster.describeClientQuotas(ClientQuotaFilter.all()).entities().get();
     }
 
-    /** A quota that the target has already keeps its value there. */
-    private int copyQuotas() throws ExecutionException, InterruptedException {
-        Map<ClientQuotaEntity, Map<String, Double>> existing = quotas(target);
-        List<ClientQuotaAlteration> alterations = new ArrayList<>();
-        int count = 0;
-        for (Map.Entry<ClientQuotaEntity, Map<String, Double>> entity :
-                quotas(source).entrySet()) {
-            Map<String, Double> missing = new HashMap<>(entity.getValue());
-            missing.keySet()
-                    .removeAll(existing.getOrDefault(entity.getKey(), Map.of()).keySet());
-            if (!missing.isEmpty()) {
-                out.println("quota " + entity.getKey().entries() + " " + missing);
-                alterations.add(new ClientQuotaAlteration(
-                        entity.getKey(),
-                        missing.entrySet().stream()
-                                .map(quota -> new ClientQuotaAlteration.Op(quota.getKey(), quota.getValue()))
-                                .toList()));
-                count += missing.size();
-            }
-        }
-        if (changes && !alterations.isEmpty()) {
-            target.alterClientQuotas(alterations).all().get();
-        }
-        return count;
-    }
-
-    private static Set<String> users(Admin cluster) throws ExecutionException, InterruptedException {
+    static Set<String> users(Admin cluster) throws ExecutionException, InterruptedException {
         return new TreeSet<>(cluster.describeUserScramCredentials().users().get());
     }
 
-    private void listUsers() throws ExecutionException, InterruptedException {
-        Set<String> missing = users(source);
-        missing.removeAll(users(target));
-        if (!missing.isEmpty()) {
-            out.println("Kafka does not reveal passwords. These users need one (./jofka user set NAME): "
-                    + String.join(", ", missing));
+    /** Changes nothing. Returns a line for each entry that cannot be copied. A quota that the target has keeps its value. */
+    List<String> plan(Collection<AclBinding> sourceAcls, Map<ClientQuotaEntity, Map<String, Double>> sourceQuotas)
+            throws ExecutionException, InterruptedException {
+        Set<AclBinding> known = new HashSet<>(acls(target));
+        for (AclBinding acl : sourceAcls.stream()
+                .map(KafkaAcls::normalized)
+                .filter(known::add)
+                .toList()) {
+            KafkaAcls.problem(acl)
+                    .ifPresentOrElse(
+                            problem -> unsupported.add(KafkaAcls.text(acl) + ": " + problem), () -> acls.add(acl));
         }
+        Set<AclOperation> rights = target.describeCluster(
+                        new DescribeClusterOptions().includeAuthorizedOperations(true))
+                .authorizedOperations()
+                .get();
+        if (!acls.isEmpty() && rights != null && !rights.contains(AclOperation.ALTER)) {
+            throw new ExecutionException(
+                    new ClusterAuthorizationException("creating ACLs needs the right to alter the cluster"));
+        }
+        Map<ClientQuotaEntity, Map<String, Double>> existing = quotas(target);
+        sourceQuotas.forEach((entity, rates) -> {
+            Map<String, Double> missing = new TreeMap<>(rates);
+            missing.keySet().removeAll(existing.getOrDefault(entity, Map.of()).keySet());
+            if (!missing.isEmpty()) {
+                quotas.put(entity, missing);
+            }
+        });
+        for (var checked : target.alterClientQuotas(
+                        alterations(false), new AlterClientQuotasOptions().validateOnly(true))
+                .values()
+                .entrySet()) {
+            try {
+                checked.getValue().get();
+            } catch (ExecutionException e) {
+                if (!(e.getCause() instanceof InvalidRequestException invalid)) {
+                    throw e;
+                }
+                unsupported.add(text(checked.getKey(), Objects.requireNonNull(quotas.remove(checked.getKey()))) + ": "
+                        + invalid.getMessage());
+            }
+        }
+        return unsupported;
+    }
+
+    private List<ClientQuotaAlteration> alterations(boolean removes) {
+        return quotas.entrySet().stream()
+                .map(entity -> new ClientQuotaAlteration(
+                        entity.getKey(),
+                        entity.getValue().entrySet().stream()
+                                .map(rate ->
+                                        new ClientQuotaAlteration.Op(rate.getKey(), removes ? null : rate.getValue()))
+                                .toList()))
+                .toList();
+    }
+
+    private List<AclBinding> with(AclPermissionType permission) {
+        return acls.stream()
+                .filter(acl -> acl.entry().permissionType() == permission)
+                .toList();
+    }
+
+    /** Removes what it has copied if a step fails. */
+    void copy() throws ExecutionException, InterruptedException {
+        try {
+            target.createAcls(with(AclPermissionType.DENY)).all().get();
+            target.alterClientQuotas(alterations(false)).all().get();
+            target.createAcls(with(AclPermissionType.ALLOW)).all().get();
+        } catch (ExecutionException failure) {
+            try {
+                for (AclPermissionType permission : List.of(AclPermissionType.ALLOW, AclPermissionType.DENY)) {
+                    target.deleteAcls(with(permission).stream()
+                                    .map(AclBinding::toFilter)
+                                    .toList())
+                            .all()
+                            .get();
+                }
+                target.alterClientQuotas(alterations(true)).all().get();
+                out.println("Nothing was copied.");
+            } catch (ExecutionException again) {
+                out.println("A part may have been copied, but no allow without its denies. Repeat the command.");
+            }
+            throw failure;
+        }
+    }
+
+    void print(String verb) {
+        acls.forEach(acl -> out.println(KafkaAcls.text(acl)));
+        quotas.forEach((entity, rates) -> out.println(text(entity, rates)));
+        out.println(verb + " ACLs: " + acls.size() + ", quotas: "
+                + quotas.values().stream().mapToInt(Map::size).sum());
+    }
+
+    private static String text(ClientQuotaEntity entity, Map<String, Double> rates) {
+        StringJoiner text = new StringJoiner(" ", "quota ", "");
+        new TreeMap<>(entity.entries())
+                .forEach((type, name) -> text.add(type + "=" + Objects.requireNonNullElse(name, "*")));
+        rates.forEach((key, rate) -> text.add(
+                key + "=" + BigDecimal.valueOf(rate).stripTrailingZeros().toPlainString()));
+        return VisibleText.of(text.toString());
     }
 }

@@ -5,6 +5,7 @@ import io.jofka.node.controller.QuorumAdmin;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.ConfigKey;
 import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicConfigKeys;
 import io.jofka.node.metadata.TopicImage;
@@ -48,12 +49,16 @@ final class PartitionStateGauge implements Collector {
         int offline = 0;
         int underReplicated = 0;
         int underMinIsr = 0;
+        int singleReplica = 0;
+        boolean couldReplicate =
+                image.nodes().stream().filter(NodeImage::broker).count() > 1;
         for (TopicImage topic : image.topics()) {
             for (PartitionImage partition : topic.partitions()) {
                 if (partition.leader() < 0) {
                     offline += controls ? 1 : 0;
                 } else if (partition.leader() == self) {
                     led++;
+                    singleReplica += couldReplicate && partition.replicas().size() == 1 ? 1 : 0;
                     if (partition.isr().size() < partition.replicas().size()) {
                         underReplicated++;
                         underMinIsr += rejectsWrites(image, topic, partition) ? 1 : 0;
@@ -63,12 +68,14 @@ final class PartitionStateGauge implements Collector {
         }
         return GaugeSnapshot.builder()
                 .name(NAME)
-                .help("Partitions that this node leads, and those of them with too few in-sync replicas."
-                        + " The active controller counts partitions without a leader as offline")
+                .help(
+                        "Partitions that this node leads, and those of them with too few in-sync replicas, or with a single replica although there are several brokers."
+                                + " The active controller counts partitions without a leader as offline")
                 .dataPoint(point("led", led))
                 .dataPoint(point("offline", offline))
                 .dataPoint(point("under_replicated", underReplicated))
                 .dataPoint(point("under_min_isr", underMinIsr))
+                .dataPoint(point("single_replica", singleReplica))
                 .build();
     }
 

@@ -6,7 +6,6 @@ import io.jofka.api.model.Acl;
 import io.jofka.api.model.AclFilter;
 import io.jofka.api.model.AclList;
 import io.jofka.api.model.AclPage;
-import io.jofka.node.access.AccessRules;
 import io.jofka.node.access.AclFilter.NameMatch;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.AclRule;
@@ -149,7 +148,7 @@ public final class AclsResource {
         AclOperation operation = AclViews.constant(AclOperation.class, question.operation(), "/operation");
         AccessPolicy policy = caller.policy();
         String host = question.host() == null ? "" : question.host();
-        Verdict verdict = new AccessRules(images.current().access().acls(), policy.superUsers(), policy.allowIfNoAcl())
+        Verdict verdict = policy.rules(images.current().access().acls())
                 .decide(List.of(question.principal()), host, operation, resource);
         boolean enforced = caller.enforcement() == Enforcement.ENFORCE;
         return switch (verdict) {

@@ -11,6 +11,7 @@ import io.jofka.node.rest.RequestFilter;
 import io.jofka.node.rest.RequestIds;
 import io.jofka.node.rest.RestConfig;
 import io.jofka.node.rest.SessionCookies;
+import io.jofka.node.rest.TrustedProxies;
 import io.jofka.node.security.AccessControl;
 import io.jofka.node.security.Sessions;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -52,6 +53,9 @@ public final class AdminRoutes {
     public Runnable register(HttpRouting.Builder routing) {
         routing.addFilter(new RequestFilter(requestIds, services.problems()))
                 .addFilter(new BrowserGuard(config.allowedHosts(), config.allowedOrigins(), services.problems()));
+        if (!config.trustedProxies().isEmpty()) {
+            routing.addFilter(new TrustedProxies(config.trustedProxies(), services.problems()));
+        }
         OpenApiContract contract = new OpenApiContract();
         Sessions sessions = services.metadata().access().sessions();
         SessionCookies cookies = new SessionCookies(services.metadata().images());

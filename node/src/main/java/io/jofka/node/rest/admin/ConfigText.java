@@ -1,5 +1,6 @@
 package io.jofka.node.rest.admin;
 
+import io.jofka.api.Units;
 import io.jofka.node.controller.TopicAdmin.ConfigOp;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ final class ConfigText {
         Map<String, String> values = new LinkedHashMap<>();
         given.forEach((name, value) -> {
             if (value != null) {
-                values.put(name, text(value));
+                values.put(name, Units.ofConfig(name, text(value)));
             }
         });
         return values;
@@ -30,7 +31,7 @@ final class ConfigText {
         patch.forEach((name, value) -> ops.add(
                 value == null
                         ? new ConfigOp(ConfigOp.Kind.DELETE, name, "")
-                        : new ConfigOp(ConfigOp.Kind.SET, name, text(value))));
+                        : new ConfigOp(ConfigOp.Kind.SET, name, Units.ofConfig(name, text(value)))));
         return ops;
     }
 

@@ -6,6 +6,7 @@ import io.jofka.api.model.DemoLoadPage;
 import io.jofka.api.model.DemoSpec;
 import io.jofka.node.demo.DemoLoads;
 import io.jofka.node.demo.DemoPlan;
+import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.GroupCalls;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.Problem;
@@ -50,10 +51,10 @@ public final class DemoResource {
 
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
-    public Response start(InputStream body, @Context UriInfo uri, @Context HttpHeaders headers) {
+    public Response start(InputStream body, @Context UriInfo uri) {
         new Parameters(uri.getQueryParameters());
         DemoSpec given = bodies.readOptional(DemoSpec.class, body).orElse(EMPTY);
-        return switch (loads.start(plan(given), authorization(headers))) {
+        return switch (loads.start(plan(given), CallerAccess.current().delegation())) {
             case DemoLoads.Outcome.Started(DemoLoad load) ->
                 Response.status(Response.Status.CREATED)
                         .header(HttpHeaders.LOCATION, "/api/v1/demo/" + load.id())
@@ -70,11 +71,6 @@ public final class DemoResource {
                         Fault.named(code).orElse(Fault.OVERLOADED),
                         "The topic of the demo load cannot be created. " + detail);
         };
-    }
-
-    private static String authorization(HttpHeaders headers) {
-        String header = headers.getHeaderString(HttpHeaders.AUTHORIZATION);
-        return header == null ? "" : header;
     }
 
     private static final DemoSpec EMPTY = new DemoSpec(null, null, null, null, null, null, null, null, null);

@@ -140,6 +140,7 @@ final class OffsetResets {
     }
 
     private TopicPartition partition(FetchPosition at, String pointer) {
+        CallerAccess.current().require(AclOperation.READ, ResourceType.TOPIC, at.topic());
         return images.current()
                 .topic(at.topic())
                 .filter(topic -> topic.partition(at.partition()).isPresent())
@@ -160,6 +161,7 @@ final class OffsetResets {
         List<TopicPartition> partitions = new ArrayList<>();
         for (int i = 0; i < topics.size(); i++) {
             String name = topics.get(i);
+            CallerAccess.current().require(AclOperation.READ, ResourceType.TOPIC, name);
             String pointer = "/topics/" + i;
             TopicImage topic = images.current()
                     .topic(name)

@@ -9,6 +9,7 @@ import io.jofka.node.rest.LoginProblems;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.SessionCookies;
+import io.jofka.node.rest.TrustedProxies;
 import io.jofka.node.security.Authenticator;
 import io.jofka.node.security.Sessions;
 import jakarta.ws.rs.Consumes;
@@ -41,7 +42,7 @@ public final class SessionResource {
     public Response create(Credentials credentials, @Context UriInfo uri) {
         new Parameters(uri.getQueryParameters());
         ServerRequest request = CurrentRequest.get();
-        String address = request.remotePeer().host();
+        String address = TrustedProxies.clientAddress(request);
         try {
             Login login = authenticator.password(credentials.user(), credentials.password(), "Session", address);
             return Response.ok(new Principal(login.principal().name(), login.mechanism()))

@@ -21,6 +21,7 @@ import io.jofka.node.rest.Paging;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.security.Sessions;
 import io.jofka.node.security.UserAccounts;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
@@ -30,6 +31,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
@@ -88,6 +90,7 @@ public final class UsersResource {
         int timeoutMs = MetadataChanges.timeoutMs(new Parameters(uri.getQueryParameters(), "timeoutMs"));
         requireSelfOr(AclOperation.ALTER, user);
         protectSuperUser(user);
+        requirePasswordOfSelf(user);
         String given = spec.password();
         if (given != null && (given.length() < MIN_PASSWORD || given.length() > MAX_PASSWORD)) {
             throw BodyFields.invalid(
@@ -104,6 +107,7 @@ public final class UsersResource {
         MetadataChanges.Done<String> done =
                 changes.await(accounts.setPassword(user, password, iterations, timeoutMs), timeoutMs, "");
         return Response.ok(view(accounts.users(), done.value(), given == null ? password : null))
+                .header(HttpHeaders.CACHE_CONTROL, "no-store")
                 .header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), done.index())
                 .build();
     }
@@ -137,6 +141,7 @@ public final class UsersResource {
     public Response setCredentials(@PathParam("user") String user, UserCredentials body, @Context UriInfo uri) {
         int timeoutMs = MetadataChanges.timeoutMs(new Parameters(uri.getQueryParameters(), "timeoutMs"));
         protectSuperUser(user);
+        requirePasswordOfSelf(user);
         List<ScramCredential> credentials = new ArrayList<>();
         for (UserCredential one : BodyFields.list("items", body.items(), ScramMechanism.values().length)) {
             credentials.add(credential(one, "/items/" + credentials.size()));
@@ -190,6 +195,17 @@ public final class UsersResource {
         Login login = access.caller().login();
         if (login.credential().isEmpty() || !login.principal().name().equals(user)) {
             access.require(operation, ResourceType.CLUSTER, Resource.CLUSTER.name());
+        }
+    }
+
+    /** Otherwise a copied cookie would become a lasting login. */
+    private static void requirePasswordOfSelf(String user) {
+        Login login = CallerAccess.current().caller().login();
+        if (login.mechanism().equals(Sessions.MECHANISM)
+                && login.principal().name().equals(user)) {
+            throw new ProblemException(
+                    Fault.FORBIDDEN,
+                    "A session cannot change its own password. Send the current one with Basic authentication.");
         }
     }
 

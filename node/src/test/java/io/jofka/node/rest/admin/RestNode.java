@@ -172,7 +172,7 @@ final class RestNode implements AutoCloseable {
                                         new SystemClock(),
                                         new SimulatedSeed(4)),
                                 new Authorizer(
-                                        new AccessPolicy(login, Enforcement.NONE, Set.of("User:root"), false),
+                                        new AccessPolicy(login, Enforcement.NONE, Set.of("User:root"), false, false),
                                         cluster::current,
                                         denials),
                                 new ClientQuotas(

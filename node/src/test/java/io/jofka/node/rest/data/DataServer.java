@@ -17,6 +17,7 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.common.TrafficListener;
 import io.jofka.node.coordinator.ClusterCoordinators;
 import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.rest.OpenAccess;
 import io.jofka.node.rest.ProblemWriter;
 import io.jofka.node.rest.RequestIds;
 import io.jofka.node.rest.TransportFaults;
@@ -130,6 +131,7 @@ final class DataServer implements AutoCloseable {
                 .port(0)
                 .contentEncoding(path.contentEncoding())
                 .routing(routing -> routing.addFilter(guard)
+                        .addFilter(OpenAccess.filter())
                         .register("/api/v1", path.service())
                         .any("/api/v1/elsewhere", (req, res) -> res.send("elsewhere"))
                         .error(

@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.jofka.node.rest.OpenAccess;
 import io.jofka.node.sim.SimulatedClock;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -16,8 +17,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 @Timeout(30)
+@ExtendWith(OpenAccess.class)
 class StreamGuardTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
@@ -125,7 +128,7 @@ class StreamGuardTest {
     void theEndOfAResponseIsAWriteToo() throws InterruptedException {
         CountDownLatch closing = new CountDownLatch(1);
         CountDownLatch interrupted = new CountDownLatch(1);
-        Thread owner = Thread.startVirtualThread(() -> {
+        Thread owner = Thread.startVirtualThread(() -> OpenAccess.run(() -> {
             GuardedStream stream = guard.open(new OutputStream() {
                 @Override
                 public void write(int b) {}
@@ -142,7 +145,7 @@ class StreamGuardTest {
                 }
             });
             assertThrows(RuntimeException.class, stream::close);
-        });
+        }));
         closing.await();
         clock.advanceMs(LIMIT.plusSeconds(1).toMillis());
         guard.sweep();

@@ -1,9 +1,12 @@
 package io.jofka.node.rest.data.group;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.group.GroupRequest.NewOffset;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
@@ -18,8 +21,9 @@ final class CommittedOffsets {
 
     private CommittedOffsets() {}
 
-    /** Throws a problem if the partition does not exist. */
+    /** Throws a problem if the caller may not read the topic or, after that, if the partition does not exist. */
     static NewOffset of(ClusterImage image, String topic, int partition, long offset, int index) {
+        CallerAccess.current().require(AclOperation.READ, ResourceType.TOPIC, topic);
         return image.topic(topic)
                 .filter(found -> found.partition(partition).isPresent())
                 .map(found -> new NewOffset(new TopicPartition(found.id(), partition), offset, OptionalInt.empty(), ""))

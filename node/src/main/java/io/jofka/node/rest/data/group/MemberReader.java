@@ -1,10 +1,12 @@
 package io.jofka.node.rest.data.group;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.access.QuotaKey;
 import io.jofka.node.broker.FetchService.FetchOutcome.Refused;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.common.Clock;
 import io.jofka.node.group.GroupAnswer.ConsumerBeat;
+import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.read.MultiPartitionReader;
 import io.jofka.node.rest.data.read.MultiPartitionReader.Lag;
@@ -61,14 +63,22 @@ final class MemberReader {
         boolean changed = false;
         boolean listens = true;
         while (true) {
-            List<Position> positions = session.rotatedPositions();
-            Page page = readPage(session, positions, options, sink, missing);
+            CallerAccess caller = CallerAccess.current();
+            caller.requireValid();
+            // a member over its quota reads nothing, but its heartbeats continue
+            long pauseMs =
+                    Math.ceilDiv(caller.delayNanos(QuotaKey.CONSUMER_BYTE_RATE), TimeUnit.MILLISECONDS.toNanos(1));
+            List<Position> positions = pauseMs > 0 ? new ArrayList<>() : session.rotatedPositions();
+            Page page = pauseMs > 0
+                    ? new Page(0, false, List.of(), missing)
+                    : readPage(session, positions, options, sink, missing);
             int leftMs = (int) TimeUnit.NANOSECONDS.toMillis(deadline - clock.nanos());
             boolean done = page.records() > 0 || changed || !page.lags().isEmpty();
             if (done || leftMs <= 0 || Thread.currentThread().isInterrupted()) {
                 return page;
             }
-            int waitMs = Math.min(leftMs, listens ? LISTEN_MS : PAUSE_MS);
+            int waitMs =
+                    (int) Math.min(pauseMs > 0 ? Math.min(pauseMs, leftMs) : leftMs, listens ? LISTEN_MS : PAUSE_MS);
             CompletableFuture<Outcome<ConsumerBeat>> heartbeat =
                     listens ? calls.awaitChange(session, waitMs) : new CompletableFuture<>();
             positions.removeIf(position -> position.refused() != null);

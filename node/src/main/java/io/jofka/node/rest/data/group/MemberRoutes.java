@@ -19,6 +19,7 @@ import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.GroupCalls;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.TrustedProxies;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.rest.data.exchange.Admission;
 import io.jofka.node.rest.data.exchange.DataContext;
@@ -92,7 +93,7 @@ public final class MemberRoutes {
         subscription
                 .topics()
                 .forEach(topic -> CallerAccess.current().require(AclOperation.DESCRIBE, ResourceType.TOPIC, topic));
-        Client client = Client.rest(request.remotePeer().host());
+        Client client = Client.rest(TrustedProxies.clientAddress(request));
         admission.reads(waitMs).admit(() -> {
             MemberSession session = calls.join(memberId, subscription, client);
             if (session.assigned().isEmpty()

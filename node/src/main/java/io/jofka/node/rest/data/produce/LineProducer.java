@@ -8,11 +8,13 @@ import io.jofka.node.rest.data.exchange.DataLimits;
 import io.jofka.node.rest.data.json.JsonFault;
 import io.jofka.node.rest.data.json.JsonScanner;
 import io.jofka.node.rest.data.produce.BodyChunks.Chunk;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 
 /**
  * Processes one NDJSON stream: splits it into lines, batches them, keeps a few batches in flight and returns the
@@ -22,6 +24,7 @@ final class LineProducer {
     private static final int BATCH_BYTES = 256 << 10;
     private static final int BATCH_LINES = 5_000;
     private static final int IN_FLIGHT = 4;
+    private static final Pattern END_OF_DUMP = Pattern.compile("\\{\"cursor\":\"[^\"]*\",\"atEnd\":true}\\s*");
     /** How long a partial batch waits for more lines. */
     private static final int LINGER_MS = 1;
     /** Time without data after which the client is considered gone. */
@@ -121,7 +124,7 @@ final class LineProducer {
         int size = to - from;
         try {
             JsonScanner json = JsonScanner.ofBody(bytes, from, to, limits.maxJsonDepth());
-            if (json.peek() < 0) {
+            if (json.peek() < 0 || isEndOfDump(bytes, from, to)) {
                 return;
             }
             reader.read(json, bytes, fields, RecordLocation.DOCUMENT, errors);
@@ -144,6 +147,15 @@ final class LineProducer {
                     size);
         }
         full();
+    }
+
+    /** The last line of a complete read as NDJSON, which is no record. */
+    private static boolean isEndOfDump(byte[] bytes, int from, int to) {
+        return to - from > 2
+                && bytes[from + 2] == 'c'
+                && END_OF_DUMP
+                        .matcher(new String(bytes, from, to - from, StandardCharsets.UTF_8))
+                        .matches();
     }
 
     private void tooLong() {

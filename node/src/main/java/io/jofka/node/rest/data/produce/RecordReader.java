@@ -29,6 +29,7 @@ final class RecordReader {
     private static final int PARTITION = 128;
     private static final int NAME = 256;
     private static final int TOPIC = 512;
+    private static final int OFFSET = 1_024;
 
     /** Returned instead of a number for null, or after reporting a fault. */
     private static final long ABSENT = Long.MIN_VALUE;
@@ -91,7 +92,16 @@ final class RecordReader {
         switch (member) {
             case KEY -> into.key = anyValue(json, body);
             case VALUE -> into.value = anyValue(json, body);
-            case TOPIC -> into.topic = topic(json, location, errors);
+            // where a record was read, so that the output of a read can be sent again
+            case TOPIC -> {
+                String topic = topic(json, location, errors);
+                if (withTopics) {
+                    into.topic = topic;
+                }
+            }
+            case OFFSET -> {
+                long _ = number(json, body, location, "/offset", Fault.INVALID_RECORD, errors);
+            }
             case KEY_BASE64 -> into.key = base64(json, location, "/keyBase64", errors);
             case VALUE_BASE64 -> into.value = base64(json, location, "/valueBase64", errors);
             case TIMESTAMP -> into.timestampMs = timestamp(json, location, errors);
@@ -128,7 +138,8 @@ final class RecordReader {
     private int recordMember(JsonScanner json) {
         return switch (json.tokenLength()) {
             case 3 -> json.tokenIs("key") ? KEY : 0;
-            case 5 -> json.tokenIs("value") ? VALUE : withTopics && json.tokenIs("topic") ? TOPIC : 0;
+            case 5 -> json.tokenIs("value") ? VALUE : json.tokenIs("topic") ? TOPIC : 0;
+            case 6 -> json.tokenIs("offset") ? OFFSET : 0;
             case 7 -> json.tokenIs("headers") ? HEADERS : 0;
             case 9 ->
                 json.tokenIs("partition")

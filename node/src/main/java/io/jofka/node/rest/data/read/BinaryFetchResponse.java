@@ -10,7 +10,9 @@ import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.BatchSequence;
 import io.jofka.api.batch.InflationLimits;
 import io.jofka.api.fault.Fault;
+import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.QuotaKey;
+import io.jofka.node.access.ResourceType;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.FetchService.FetchOutcome;
 import io.jofka.node.broker.FetchService.FetchPosition;
@@ -99,6 +101,14 @@ final class BinaryFetchResponse {
                 : log.fetch(new FetchRequest(
                         requested, waitMs > 0 ? 1 : 0, options.maxBytes(), waitMs, options.isolation()));
         try {
+            if (waitMs > 0) {
+                CallerAccess access = CallerAccess.current();
+                access.requireValid();
+                wanted.stream()
+                        .map(OffsetAt::topic)
+                        .distinct()
+                        .forEach(topic -> access.require(AclOperation.READ, ResourceType.TOPIC, topic));
+            }
             List<Framed> parts = new ArrayList<>(wanted.size());
             int next = 0;
             for (int i = 0; i < wanted.size(); i++) {

@@ -126,8 +126,15 @@ final class PageReader {
                 log.fetch(new FetchRequest(requested, waitMs > 0 ? 1 : 0, maxBytes, waitMs, options.isolation()));
         long bytes = 0;
         try {
+            if (waitMs > 0) {
+                CallerAccess.current().requireValid();
+                checkAccess(open);
+            }
             for (int i = 0; i < outcomes.size(); i++) {
                 Position position = open.get(i);
+                if (position.refused() != null) {
+                    continue;
+                }
                 switch (outcomes.get(i)) {
                     case FetchOutcome.Data data -> bytes += scan(position, data, options.group(), scanner);
                     case FetchOutcome.Refused refused -> {

@@ -75,6 +75,7 @@ final class StoredBatches {
             switch (log.fetch(requested).getFirst()) {
                 case FetchOutcome.Data data -> {
                     try (LogSlice slice = data.slice()) {
+                        CallerAccess.current().requireValid();
                         send(response, slice, data.offsets());
                         metrics.read(0, slice.sizeBytes());
                         CallerAccess.current().use(QuotaKey.CONSUMER_BYTE_RATE, slice.sizeBytes());

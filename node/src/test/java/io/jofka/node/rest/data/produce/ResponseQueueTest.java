@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.SystemClock;
+import io.jofka.node.rest.OpenAccess;
 import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.stream.StreamGuard;
@@ -22,8 +23,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 @Timeout(30)
+@ExtendWith(OpenAccess.class)
 class ResponseQueueTest {
     private final AdmissionLimit memory = new AdmissionLimit(1_000, Fault.OVERLOADED, "full");
     private final Reader reader = new Reader();

@@ -1,0 +1,88 @@
+package io.jofka.api;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+/** Reads small text files as editors save them, and explains why a file cannot be used. */
+public final class TextFiles {
+    private static final int MAX_BYTES = 256 << 20;
+
+    private static final String NOT_TEXT = "it is binary, or UTF-16 without a byte order mark; save it as UTF-8";
+
+    private TextFiles() {}
+
+    /**
+     * Reads UTF-8, or UTF-16 with a byte order mark.
+     *
+     * @throws IOException with a message that names the file and the cause
+     */
+    public static String read(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(MAX_BYTES);
+            if (bytes.length == MAX_BYTES) {
+                throw new IOException("it is too large");
+            }
+            return decode(bytes);
+        } catch (IOException e) {
+            throw new IOException(file + ": " + reason(e), e);
+        }
+    }
+
+    /** The text without its byte order mark. */
+    public static String decode(byte[] bytes) throws IOException {
+        int mark = bytes.length < 2 ? 0 : (bytes[0] & 0xff) << 8 | (bytes[1] & 0xff);
+        Charset charset = mark == 0xfffe || mark == 0xfeff ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+        ByteBuffer content = ByteBuffer.wrap(bytes);
+        try {
+            String text = charset.newDecoder().decode(content).toString();
+            if (text.indexOf(0) >= 0) {
+                throw new IOException(NOT_TEXT);
+            }
+            return text.startsWith("\ufeff") ? text.substring(1) : text;
+        } catch (CharacterCodingException e) {
+            if (charset.equals(StandardCharsets.UTF_8)
+                    && IntStream.range(0, bytes.length).anyMatch(i -> bytes[i] == 0)) {
+                throw new IOException(NOT_TEXT, e);
+            }
+            long line = 1
+                    + IntStream.range(0, content.position())
+                            .filter(i -> bytes[i] == '\n')
+                            .count();
+            throw new IOException("line " + line + " is not UTF-8; save the file as UTF-8", e);
+        }
+    }
+
+    /** What is wrong with a file, without its name. Many exceptions of the JDK have only the name as their message. */
+    public static String reason(IOException failure) {
+        return switch (failure) {
+            case NoSuchFileException e -> "no such file or folder";
+            case AccessDeniedException e -> "permission denied";
+            case FileAlreadyExistsException e -> "it exists and is not a folder";
+            case NotDirectoryException e -> "it is not a folder";
+            case DirectoryNotEmptyException e -> "the folder is not empty";
+            case FileSystemException e
+            when e.getReason() != null -> e.getReason().toLowerCase(Locale.ROOT);
+            default -> Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+        };
+    }
+
+    /** The file, if the exception names one, and what is wrong with it. */
+    public static String describe(IOException failure) {
+        return (failure instanceof FileSystemException named ? named.getFile() + ": " : "") + reason(failure);
+    }
+}

@@ -1,0 +1,72 @@
+package io.jofka.node.boot;
+
+import io.jofka.api.VisibleText;
+import java.nio.file.Files;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
+
+/**
+ * {@code jofka config check}: prints the settings that a node would have, with their sources and the warnings. Exit
+ * codes: 0, or 1 if the node would not start. With {@code --values KEY...} it prints only these values, for scripts.
+ */
+public final class ConfigCheckCommand {
+    private ConfigCheckCommand() {}
+
+    public static void main(String[] args) {
+        Logger.getLogger("").setLevel(Level.OFF);
+        try {
+            Config config = ConfigProvider.getConfig();
+            Settings settings = SettingsSources.read(config);
+            if (args.length > 0) {
+                Stream.of(args).skip(1).map(settings::text).forEach(System.out::println);
+                return;
+            }
+            print(config, settings);
+            check(settings).forEach(warning -> System.err.println("warning: " + VisibleText.of(warning)));
+        } catch (RuntimeException | ExceptionInInitializerError failure) {
+            System.err.println("jofka: the node would not start. " + Main.reason(failure));
+            System.exit(1);
+        }
+    }
+
+    private static void print(Config config, Settings settings) {
+        Map<String, String> values = new LinkedHashMap<>();
+        SettingsTable.ALL.forEach(setting -> values.put(setting.key(), settings.text(setting.key())));
+        values.putAll(new TreeMap<>(settings.brokerConfigs()));
+        String row = "%-42s %-24s %s%n";
+        System.out.printf(row, "SETTING", "VALUE", "SOURCE");
+        values.forEach((key, value) -> System.out.printf(
+                row,
+                key,
+                value.isEmpty() ? "-" : VisibleText.of(value),
+                settings.isSet(key)
+                        ? SettingsSources.sourceName(config, settings.givenAs(key))
+                                        .orElse("derived")
+                                + settings.origin(key)
+                        : "default"));
+    }
+
+    /** Also reads the files that the settings name. */
+    private static List<String> check(Settings settings) {
+        List<String> warnings = StartChecks.run(settings, NodeAddresses.of(settings, ThisMachine.real()));
+        ClusterSettings cluster = ClusterSettings.of(settings);
+        NodeTls tls = new NodeTls(settings);
+        if (!cluster.isAlone(settings.integer("server.node-id"))) {
+            var _ = PeerNetworkFactory.tls(settings, cluster.id(), tls.forPeers());
+        }
+        var _ = AttestationSettings.read(settings);
+        var _ = AccessSettings.trustedProxies(settings);
+        if (settings.isSet(UserAccess.FIRST_USERS)
+                && !Files.exists(settings.path("jofka.data-dir").resolve("metadata"))) {
+            var _ = FirstUsers.read(settings.path(UserAccess.FIRST_USERS));
+        }
+        return warnings;
+    }
+}

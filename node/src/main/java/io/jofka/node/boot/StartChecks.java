@@ -1,0 +1,88 @@
+package io.jofka.node.boot;
+
+import io.jofka.node.security.AccessPolicy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What the settings must satisfy together, checked without opening a port or changing a file. */
+final class StartChecks {
+    private static final String PEER_TLS = "jofka.peer.tls";
+
+    private StartChecks() {}
+
+    /** Returns all warnings about the settings. Throws {@link StartFailure} or {@link Settings.BadSettings}. */
+    static List<String> run(Settings settings, NodeAddresses addresses) {
+        JsonLogFormatter.fault(settings)
+                .or(() -> DataFolder.fault(settings.path("jofka.data-dir"), DataFolder::isWritable))
+                .ifPresent(fault -> {
+                    throw new StartFailure(fault, null);
+                });
+        List<String> warnings = new ArrayList<>(settings.warnings());
+        boolean allowsAnonymous = settings.flag(AccessSettings.ALLOW_ANONYMOUS);
+        addresses
+                .exposed(settings.text("server.address"))
+                .filter(_ -> !allowsAnonymous && !AccessSettings.isProtected(settings))
+                .ifPresent(exposed -> {
+                    throw new StartFailure(
+                            exposed
+                                    + " is reachable from other machines, and clients are not authenticated. Bind to 127.0.0.1, let clients log in over TLS (docs/security.md), or allow this with jofka.security.allow-anonymous=true.",
+                            null);
+                });
+        internalPorts(settings).ifPresent(warnings::add);
+        if (allowsAnonymous && AccessSettings.policy(settings).enforcement() == AccessPolicy.Enforcement.ENFORCE) {
+            warnings.add("SECURITY: with " + AccessSettings.ALLOW_ANONYMOUS
+                    + "=true, callers without a login may do what User:* and allow-if-no-acl allow");
+        }
+        needs(
+                settings,
+                "jofka.oauth.issuer",
+                warnings,
+                "jofka.oauth.audience",
+                "jofka.oauth.jwks",
+                "jofka.oauth.ca",
+                "jofka.oauth.user-claim",
+                "jofka.oauth.groups-claim");
+        needs(settings, "jofka.tls.dir", warnings, "jofka.tls.principal");
+        needs(
+                settings,
+                "jofka.cluster.id",
+                warnings,
+                "jofka.peer.tls-dir",
+                "jofka.peer.port",
+                "jofka.peer.advertised-address");
+        needs(settings, PEER_TLS, warnings, "jofka.peer.tls-dir");
+        if (settings.text(AccessSettings.MODE).equals("off")
+                && (settings.isSet(UserAccess.FIRST_USERS) || settings.isSet("jofka.oauth.issuer"))) {
+            warnings.add("SECURITY: there are users, but with " + AccessSettings.MODE
+                    + "=off anyone may do everything, unless the cluster enforces ACLs");
+        }
+        return warnings;
+    }
+
+    private static void needs(Settings settings, String needed, List<String> warnings, String... keys) {
+        Stream.of(keys)
+                .filter(key -> settings.isSet(key) && !settings.isSet(needed))
+                .forEach(key -> warnings.add(key + " has no effect without " + needed));
+    }
+
+    /** Whoever reaches them without TLS counts as a node, whatever protects the ports for clients. */
+    private static Optional<String> internalPorts(Settings settings) {
+        boolean isOpen = !ClusterSettings.of(settings).isAlone(settings.integer("server.node-id"))
+                && !NodeConfigFactory.loopback(settings)
+                && !settings.text(PEER_TLS).equals("true");
+        if (!isOpen || !AccessSettings.isLoginUsual(settings)) {
+            return Optional.empty();
+        }
+        String open =
+                "The internal ports are reachable from other machines without TLS, and give access to all records and users.";
+        if (!settings.isSet(PEER_TLS) && !settings.flag(AccessSettings.ALLOW_ANONYMOUS)) {
+            throw new StartFailure(
+                    open + " Set " + PEER_TLS + "=true (docs/security.md) or, if a firewall protects them, " + PEER_TLS
+                            + "=false.",
+                    null);
+        }
+        return Optional.of("SECURITY: " + open);
+    }
+}

@@ -1,0 +1,104 @@
+package io.jofka.node.kafka.migration;
+
+import io.jofka.api.TextFiles;
+import io.jofka.api.VisibleText;
+import io.jofka.node.access.AclRule;
+import io.jofka.node.access.AddressRange;
+import io.jofka.node.access.Permission;
+import io.jofka.node.access.Resource;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+
+/** Reads, checks and prints the ACLs of a Kafka cluster. */
+final class KafkaAcls {
+    private static final Pattern RESOURCE = Pattern.compile(
+            "Current ACLs for resource `ResourcePattern\\(resourceType=(\\w+), name=(.*), patternType=(\\w+)\\)`:");
+    private static final Pattern ENTRY =
+            Pattern.compile("\\(principal=(.*), host=(.*), operation=(\\w+), permissionType=(\\w+)\\)");
+
+    private KafkaAcls() {}
+
+    /** Reads what {@code kafka-acls.sh --list} prints. Any other line may be a deny that is damaged, so it is an error. */
+    static List<AclBinding> read(Path file) throws IOException {
+        List<AclBinding> acls = new ArrayList<>();
+        ResourcePattern pattern = null;
+        int number = 0;
+        for (String line : TextFiles.read(file).lines().map(String::strip).toList()) {
+            number++;
+            Matcher resource = RESOURCE.matcher(line);
+            Matcher entry = ENTRY.matcher(line);
+            if (resource.matches()) {
+                pattern = new ResourcePattern(
+                        ResourceType.fromString(resource.group(1)),
+                        resource.group(2),
+                        PatternType.fromString(resource.group(3)));
+            } else if (entry.matches() && pattern != null) {
+                acls.add(new AclBinding(
+                        pattern,
+                        new AccessControlEntry(
+                                entry.group(1),
+                                entry.group(2),
+                                AclOperation.fromString(entry.group(3)),
+                                AclPermissionType.fromString(entry.group(4)))));
+            } else if (!line.isEmpty()) {
+                throw new IOException(file + ", line " + number + " is not as kafka-acls.sh --list prints it");
+            }
+        }
+        return acls;
+    }
+
+    /** With an IPv6 address written out, as nodes compare it. */
+    static AclBinding normalized(AclBinding acl) {
+        AccessControlEntry entry = acl.entry();
+        return AddressRange.address(entry.host()).isEmpty() || entry.host().contains("%")
+                ? acl
+                : new AclBinding(
+                        acl.pattern(),
+                        new AccessControlEntry(
+                                entry.principal(),
+                                InetAddress.ofLiteral(entry.host()).getHostAddress(),
+                                entry.operation(),
+                                entry.permissionType()));
+    }
+
+    /** Why a node would refuse it. */
+    static Optional<String> problem(AclBinding acl) {
+        try {
+            return new AclRule(
+                            new Resource(
+                                    io.jofka.node.access.ResourceType.valueOf(
+                                            acl.pattern().resourceType().name()),
+                                    acl.pattern().name()),
+                            io.jofka.node.access.PatternType.valueOf(
+                                    acl.pattern().patternType().name()),
+                            acl.entry().principal(),
+                            acl.entry().host(),
+                            io.jofka.node.access.AclOperation.valueOf(
+                                    acl.entry().operation().name()),
+                            Permission.valueOf(acl.entry().permissionType().name()))
+                    .problem();
+        } catch (IllegalArgumentException unknown) {
+            return Optional.of("Jofka has no such resource type or operation");
+        }
+    }
+
+    static String text(AclBinding acl) {
+        return VisibleText.of(acl.entry().permissionType() + " " + acl.entry().principal() + " "
+                + acl.entry().operation() + " " + acl.pattern().resourceType() + " "
+                + acl.pattern().patternType() + " " + acl.pattern().name() + " from "
+                + acl.entry().host());
+    }
+}
