@@ -51,6 +51,7 @@
     <version.re2j>1.8</version.re2j>
     <version.nimbus-jose-jwt>10.10</version.nimbus-jose-jwt>
     <version.grpc>1.73.0</version.grpc>
+    <version.fastcsv>4.1.0</version.fastcsv>
     <version.picocli>4.7.7</version.picocli>
     <version.protobuf>4.31.1</version.protobuf>
     <version.micrometer>1.14.5</version.micrometer>
@@ -131,6 +132,7 @@
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-streams-test-utils</artifactId><version>${version.kafka}</version></dependency>
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId><version>${version.kafka}</version></dependency>
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>${version.kafka}</version></dependency>
+      <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>${version.fastcsv}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${version.picocli}</version></dependency>
       <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${version.h2}</version></dependency>
       <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId><version>${version.pcollections}</version></dependency>

@@ -1,5 +1,6 @@
 package io.jofka.sdk;
 
+import io.jofka.sdk.http.NodeAddress;
 import io.jofka.sdk.http.TlsFiles;
 import io.jofka.sdk.metrics.ClientMetrics;
 import java.net.URI;
@@ -27,7 +28,7 @@ public record ClientConfig(
         Duration timeout,
         ClientMetrics metrics) {
     public ClientConfig {
-        nodes = nodes.stream().map(ClientConfig::bare).toList();
+        nodes = nodes.stream().map(NodeAddress::checked).toList();
         if (nodes.isEmpty()) {
             throw new IllegalArgumentException("at least one node address is required");
         }
@@ -42,7 +43,7 @@ public record ClientConfig(
         for (String address : String.join(",", Arrays.asList(addresses)).split(",", -1)) {
             String one = address.strip();
             if (!one.isEmpty()) {
-                nodes.add(URI.create(one.contains("://") ? one : "http://" + one));
+                nodes.add(NodeAddress.parse(one));
             }
         }
         return new ClientConfig(
@@ -62,14 +63,6 @@ public record ClientConfig(
      */
     public static ClientConfig profile(String name) {
         return Profile.read(name).config();
-    }
-
-    private static URI bare(URI node) {
-        if (node.getHost() == null) {
-            throw new IllegalArgumentException("'" + node + "' is not a node address such as http://localhost:8080");
-        }
-        String text = node.toString();
-        return text.endsWith("/") ? URI.create(text.replaceAll("/+$", "")) : node;
     }
 
     public ClientConfig credentials(Credentials caller) {

@@ -1,16 +1,19 @@
 package io.jofka.sdk;
 
+import io.jofka.api.TextFiles;
 import io.jofka.sdk.http.TlsFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Connection settings in a file, so that programs and the command line need not repeat them. Its lines have the form
@@ -29,6 +32,9 @@ public record Profile(
         Optional<Path> passwordFile,
         Optional<Path> tokenFile,
         Optional<Path> certificate) {
+    /** A key, and a value with or without quotes; a comment may follow. */
+    private static final Pattern LINE = Pattern.compile("([\\w-]+)\\h*[=:]\\h*(?:([\"'])(.*?)\\2|(.*?))(?:\\h+#.*)?");
+
     private static final List<String> KEYS =
             List.of("server", "ca", "user", "password-file", "token-file", "certificate");
 
@@ -43,28 +49,19 @@ public record Profile(
      * @throws IllegalArgumentException if there is no such profile, or it has invalid settings
      */
     public static Profile read(String name) {
-        Path file = name.contains("/") || name.contains("\\")
-                ? Path.of(name)
-                : Path.of(System.getProperty("user.home"), ".jofka", "profiles", name);
+        Path file = name.contains("/") || name.contains("\\") ? Path.of(withHome(name)) : named(name);
         Map<String, String> values = new HashMap<>();
         try {
             int number = 0;
-            for (String line :
-                    Files.readString(file).replace("\ufeff", "").lines().toList()) {
+            for (String line : TextFiles.read(file).lines().toList()) {
                 number++;
-                String text = line.strip();
+                String text = line.replaceAll("^[\\s\\p{Z}]+|[\\s\\p{Z}]+$", "");
                 if (!text.isEmpty() && !text.startsWith("#")) {
-                    int equals = text.indexOf('=');
-                    String key = text.substring(0, Math.max(0, equals)).strip();
-                    if (!KEYS.contains(key)) {
-                        throw new IllegalArgumentException(
-                                file + ", line " + number + " must be one of " + String.join("=..., ", KEYS) + "=...");
-                    }
-                    values.put(key, text.substring(equals + 1).strip());
+                    add(values, text, file + ", line " + number);
                 }
             }
         } catch (IOException e) {
-            throw new IllegalArgumentException("the profile " + file + " cannot be read: " + e, e);
+            throw new IllegalArgumentException("the profile cannot be read: " + e.getMessage(), e);
         }
         return new Profile(
                 values.getOrDefault("server", ""),
@@ -75,10 +72,40 @@ public record Profile(
                 path(file, values, "certificate"));
     }
 
+    private static void add(Map<String, String> values, String line, String place) {
+        Matcher parts = LINE.matcher(line);
+        if (!parts.matches() || !KEYS.contains(parts.group(1))) {
+            throw new IllegalArgumentException(place + " must be one of " + String.join("=..., ", KEYS) + "=...");
+        }
+        String value = parts.group(2) == null ? parts.group(4) : parts.group(3);
+        if (values.put(parts.group(1), value) != null) {
+            throw new IllegalArgumentException(place + " sets " + parts.group(1) + " again");
+        }
+        try {
+            if (parts.group(1).equals("server") && !value.isEmpty()) {
+                ClientConfig.of(value);
+            }
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(place + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** The JVM's home folder comes from the user database, which may differ from HOME. */
+    private static Path named(String name) {
+        Path usual = Path.of(System.getProperty("user.home"), ".jofka", "profiles", name);
+        return Files.exists(usual) ? usual : Path.of(withHome("~/.jofka/profiles/" + name));
+    }
+
+    private static String withHome(String path) {
+        return path.startsWith("~/")
+                ? Objects.requireNonNullElse(System.getenv("HOME"), System.getProperty("user.home")) + path.substring(1)
+                : path;
+    }
+
     private static Optional<Path> path(Path profile, Map<String, String> values, String key) {
         return Optional.ofNullable(values.get(key))
                 .filter(text -> !text.isEmpty())
-                .map(text -> profile.toAbsolutePath().resolveSibling(text));
+                .map(text -> profile.toAbsolutePath().resolveSibling(withHome(text)));
     }
 
     /** The settings of a client with this profile. */
@@ -108,11 +135,7 @@ public record Profile(
 
     private static String firstLine(Path file) {
         try {
-            return Files.readString(file, StandardCharsets.UTF_8)
-                    .replace("\ufeff", "")
-                    .lines()
-                    .findFirst()
-                    .orElse("");
+            return TextFiles.read(file).lines().findFirst().orElse("");
         } catch (IOException e) {
             throw new UncheckedIOException("the file " + file + " cannot be read", e);
         }

@@ -9,9 +9,12 @@ import io.jofka.api.model.Acl;
 import io.jofka.api.model.AclFilter;
 import io.jofka.api.model.Denial;
 import io.jofka.sdk.admin.AclAdmin;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,36 +57,73 @@ final class AclCommands {
                 index = "3",
                 arity = "0..1",
                 paramLabel = "NAME",
-                description = "Name of the resource; 'orders*' stands for all names that start with orders, * for all.")
+                description =
+                        "Name of the resource; 'orders*' stands for all names that start with orders, * for all. Commas separate several topics.")
         private String name = "";
 
         @Nullable
-        @Option(names = "--host", paramLabel = "ADDRESS", description = "Only callers with this IP address.")
+        @Option(
+                names = "--host",
+                paramLabel = "ADDRESS",
+                description = "Only callers with this IP address, or in a range such as 10.9.0.0/16.")
         private String host;
 
-        private String principal() {
-            return principal.contains(":") ? principal : "User:" + principal;
+        /** Distinguished names contain commas, too. */
+        static List<String> principals(String principal) {
+            return Stream.of(principal.split(principal.contains("=") ? ";" : "[,;]", -1))
+                    .map(String::strip)
+                    .map(one -> one.contains(":") ? one : "User:" + one)
+                    .toList();
         }
 
-        private boolean isPrefix() {
-            return name.length() > 1 && name.endsWith("*");
+        /** Nodes compare IPv6 addresses with all their groups. */
+        private @Nullable String address() {
+            try {
+                return host != null && host.matches("[0-9a-fA-F]*:[0-9a-fA-F:]+")
+                        ? InetAddress.getByName("[" + host + "]").getHostAddress()
+                        : host;
+            } catch (UnknownHostException invalid) {
+                return host;
+            }
         }
 
-        private String resource() {
-            if (type.equals(CLUSTER)) {
-                return "kafka-cluster";
+        private List<String> names() {
+            if (type.equalsIgnoreCase(CLUSTER)) {
+                Usage.reject(
+                        !List.of("", "*", "kafka-cluster").contains(name),
+                        "the cluster has no name in ACLs; leave out '" + name + "'");
+                return List.of("kafka-cluster");
             }
-            if (name.isEmpty()) {
-                throw new IllegalArgumentException("the name of the " + type + " is missing");
-            }
-            return isPrefix() ? name.substring(0, name.length() - 1) : name;
+            Usage.reject(name.isEmpty(), "the name of the " + type + " is missing");
+            return type.equalsIgnoreCase("topic")
+                    ? Stream.of(name.split(",", -1)).map(String::strip).toList()
+                    : List.of(name);
         }
 
         List<Acl> acls(String permission) {
-            String pattern = isPrefix() ? "prefixed" : "literal";
-            return operations.stream()
-                    .map(operation -> new Acl(principal(), host, type, resource(), pattern, operation, permission))
-                    .toList();
+            return acls(permission, principals(principal), names());
+        }
+
+        private List<Acl> acls(String permission, List<String> principals, List<String> names) {
+            List<Acl> acls = new ArrayList<>();
+            for (String who : principals) {
+                for (String what : names) {
+                    boolean isPrefix = what.length() > 1 && what.endsWith("*");
+                    String resource = isPrefix ? what.substring(0, what.length() - 1) : what;
+                    operations.forEach(operation -> acls.add(new Acl(
+                            who, address(), type, resource, isPrefix ? "prefixed" : "literal", operation, permission)));
+                }
+            }
+            return acls;
+        }
+
+        /** Also the ACLs whose names contain the commas, as other tools create them. */
+        List<Acl> stored() {
+            Stream<Acl> verbatim = name.isEmpty() || type.equalsIgnoreCase(CLUSTER)
+                    ? Stream.empty()
+                    : acls("allow", List.of(principal.contains(":") ? principal : "User:" + principal), List.of(name))
+                            .stream();
+            return Stream.concat(acls("allow").stream(), verbatim).distinct().toList();
         }
     }
 
@@ -91,8 +131,13 @@ final class AclCommands {
     void list(
             @Nullable @Option(names = "--principal", paramLabel = "USER", description = "Only ACLs of this user.")
                     String principal) {
-        String of = principal == null || principal.contains(":") ? principal : "User:" + principal;
-        show(acls().list(new AclFilter(of, null, null, null, null, null, null)));
+        show(
+                principal == null
+                        ? acls().list(new AclFilter(null, null, null, null, null, null, null))
+                        : Subject.principals(principal).stream()
+                                .flatMap(of ->
+                                        acls().list(new AclFilter(of, null, null, null, null, null, null)).stream())
+                                .toList());
     }
 
     @Command(description = "List the last requests that ACLs denied or, in the mode observe, would deny.")
@@ -138,13 +183,14 @@ final class AclCommands {
     }
 
     private void create(List<Acl> acls) {
+        acls.stream().flatMap(acl -> AclDoubts.of(acl).stream()).distinct().forEach(main::note);
         show(acls().create(acls));
     }
 
     @Command(description = "Delete the ACLs that allow or deny exactly this.")
     void delete(@Mixin Subject subject) {
         List<Acl> deleted = new ArrayList<>();
-        for (Acl acl : subject.acls("allow")) {
+        for (Acl acl : subject.stored()) {
             deleted.addAll(acls().delete(new AclFilter(
                     acl.principal(),
                     acl.host() == null ? "*" : acl.host(),
@@ -166,6 +212,11 @@ final class AclCommands {
         for (Acl asked : subject.acls("allow")) {
             AccessAnswer answer = acls().check(new AccessQuestion(
                     asked.principal(), asked.host(), asked.resourceType(), asked.resourceName(), asked.operation()));
+            if (subject.acls("allow").size() > 1) {
+                main.out()
+                        .say("# " + asked.principal() + " " + asked.operation() + " " + asked.resourceType() + " "
+                                + asked.resourceName());
+            }
             main.out().details(answer);
         }
     }

@@ -1,5 +1,6 @@
 package io.jofka.cli;
 
+import io.jofka.api.VisibleText;
 import java.util.Collection;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -24,6 +25,6 @@ record Column<T>(String heading, boolean right, Function<T, @Nullable Object> va
         if (value instanceof Collection<?> items) {
             return items.isEmpty() ? "-" : items.stream().map(Column::shown).collect(Collectors.joining(","));
         }
-        return value == null || value.toString().isEmpty() ? "-" : value.toString();
+        return value == null || value.toString().isEmpty() ? "-" : VisibleText.of(value.toString());
     }
 }

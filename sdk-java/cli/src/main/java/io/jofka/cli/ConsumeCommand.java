@@ -1,15 +1,18 @@
 package io.jofka.cli;
 
+import io.jofka.api.fault.Fault;
 import io.jofka.sdk.Consumer;
 import io.jofka.sdk.ConsumerConfig;
 import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.Serde;
 import io.jofka.sdk.TopicPartition;
+import io.jofka.sdk.error.ProblemException;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -45,12 +48,12 @@ final class ConsumeCommand implements Callable<Integer> {
 
     @Option(
             names = "--from",
-            defaultValue = "earliest",
             paramLabel = "POSITION",
-            description = "Where to start: earliest, latest, an offset, -N for the last N records of each partition, "
-                    + "or a time, as 2026-01-31T08:00:00Z or in milliseconds. With --group, this applies only to "
-                    + "partitions without a committed offset.")
-    private String from = "";
+            description =
+                    "Where to start: earliest (default), latest, an offset, -N for the last N records of each partition, "
+                            + "or " + Times.EXAMPLES + ". With --group, this applies only to "
+                            + "partitions without a committed offset.")
+    private @Nullable String from;
 
     @Option(
             names = {"-p", "--partition"},
@@ -72,17 +75,38 @@ final class ConsumeCommand implements Callable<Integer> {
 
     @Option(
             names = {"-f", "--format"},
-            defaultValue = "value",
             paramLabel = "FORMAT",
-            description = "value; json: one object per line; or a template with %%t topic, %%p partition, %%o offset, "
-                    + "%%T timestamp in ms, %%k key, %%s value, %%K key size, %%S value size, %%h headers, "
-                    + "\\n and \\t.")
-    private String format = "";
+            description =
+                    "value (default); json: one object per line; csv; or a template with %%t topic, %%p partition, %%o offset, "
+                            + "%%T timestamp in ms, %%d time, %%k key, %%s value, %%K key size, %%S value size, %%h headers, "
+                            + "\\n and \\t.")
+    private @Nullable String format;
+
+    @Option(
+            names = "--columns",
+            paramLabel = "NAME",
+            split = ",",
+            description = "Print these members of JSON values as CSV.")
+    private @Nullable List<String> columns;
+
+    private RecordFormat shownAs() {
+        Usage.reject(
+                main.out().json() && (columns != null || (format != null && !format.equals("json"))),
+                "--output json excludes other formats");
+        Usage.reject(columns != null && format != null && !format.equals("csv"), "--columns is only for --format csv");
+        return columns != null
+                ? new CsvDump(columns, main::note)
+                : RecordFormat.of(main.out().json() ? "json" : Objects.requireNonNullElse(format, "value"));
+    }
 
     @Override
     public Integer call() {
-        RecordFormat shown = RecordFormat.of(main.out().json() ? "json" : format);
-        StartOffset start = StartOffset.of(from);
+        RecordFormat shown = shownAs();
+        StartOffset start = StartOffset.of(Objects.requireNonNullElse(from, "earliest"));
+        Usage.reject(
+                !group.isEmpty() && partitions != null,
+                "--group excludes --partition: the group assigns the partitions");
+        Usage.reject(most < 1, "--max must be at least 1");
         ConsumerConfig settings = new ConsumerConfig(group)
                 .autoCommit(false)
                 .from(start.atEnd() ? ConsumerConfig.From.LATEST : ConsumerConfig.From.EARLIEST)
@@ -93,29 +117,72 @@ final class ConsumeCommand implements Callable<Integer> {
             if (group.isEmpty()) {
                 reading.assign(topics, partitions, start);
             } else {
+                checkGroup();
                 reading.subscribe(topics, start);
             }
+            main.out().records(shown.heading());
             print(consumer, reading, shown);
         }
         return ExitCode.DONE.number();
     }
 
+    /** A member waits for topics that do not exist, and ignores {@code --from} where its group has an offset. */
+    private void checkGroup() {
+        for (String topic : topics) {
+            try {
+                main.admin().topics().get(topic);
+            } catch (ProblemException e) {
+                if (end || !e.is(Fault.UNKNOWN_TOPIC_OR_PARTITION)) {
+                    throw e;
+                }
+                main.note("topic " + topic + " does not exist; waiting for it");
+            }
+        }
+        try {
+            if (from != null
+                    && main.admin().groups().offsets(group).stream()
+                            .anyMatch(offset -> topics.contains(offset.topic()))) {
+                main.note("group " + group + " continues at its committed offsets; 'jofka group reset' moves them");
+            }
+        } catch (ProblemException e) {
+            if (!e.is(Fault.GROUP_ID_NOT_FOUND)) {
+                throw e;
+            }
+        }
+    }
+
+    /** A member without partitions would never reach an end. */
+    private void requirePartitions(Consumer<?, ?> consumer, long sinceNanos) {
+        if (end
+                && consumer.assignment().isEmpty()
+                && System.nanoTime() - sinceNanos > main.timeout().toNanos()) {
+            throw new StoppedException(
+                    ExitCode.TIMED_OUT,
+                    "Group " + group
+                            + " has assigned no partition to this consumer; its other members may have all of them.",
+                    null);
+        }
+    }
+
     private void print(Consumer<byte[], byte[]> consumer, StartPosition reading, RecordFormat shown) {
         long left = most;
         boolean ended = false;
+        long sinceNanos = System.nanoTime();
         while (left > 0 && !ended && !main.interruption().requested()) {
             ByteArrayOutputStream text = new ByteArrayOutputStream();
             List<ConsumerRecord<byte[], byte[]>> records = consumer.poll(WAIT);
             for (ConsumerRecord<byte[], byte[]> record : records.subList(0, (int) Math.min(left, records.size()))) {
                 text.writeBytes(shown.bytes(record));
             }
-            main.out().write(text.toByteArray());
+            main.out().records(text.toByteArray());
             // commit only what was printed: the next consumer gets the rest again
             if (!group.isEmpty() && !records.isEmpty()) {
                 commit(consumer, records, left);
             }
             left -= records.size();
             ended = end && reading.atEnd();
+            sinceNanos = consumer.assignment().isEmpty() ? sinceNanos : System.nanoTime();
+            requirePartitions(consumer, sinceNanos);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.jofka.cli;
 
+import io.jofka.api.VisibleText;
 import io.jofka.api.model.Event;
 import io.jofka.api.model.EventPage;
 import java.time.Duration;
@@ -52,7 +53,7 @@ final class EventsCommand implements Callable<Integer> {
         } else {
             main.out()
                     .line(event.at().truncatedTo(ChronoUnit.SECONDS) + "  node " + event.node() + "  "
-                            + event.sentence());
+                            + VisibleText.of(event.sentence()));
         }
     }
 }

@@ -40,7 +40,7 @@ final class GroupCommands {
         @Option(
                 names = "--to",
                 paramLabel = "POSITION",
-                description = "earliest, latest, an offset, or a time, as 2026-01-31T08:00:00Z or in milliseconds.")
+                description = "earliest, latest, an offset, or " + Times.EXAMPLES + ".")
         @Nullable
         String to;
 
@@ -115,7 +115,7 @@ final class GroupCommands {
     /** Resolves {@code to}. If no partition has a number as an offset, it must be a time, or it is rejected. */
     private @Nullable String target(String group, @Nullable String to, @Nullable List<String> topics) {
         if (to == null || !to.matches("[0-9]{1,18}")) {
-            return to;
+            return to == null ? null : Times.normalized(to);
         }
         List<String> names = topics == null
                 ? groups().offsets(group).stream()

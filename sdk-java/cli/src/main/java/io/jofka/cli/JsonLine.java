@@ -9,10 +9,12 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class JsonLine {
     private static final Base64.Encoder BASE64 = Base64.getEncoder();
+
+    static final String AS_VALUES = "to store each object as a value, use --format values";
+
+    private static final List<String> MEMBERS = List.of(
+            "key",
+            "keyBase64",
+            "value",
+            "valueBase64",
+            "headers",
+            "partition",
+            "timestamp",
+            "timestampMs",
+            "topic",
+            "offset");
+    private static final List<String> OF_KCAT =
+            List.of("key", "payload", "headers", "partition", "ts", "tstype", "broker", "topic", "offset");
 
     private JsonLine() {}
 
@@ -40,7 +58,7 @@ final class JsonLine {
         return line.append("}\n").toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    private static Map<String, Object> header(Header header) {
+    static Map<String, Object> header(Header header) {
         byte[] value = header.value();
         if (value == null) {
             return Map.of("name", header.name());
@@ -80,7 +98,7 @@ final class JsonLine {
         }
     }
 
-    private static @Nullable String text(byte[] bytes) {
+    static @Nullable String text(byte[] bytes) {
         try {
             return StandardCharsets.UTF_8
                     .newDecoder()
@@ -91,27 +109,58 @@ final class JsonLine {
         }
     }
 
-    /** Reads a record. Ignores {@code topic} and {@code offset}, so that a topic can be copied. */
-    static ProducerRecord<byte[], byte[]> read(String topic, String line) {
-        Map<String, String> members = members(line);
-        List<String> known = List.of(
-                "key", "keyBase64", "value", "valueBase64", "headers", "partition", "timestampMs", "topic", "offset");
+    /** Reads a record of {@link #of}, of REST or of kcat. */
+    static RecordInput.InputRecord read(String topic, Map<String, String> members) {
+        if (members.containsKey("valueTruncated") || members.containsKey("unreadable")) {
+            throw new IllegalArgumentException("the dump does not have the whole record");
+        }
+        boolean ofKcat = members.containsKey("payload") && members.containsKey("offset");
+        requireKnown(members, ofKcat ? OF_KCAT : MEMBERS, "a record", "; " + AS_VALUES);
+        long partition = number(members, "partition", Integer.MAX_VALUE);
+        ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
+                topic,
+                partition < 0 ? null : (int) partition,
+                time(members, ofKcat ? "ts" : "timestampMs"),
+                bytes(members, "key"),
+                bytes(members, ofKcat ? "payload" : "value"),
+                headers(members.get("headers")));
+        return new RecordInput.InputRecord(
+                record, members.containsKey("offset") ? string(members.getOrDefault("topic", "\"\"")) : null);
+    }
+
+    private static void requireKnown(Map<String, String> members, List<String> known, String what, String advice) {
         members.keySet().stream()
                 .filter(name -> !known.contains(name))
                 .findFirst()
                 .ifPresent(name -> {
-                    throw new IllegalArgumentException(
-                            "unknown member '" + name + "'; a record can have " + String.join(", ", known));
+                    throw new IllegalArgumentException("unknown member '" + name + "'; " + what + " can have "
+                            + String.join(", ", known) + advice);
                 });
-        long partition = number(members, "partition", Integer.MAX_VALUE);
-        long time = number(members, "timestampMs", Long.MAX_VALUE);
-        return new ProducerRecord<>(
-                topic,
-                partition < 0 ? null : (int) partition,
-                time < 0 ? null : Instant.ofEpochMilli(time),
-                bytes(members, "key"),
-                bytes(members, "value"),
-                headers(members.get("headers")));
+    }
+
+    private static void requireOne(Map<String, String> members, String name, String other) {
+        if (members.containsKey(name) && members.containsKey(other)) {
+            throw new IllegalArgumentException("only one of '" + name + "' and '" + other + "' may be given");
+        }
+    }
+
+    private static @Nullable Instant time(Map<String, String> members, String inMs) {
+        requireOne(members, "timestamp", inMs);
+        String json = members.getOrDefault("timestamp", "null");
+        if (!json.equals("null")) {
+            return time(json.startsWith("\"") ? string(json) : json);
+        }
+        long ms = number(members, inMs, Long.MAX_VALUE);
+        return ms < 0 ? null : Instant.ofEpochMilli(ms);
+    }
+
+    static Instant time(String text) {
+        try {
+            return Instant.parse(text);
+        } catch (DateTimeParseException e) {
+            throw new IllegalArgumentException(
+                    "'timestamp' must be a time such as 2026-01-31T08:00:00Z, not " + text, e);
+        }
     }
 
     /** Returns -1 if the member is absent, null or negative, like the time of a record without one. */
@@ -127,38 +176,63 @@ final class JsonLine {
     }
 
     private static byte @Nullable [] bytes(Map<String, String> members, String name) {
-        String base64 = members.get(name + "Base64");
-        if (base64 != null) {
+        requireOne(members, name, name + "Base64");
+        String base64 = members.getOrDefault(name + "Base64", "null");
+        if (!base64.equals("null")) {
             try {
                 return Base64.getDecoder().decode(string(base64));
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException("'" + name + "Base64' is not Base64: " + e.getMessage(), e);
             }
         }
-        String json = members.get(name);
-        if (json == null || json.equals("null")) {
-            return null;
-        }
-        return (json.startsWith("\"") ? string(json) : json).getBytes(StandardCharsets.UTF_8);
+        return text(members.getOrDefault(name, "null"));
     }
 
-    private static List<Header> headers(@Nullable String json) {
-        if (json == null) {
+    /** The text of a string, other JSON as it is written, or null for null. */
+    static byte @Nullable [] text(String json) {
+        return json.equals("null")
+                ? null
+                : (json.startsWith("\"") ? string(json) : JsonTexts.oneLine(json)).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Objects with a name and a value, names and values in turn as kcat prints them, or the members of an object. */
+    static List<Header> headers(@Nullable String json) {
+        if (json == null || json.equals("null")) {
             return List.of();
         }
-        if (!json.startsWith("[")) {
-            throw new IllegalArgumentException("'headers' must be an array, not " + json);
+        if (json.startsWith("{")) {
+            return Json.rawMembers(json).entrySet().stream()
+                    .map(member -> new Header(member.getKey(), text(member.getValue())))
+                    .toList();
         }
-        return Json.rawItems(json).stream()
-                .map(JsonLine::members)
-                .map(header -> new Header(string(header.getOrDefault("name", "\"\"")), bytes(header, "value")))
+        List<String> items = Json.rawItems(json);
+        if (!json.startsWith("[") || (json.matches("(?s)\\[\\s*\".*") && items.size() % 2 != 0)) {
+            throw new IllegalArgumentException(
+                    "'headers' must be an array of objects with name and value, not " + json);
+        }
+        if (items.isEmpty() || !items.getFirst().startsWith("\"")) {
+            return items.stream().map(JsonLine::members).map(JsonLine::header).toList();
+        }
+        return IntStream.range(0, items.size() / 2)
+                .mapToObj(i -> new Header(string(items.get(2 * i)), text(items.get(2 * i + 1))))
                 .toList();
     }
 
-    private static Map<String, String> members(String json) {
+    private static Header header(Map<String, String> members) {
+        requireKnown(members, List.of("name", "key", "value", "valueBase64"), "a header", "");
+        requireOne(members, "name", "key");
+        String name = members.getOrDefault("name", members.get("key"));
+        if (name == null) {
+            throw new IllegalArgumentException("a header has no name");
+        }
+        return new Header(string(name), bytes(members, "value"));
+    }
+
+    static Map<String, String> members(String json) {
         Map<String, String> members = Json.rawMembers(json);
         if (members.isEmpty() && !json.stripLeading().startsWith("{")) {
-            throw new IllegalArgumentException("expected a JSON object, for example {\"key\":\"a\",\"value\":1}");
+            throw new IllegalArgumentException("expected a JSON object, for example {\"key\":\"a\",\"value\":1}; "
+                    + AS_VALUES.replace("object", "element"));
         }
         return members;
     }

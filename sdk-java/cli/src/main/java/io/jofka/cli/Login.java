@@ -1,9 +1,9 @@
 package io.jofka.cli;
 
+import io.jofka.api.TextFiles;
 import io.jofka.sdk.Credentials;
 import java.io.Console;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -42,14 +42,6 @@ final class Login {
 
     /** The first line of the file. */
     static String password(Path file) throws IOException {
-        try {
-            return Utf8.text(Files.readAllBytes(file))
-                    .replace("\ufeff", "")
-                    .lines()
-                    .findFirst()
-                    .orElse("");
-        } catch (java.nio.file.NoSuchFileException e) {
-            throw new IOException("there is no file " + file, e);
-        }
+        return TextFiles.read(file).lines().findFirst().orElse("");
     }
 }

@@ -1,5 +1,7 @@
 package io.jofka.cli;
 
+import io.jofka.api.TextFiles;
+import io.jofka.api.VisibleText;
 import io.jofka.api.fault.Problem;
 import io.jofka.sdk.ClientConfig;
 import io.jofka.sdk.JofkaClient;
@@ -15,21 +17,25 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 
 /** The command line: options that all commands share, and how commands end. Use one instance per run. */
@@ -65,6 +71,7 @@ final class Main {
     private final PrintStream printed;
     private final PrintStream err;
     private final Interruption interruption = new Interruption();
+    private final Set<String> notes = new HashSet<>();
     private @Nullable JofkaClient client;
 
     @Option(
@@ -98,8 +105,9 @@ final class Main {
             scope = ScopeType.INHERIT,
             paramLabel = "SECONDS",
             defaultValue = "30",
-            description = "How long to try to find an available node; default: 30.")
-    private int timeout;
+            converter = Seconds.class,
+            description = "How long to try to find an available node, also as 90s or 5m; default: 30.")
+    private Duration timeout = Duration.ZERO;
 
     @Option(
             names = {"-u", "--user"},
@@ -144,7 +152,7 @@ final class Main {
 
     public static void main(String[] arguments) {
         // System.out would flush after every line
-        PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8);
+        PrintStream out = new PrintStream(new StandardOutput(), false, StandardCharsets.UTF_8);
         PrintStream err = new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
         Main main = new Main(System.in, out, err);
         int exit = main.interruption.during(() -> main.runTyped(arguments));
@@ -168,6 +176,7 @@ final class Main {
         line.setErr(new PrintWriter(err, true, StandardCharsets.UTF_8));
         line.setParameterExceptionHandler((failure, given) -> wrong(failure));
         line.setExecutionExceptionHandler((failure, command, given) -> failed(failure));
+        line.setExecutionStrategy(this::execute);
         try {
             return line.execute(arguments);
         } finally {
@@ -178,8 +187,31 @@ final class Main {
         }
     }
 
-    /**
-     * Registers only the command that is called, since each one slows down the start; registers all if there is no such
+    private int execute(ParseResult parsed) {
+        try {
+            Usage.rejectRepeatedNames(parsed);
+            boolean isLocal = parsed.hasSubcommand()
+                    && parsed.subcommand().commandSpec().name().equals("completion");
+            for (String option : List.of(
+                    "--server", "--cacert", "--output", "--timeout", "--user", "--password-file", "--profile")) {
+                Usage.reject(isLocal && Usage.isGiven(parsed, option), "completion has no use for " + option);
+            }
+            Usage.reject(
+                    Usage.isGiven(parsed, "--password-file")
+                            && user.isEmpty()
+                            && (profile.isEmpty()
+                                    || Profile.read(profile).user().isEmpty()),
+                    "--password-file needs --user");
+            Usage.reject(
+                    Usage.isGiven(parsed, "--cacert") && server.startsWith("http://") && !server.contains("https://"),
+                    "--cacert needs an address with https");
+        } catch (IllegalArgumentException e) {
+            return error(e.getMessage(), ExitCode.USAGE);
+        }
+        return new CommandLine.RunLast().execute(parsed);
+    }
+
+    /** Registers only the command that is called, since each one slows down the start; registers all if there is no such
      * command.
      */
     CommandLine commands(String... called) {
@@ -218,10 +250,17 @@ final class Main {
         return switch (failure) {
             case Output.ClosedException gone -> ExitCode.CLOSED.number();
             case StoppedException stopped -> error(stopped.getMessage(), stopped.code());
+            case JofkaException silent
+            when !(silent instanceof ProblemException) && sentence(silent).contains("did not respond to GET") ->
+                error(sentence(silent) + " Is this the REST port, and not Kafka's?", ExitCode.UNREACHABLE);
             case JofkaException refused -> error(sentence(refused), ExitCode.of(refused));
             case InterruptedException stopped -> ExitCode.INTERRUPTED.number();
             case IllegalArgumentException wrong -> error(wrong.getMessage(), ExitCode.USAGE);
-            case IOException file -> error(file.getMessage(), ExitCode.INPUT);
+            case IOException file -> error(TextFiles.describe(file), ExitCode.INPUT);
+            case UncheckedIOException file ->
+                error(
+                        file.getCause() == null ? file.getMessage() : TextFiles.describe(file.getCause()),
+                        ExitCode.INPUT);
             default -> throw failure;
         };
     }
@@ -269,7 +308,7 @@ final class Main {
 
     /** How long to try to find an available node. */
     Duration timeout() {
-        return Duration.ofSeconds(timeout);
+        return timeout;
     }
 
     Admin admin() {
@@ -299,6 +338,14 @@ final class Main {
 
     /** Prints a line to standard error. */
     void warn(String line) {
-        err.println("jofka: " + line);
+        err.println("jofka: " + VisibleText.of(line));
+    }
+
+    /** Tells the user what may not be as expected; the command goes on. Prints each note once. */
+    void note(String line) {
+        if (notes.add(line)) {
+            progress().clear();
+            err.println("note: " + VisibleText.of(line));
+        }
     }
 }

@@ -3,13 +3,18 @@ package io.jofka.cli;
 import static io.jofka.cli.Column.number;
 import static io.jofka.cli.Column.text;
 
+import io.jofka.api.Units;
 import io.jofka.api.model.Decommission;
 import io.jofka.api.model.Endpoint;
 import io.jofka.api.model.Node;
 import io.jofka.api.model.NodePage;
+import io.jofka.api.model.Reassignment;
+import io.jofka.api.model.ReassignmentPage;
+import io.jofka.api.model.ReassignmentSpec;
 import io.jofka.sdk.admin.NodeAdmin;
 import java.time.Duration;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -73,22 +78,23 @@ final class NodeCommands {
                             names = "--within",
                             paramLabel = "SECONDS",
                             defaultValue = "600",
+                            converter = Seconds.class,
                             description = "Default: ${DEFAULT-VALUE}.")
-                    int seconds)
+                    Duration within)
             throws InterruptedException {
-        long endNanos = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
+        long endNanos = System.nanoTime() + within.toNanos();
         try (Progress progress = main.progress()) {
             while (true) {
                 int behind = main.admin().topics().list().stream()
-                        .mapToInt(topic -> topic.underReplicatedPartitions())
+                        .mapToInt(topic -> Math.max(topic.underReplicatedPartitions(), topic.offlinePartitions()))
                         .sum();
                 if (behind == 0) {
                     main.out().say("All replicas are in sync.");
                     return ExitCode.DONE.number();
                 }
-                progress.show(NumberFormat.of(behind, "under-replicated partition"));
+                progress.show(NumberFormat.of(behind, "partition") + " under-replicated or offline");
                 if (System.nanoTime() - endNanos >= 0 || !main.interruption().pause(LOOK)) {
-                    main.out().say(NumberFormat.of(behind, "partition") + " still under-replicated.");
+                    main.out().say(NumberFormat.of(behind, "partition") + " still under-replicated or offline.");
                     return ExitCode.TIMED_OUT.number();
                 }
             }
@@ -118,14 +124,46 @@ final class NodeCommands {
             @Option(names = "--wait", description = "Wait until the node has no replicas left.") boolean wait,
             @Option(names = "--dry-run", description = "Only show what would be moved.") boolean dryRun)
             throws InterruptedException {
+        Usage.reject(wait && dryRun, "--dry-run moves nothing, so it excludes --wait");
         Decommission now = dryRun ? nodes().planDecommission(node) : nodes().beginDecommission(node);
         int all = now.replicas();
         try (Progress progress = main.progress()) {
-            while (wait && !dryRun && now.replicas() > 0 && main.interruption().pause(LOOK)) {
+            while (wait && now.replicas() > 0 && main.interruption().pause(LOOK)) {
                 progress.show(all - now.replicas(), all, "partitions moved, " + now.stuck() + " stuck");
                 now = nodes().decommission(node);
             }
         }
         main.out().details(now);
+    }
+
+    @Command(description = "Move replicas so that all brokers have about as many, for example after you add one.")
+    void balance(
+            @Option(
+                            names = "--throttle",
+                            paramLabel = "BYTES",
+                            description =
+                                    "Bytes per second that each node fetches for moves, such as 50MiB; 0 removes the limit.")
+                    @Nullable
+                    String throttle,
+            @Option(names = "--dry-run", description = "Only show what would be moved.") boolean dryRun) {
+        ReassignmentSpec spec =
+                new ReassignmentSpec("balance", null, null, null, throttle == null ? null : Units.sizeBytes(throttle));
+        show(main.out(), dryRun ? nodes().planReassign(spec) : nodes().reassign(spec));
+    }
+
+    @Command(description = "Show the replicas that are being moved.")
+    void moves() {
+        show(main.out(), nodes().reassignments());
+    }
+
+    static void show(Output out, ReassignmentPage moves) {
+        out.list(
+                moves.items(),
+                text("TOPIC", Reassignment::topic),
+                number("PARTITION", Reassignment::partition),
+                text("REPLICAS", Reassignment::replicas),
+                text("ADDING", Reassignment::adding),
+                text("REMOVING", Reassignment::removing),
+                number("BYTES LEFT", Reassignment::remainingBytes));
     }
 }

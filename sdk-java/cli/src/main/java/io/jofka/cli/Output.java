@@ -1,5 +1,6 @@
 package io.jofka.cli;
 
+import io.jofka.api.VisibleText;
 import io.jofka.sdk.json.Json;
 import java.io.PrintStream;
 import java.lang.reflect.RecordComponent;
@@ -9,6 +10,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Prints results: tables for people, JSON for programs. Ends the command if the output has been closed. */
@@ -23,6 +26,8 @@ final class Output {
     static final class ClosedException extends RuntimeException {
         private static final long serialVersionUID = 1;
     }
+
+    private static final Pattern TEXT = Pattern.compile("[^\\n\\t]+");
 
     private final PrintStream out;
     private final Format format;
@@ -96,7 +101,7 @@ final class Output {
     /** Prints a sentence about what was done. Omitted in JSON output. */
     void say(String sentence) {
         if (!json()) {
-            line(sentence);
+            line(VisibleText.of(sentence));
         }
     }
 
@@ -104,7 +109,17 @@ final class Output {
         write(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    void write(byte[] bytes) {
+    /** Prints keys and values: unchanged for programs, and with visible control characters on a terminal. */
+    void records(byte[] bytes) {
+        if (Terminal.prints()) {
+            print(TEXT.matcher(new String(bytes, StandardCharsets.UTF_8).replace("\r\n", "\n"))
+                    .replaceAll(text -> Matcher.quoteReplacement(VisibleText.of(text.group()))));
+        } else {
+            write(bytes);
+        }
+    }
+
+    private void write(byte[] bytes) {
         out.write(bytes, 0, bytes.length);
         if (out.checkError()) {
             throw new ClosedException();

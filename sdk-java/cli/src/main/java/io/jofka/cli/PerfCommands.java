@@ -119,7 +119,9 @@ final class PerfCommands {
             reading.assign(List.of(topic), null, StartOffset.of("earliest"));
             figures = new PerfStats(progress, records);
             do {
-                for (ConsumerRecord<byte[], byte[]> record : consumer.poll(WAIT)) {
+                List<ConsumerRecord<byte[], byte[]>> page = consumer.poll(WAIT);
+                for (ConsumerRecord<byte[], byte[]> record :
+                        page.subList(0, Math.clamp(records - figures.count(), 0, page.size()))) {
                     byte[] value = record.value();
                     figures.done(value == null ? 0 : value.length, 0);
                 }

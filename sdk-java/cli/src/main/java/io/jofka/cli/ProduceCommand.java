@@ -1,43 +1,49 @@
 package io.jofka.cli;
 
 import io.jofka.api.batch.Compression;
+import io.jofka.cli.InputOptions.Format;
+import io.jofka.cli.RecordInput.InputRecord;
 import io.jofka.sdk.Header;
 import io.jofka.sdk.Producer;
 import io.jofka.sdk.ProducerConfig;
 import io.jofka.sdk.ProducerRecord;
 import io.jofka.sdk.Serde;
 import io.jofka.sdk.error.DataException;
+import io.jofka.sdk.error.ProblemException;
+import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "produce",
-        description = "Send records, one per line of the files or of standard input.",
+        description = "Send the lines, rows or JSON values of files or of standard input as records. gzip is unpacked.",
         footer = {
             "%nExamples:",
             "  echo hello | jofka produce greetings",
             "  jofka produce orders --key-separator : orders.txt",
+            "  jofka produce orders -f csv --key-field id orders.csv",
             "  jofka consume orders -f json -e | jofka produce copy -f json"
         })
 final class ProduceCommand implements Callable<Integer> {
-    /** How records are read from the input. */
-    enum Format {
-        lines,
-        json,
-        whole
-    }
+    private static final Path STANDARD_INPUT = Path.of("-");
+    private static final int LARGE = 16 << 10;
+
+    private long maxBytes;
 
     @SuppressWarnings("NullAway.Init")
     @ParentCommand
@@ -46,23 +52,14 @@ final class ProduceCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "TOPIC")
     private String topic = "";
 
-    @Parameters(index = "1..*", paramLabel = "FILE", description = "Files to read; default: standard input.")
-    private @Nullable List<Path> files;
+    @Parameters(index = "1..*", paramLabel = "FILE", description = "Files to read; default or -: standard input.")
+    private List<Path> files = List.of(STANDARD_INPUT);
 
-    @Option(
-            names = {"-f", "--format"},
-            defaultValue = "lines",
-            paramLabel = "lines|json|whole",
-            description =
-                    "lines: one value per line; json: one object per line, with key, value, headers, partition and "
-                            + "timestampMs; whole: one record per file.")
-    private Format format = Format.lines;
+    @Mixin
+    private InputOptions input = new InputOptions();
 
-    @Option(
-            names = {"-K", "--key-separator"},
-            paramLabel = "TEXT",
-            description = "Separates the key from the value in each line; \\t is a tab.")
-    private @Nullable String separator;
+    @Option(names = "--repartition", description = "Let the keys of a dump choose their partitions.")
+    private boolean repartitions;
 
     @Option(
             names = {"-k", "--key"},
@@ -80,7 +77,7 @@ final class ProduceCommand implements Callable<Integer> {
             names = {"-H", "--header"},
             paramLabel = "NAME=VALUE",
             description = "Add this header to all records; can be repeated.")
-    private Map<String, String> headers = Map.of();
+    private List<String> headers = List.of();
 
     @Option(names = "--tombstones", description = "Send empty values as tombstones, which delete their keys.")
     private boolean tombstones;
@@ -101,15 +98,18 @@ final class ProduceCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        check();
         ProducerConfig settings = new ProducerConfig().acks(acks).compression(compression);
         long size = size();
+        CopiedPartitions partitions = new CopiedPartitions(main.admin().topics(), topic, repartitions, main::note);
+        validate(partitions);
         RecordSender sending;
         IOException wrong = null;
         try (Progress progress = main.progress();
                 Producer<byte[], byte[]> producer = main.client().producer(settings, Serde.bytes(), Serde.bytes())) {
             sending = new RecordSender(producer, progress, size);
             try {
-                readAll(sending);
+                readAll(sending, partitions);
             } catch (IOException e) {
                 wrong = e;
             }
@@ -119,17 +119,88 @@ final class ProduceCommand implements Callable<Integer> {
         return ExitCode.DONE.number();
     }
 
-    private void readAll(RecordSender sending) throws IOException {
-        if (files == null) {
-            if (Terminal.types()) {
-                main.err().println("Enter one record per line; press Ctrl-D to finish.");
+    private void check() {
+        input.check();
+        Format format = Objects.requireNonNullElse(input.format(""), Format.lines);
+        Usage.reject(
+                key != null && input.hasKeys(),
+                "--key is for records without keys, so it excludes --key-separator and --key-field");
+        Usage.reject(
+                tombstones && format != Format.lines && format != Format.json && format != Format.whole,
+                "--tombstones is only for --format lines, json and whole");
+        Usage.reject(
+                repartitions
+                        && (partition != null || input.hasKeys() || (format != Format.json && format != Format.csv)),
+                "--repartition is only for dumps, with --format json or csv, and excludes --partition and --key-field");
+        headers.forEach(header ->
+                Usage.reject(header.indexOf('=') < 1, "the header '" + header + "' is not of the form NAME=VALUE"));
+    }
+
+    /** Reads files once without sending, so that a fault in one stores nothing. Of lines, it checks only the kind of file. */
+    private void validate(CopiedPartitions partitions) throws IOException {
+        try (Progress progress = main.progress()) {
+            for (Path file : files) {
+                if (!file.equals(STANDARD_INPUT) && Files.isRegularFile(file) && input.format("") != Format.whole) {
+                    progress.show("Checking " + file);
+                    try (InputFile in = open(file)) {
+                        read(in, true, (record, line) -> {
+                            requireFits(complete(record, partitions));
+                            return true;
+                        });
+                    }
+                }
             }
-            read(main.in(), "standard input", sending);
-            return;
         }
+    }
+
+    /** Asks for the limit of the topic only if a record is large. Compression may let any record fit. */
+    private void requireFits(ProducerRecord<byte[], byte[]> record) {
+        long size = Stream.of(record.key(), record.value())
+                .mapToLong(bytes -> bytes == null ? 0 : bytes.length)
+                .sum();
+        if (size > LARGE && compression == Compression.NONE) {
+            if (maxBytes == 0) {
+                maxBytes = maxBytes();
+            }
+            Usage.reject(
+                    size > maxBytes,
+                    "the record has " + NumberFormat.bytes((double) size)
+                            + "; raise max.message.bytes of the topic, or add --compression");
+        }
+    }
+
+    private long maxBytes() {
+        try {
+            return main.admin().topics().configs(topic).stream()
+                    .filter(config -> config.name().equals("max.message.bytes"))
+                    .mapToLong(config -> Long.parseLong(String.valueOf(config.value())))
+                    .findFirst()
+                    .orElse(Long.MAX_VALUE);
+        } catch (ProblemException unknownOrHidden) {
+            return Long.MAX_VALUE;
+        }
+    }
+
+    private InputFile open(Path file) throws IOException {
+        return file.equals(STANDARD_INPUT)
+                ? new InputFile("standard input", main.in())
+                : new InputFile(file.toString(), Files.newInputStream(file));
+    }
+
+    private void readAll(RecordSender sending, CopiedPartitions partitions) throws IOException {
+        if (files.contains(STANDARD_INPUT) && Terminal.types()) {
+            main.err().println("Enter one record per line; press Ctrl-D to finish.");
+        }
+        long before = 0;
         for (Path file : files) {
-            try (InputStream in = Files.newInputStream(file)) {
-                read(in, file.toString(), sending);
+            long done = before;
+            try (InputFile in = open(file)) {
+                read(
+                        in,
+                        false,
+                        (record, line) -> sending.send(
+                                complete(record, partitions), done + in.consumed(), () -> location(line, in.name())));
+                before += in.consumed();
             }
         }
     }
@@ -137,7 +208,10 @@ final class ProduceCommand implements Callable<Integer> {
     /** Returns the size of all files. Rejects missing and unreadable ones before anything is sent. */
     private long size() throws IOException {
         long all = 0;
-        for (Path file : files == null ? List.<Path>of() : files) {
+        for (Path file : files) {
+            if (file.equals(STANDARD_INPUT)) {
+                continue;
+            }
             if (!Files.exists(file)) {
                 throw new IOException("no such file: " + file);
             }
@@ -157,6 +231,9 @@ final class ProduceCommand implements Callable<Integer> {
             throw stopped(failure, stored, sending.sent());
         }
         if (wrong == null) {
+            if (main.out().json()) {
+                main.out().json(new TreeMap<>(Map.of("topic", topic, "records", stored)));
+            }
             main.out().say("Sent " + NumberFormat.of(stored, "record") + " to " + topic + ".");
             return;
         }
@@ -190,56 +267,54 @@ final class ProduceCommand implements Callable<Integer> {
                 failure.why());
     }
 
-    private void read(InputStream in, String name, RecordSender sending) throws IOException {
-        if (format == Format.whole) {
-            byte[] value = in.readNBytes(LineInput.LONGEST + 1);
+    /** Takes a record and its line; returns whether to go on. */
+    private interface Sink {
+        boolean take(InputRecord record, long line);
+    }
+
+    private void read(InputFile in, boolean isCheck, Sink sink) throws IOException {
+        if (input.format("") == Format.whole) {
+            byte[] value = in.stream().readNBytes(LineInput.LONGEST + 1);
             if (value.length > LineInput.LONGEST) {
-                throw new IOException(name + " is larger than " + NumberFormat.bytes(LineInput.LONGEST)
+                throw new IOException(in.name() + " is larger than " + NumberFormat.bytes(LineInput.LONGEST)
                         + " and cannot be sent as one record");
             }
-            ProducerRecord<byte[], byte[]> record =
-                    new ProducerRecord<>(topic, null, tombstones && value.length == 0 ? null : value);
-            sending.send(complete(record), value.length, () -> name);
+            sink.take(new InputRecord(new ProducerRecord<>(topic, null, value), null), 0);
             return;
         }
-        LineInput lines = new LineInput(in);
-        RecordParser parser = new RecordParser(topic, format == Format.json, separator, tombstones, main.err());
-        while (!main.interruption().requested()) {
-            long number = lines.number() + 1;
-            try {
-                byte[] line = lines.next();
-                if (line == null) {
-                    break;
-                }
-                ProducerRecord<byte[], byte[]> record = parser.record(line, () -> location(number, name));
-                if (record != null && !sending.send(complete(record), line.length + 1L, () -> location(number, name))) {
-                    break;
-                }
-            } catch (IllegalArgumentException | DataException | IOException e) {
-                throw new IOException(location(number, name) + ": " + e.getMessage(), e);
+        RecordInput records = null;
+        try {
+            records = input.open(topic, in, text -> main.note(in.name() + ": " + text));
+            boolean goesOn = !isCheck || !(records instanceof LineRecords);
+            while (goesOn && !main.interruption().requested()) {
+                InputRecord record = records.next();
+                goesOn = record != null && sink.take(record, records.line());
             }
-        }
-        if (lines.isPartedByReturns()) {
-            main.err().println("note: " + name + " is one line: it has carriage returns (CR) but no line feeds (LF)");
+        } catch (IllegalArgumentException | DataException | IOException e) {
+            String why = e instanceof EOFException ? "the compressed data is cut off" : e.getMessage();
+            throw new IOException(location(records == null ? 0 : records.line(), in.name()) + ": " + why, e);
         }
     }
 
     private static String location(long number, String name) {
-        return "line " + number + " of " + name;
+        return number == 0 ? name : "line " + number + " of " + name;
     }
 
     /** Adds the options that apply to all records. */
-    private ProducerRecord<byte[], byte[]> complete(ProducerRecord<byte[], byte[]> read) {
+    private ProducerRecord<byte[], byte[]> complete(InputRecord input, CopiedPartitions partitions) {
+        ProducerRecord<byte[], byte[]> read = input.record();
+        byte[] value = read.value();
         byte[] usedKey = read.key() == null && key != null ? key.getBytes(StandardCharsets.UTF_8) : read.key();
         ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
                 topic,
-                partition == null ? read.partition() : partition,
+                partition == null ? partitions.of(input) : partition,
                 read.timestamp(),
                 usedKey,
-                read.value(),
+                tombstones && value != null && value.length == 0 ? null : value,
                 read.headers());
-        for (Map.Entry<String, String> header : headers.entrySet()) {
-            record = record.with(Header.of(header.getKey(), header.getValue()));
+        for (String header : headers) {
+            String[] parts = header.split("=", 2);
+            record = record.with(Header.of(parts[0], parts[1]));
         }
         return record;
     }

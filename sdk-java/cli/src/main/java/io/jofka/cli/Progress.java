@@ -1,5 +1,6 @@
 package io.jofka.cli;
 
+import io.jofka.api.VisibleText;
 import java.io.PrintStream;
 import java.util.Locale;
 
@@ -37,17 +38,24 @@ final class Progress implements AutoCloseable {
 
     void show(String line) {
         if (watched) {
-            err.print(CLEAR + NO_WRAP + line + WRAP);
+            err.print(CLEAR + NO_WRAP + VisibleText.of(line) + WRAP);
             err.flush();
             shown = true;
+        }
+    }
+
+    /** Makes room for a message. */
+    void clear() {
+        if (watched) {
+            err.print(CLEAR);
+            err.flush();
         }
     }
 
     @Override
     public void close() {
         if (shown) {
-            err.print(CLEAR);
-            err.flush();
+            clear();
         }
     }
 }

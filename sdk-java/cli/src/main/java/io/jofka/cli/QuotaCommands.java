@@ -2,8 +2,10 @@ package io.jofka.cli;
 
 import static io.jofka.cli.Column.text;
 
+import io.jofka.api.Units;
 import io.jofka.api.model.Quota;
 import io.jofka.sdk.admin.QuotaAdmin;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -73,7 +75,9 @@ final class QuotaCommands {
 
     /** Whole numbers without a fraction. */
     private static String number(@Nullable Object value) {
-        return value == null ? "" : value.toString().replaceFirst("\\.0$", "");
+        return value == null
+                ? ""
+                : new BigDecimal(value.toString()).stripTrailingZeros().toPlainString();
     }
 
     @Command(description = "Set limits for clients.")
@@ -84,8 +88,14 @@ final class QuotaCommands {
                             arity = "1..*",
                             description = "producer_byte_rate, consumer_byte_rate, request_percentage,"
                                     + " controller_mutation_rate or, for IP addresses, connection_creation_rate.")
-                    Map<String, Double> limits) {
-        show(List.of(quotas().alter(clients.with(new TreeMap<>(limits)))));
+                    Map<String, String> limits) {
+        Map<String, @Nullable Object> rates = new TreeMap<>();
+        limits.forEach((name, rate) -> {
+            String plain = Units.ofConfig(name, rate);
+            Usage.reject(!plain.matches("-?\\d+(\\.\\d+)?([eE]\\d+)?"), name + " must be a number, not '" + rate + "'");
+            rates.put(name, Double.valueOf(plain));
+        });
+        show(List.of(quotas().alter(clients.with(rates))));
     }
 
     @Command(description = "Delete limits of clients.")

@@ -4,6 +4,7 @@ import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.Header;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -13,15 +14,21 @@ import org.jspecify.annotations.Nullable;
 interface RecordFormat {
     byte[] bytes(ConsumerRecord<byte[], byte[]> record);
 
-    /** Accepts {@code value}, {@code json}, or a template with {@code %} as in kcat. */
+    /** What comes before the first record. */
+    default byte[] heading() {
+        return new byte[0];
+    }
+
+    /** Accepts {@code value}, {@code json}, {@code csv}, or a template with {@code %} as in kcat. */
     static RecordFormat of(String format) {
         return switch (format) {
             case "value" -> template("%s\\n");
             case "json" -> JsonLine::of;
+            case "csv" -> new CsvDump();
             default -> {
                 if (format.indexOf('%') < 0) {
-                    throw new IllegalArgumentException(
-                            "'" + format + "' is not a format. Use value, json, or a template, for example '%k=%s\\n'");
+                    throw new IllegalArgumentException("'" + format
+                            + "' is not a format. Use value, json, csv, or a template, for example '%k=%s\\n'");
                 }
                 yield template(format);
             }
@@ -59,6 +66,7 @@ interface RecordFormat {
             case 'p' -> record -> utf8(record.partition());
             case 'o' -> record -> utf8(record.offset());
             case 'T' -> record -> utf8(record.timestampMs());
+            case 'd' -> record -> utf8(Instant.ofEpochMilli(record.timestampMs()));
             case 'k' -> ConsumerRecord::key;
             case 's' -> ConsumerRecord::value;
             case 'K' -> record -> utf8(size(record.key()));
@@ -69,7 +77,7 @@ interface RecordFormat {
             case '%' -> fixed("%");
             default ->
                 throw new IllegalArgumentException(
-                        "unknown placeholder '%" + letter + "'; use %t %p %o %T %k %s %K %S %h or %%");
+                        "unknown placeholder '%" + letter + "'; use %t %p %o %T %d %k %s %K %S %h or %%");
         };
     }
 

@@ -1,31 +1,30 @@
 package io.jofka.cli;
 
 import io.jofka.sdk.ProducerRecord;
-import io.jofka.sdk.error.DataException;
-import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses lines into records. JSON and keys must be UTF-8. Values are stored byte for byte, with a warning if they are
+ * Parses lines into records. Keys must be UTF-8. Values are stored byte for byte, with a warning if they are
  * not text. Blank lines are skipped unless a line is just a value.
  */
 final class RecordParser {
     private static final byte[] MARK = "\uFEFF".getBytes(StandardCharsets.UTF_8);
 
     private final String topic;
-    private final boolean isJson;
+
     private final byte @Nullable [] separator;
-    private final boolean tombstones;
-    private final PrintStream remarks;
+
+    private final Consumer<String> remarks;
     private boolean isRemarked;
 
     /** {@code separator} is between key and value; null if lines contain only values. */
-    RecordParser(String topic, boolean isJson, @Nullable String separator, boolean tombstones, PrintStream remarks) {
+    RecordParser(String topic, @Nullable String separator, Consumer<String> remarks) {
         this.topic = topic;
-        this.isJson = isJson;
+
         this.separator = separator == null ? null : bytes(separator);
-        this.tombstones = tombstones;
+
         this.remarks = remarks;
     }
 
@@ -45,14 +44,12 @@ final class RecordParser {
      */
     @Nullable
     ProducerRecord<byte[], byte[]> record(byte[] line, Location location) {
-        if (!isJson && separator == null) {
+        if (separator == null) {
             return valued(null, line, location);
         }
         // joined files have byte order marks in the middle
         byte[] text = Bytes.indexOf(line, MARK) == 0 ? Bytes.part(line, MARK.length, line.length) : line;
-        if (isJson || separator == null) {
-            return isBlank(text) ? null : ofJson(Utf8.text(text));
-        }
+
         int at = Bytes.indexOf(text, separator);
         if (at < 0) {
             if (isBlank(text)) {
@@ -65,16 +62,6 @@ final class RecordParser {
         return valued(key, Bytes.part(text, at + separator.length, text.length), location);
     }
 
-    private ProducerRecord<byte[], byte[]> ofJson(String line) {
-        try {
-            return JsonLine.read(topic, line);
-        } catch (DataException e) {
-            // a common mistake: a list or object that spans several lines
-            String why = String.valueOf(e.getMessage()).replaceFirst("\\.$", "");
-            throw new IllegalArgumentException(why + "; each line must be a complete JSON object", e);
-        }
-    }
-
     /** Names the place of a line, only when needed. */
     interface Location {
         String text();
@@ -83,9 +70,9 @@ final class RecordParser {
     private ProducerRecord<byte[], byte[]> valued(byte @Nullable [] key, byte[] value, Location location) {
         if (!isRemarked && Utf8.wrongByte(value) >= 0) {
             isRemarked = true;
-            remarks.println("note: " + location.text() + " is not UTF-8; values are stored unchanged");
+            remarks.accept(location.text() + " is not UTF-8; values are stored unchanged, unless you add --encoding");
         }
-        return new ProducerRecord<>(topic, key, tombstones && value.length == 0 ? null : value);
+        return new ProducerRecord<>(topic, key, value);
     }
 
     private static boolean isBlank(byte[] line) {

@@ -18,7 +18,7 @@ final class RecordSender {
     private final AtomicLong stored = new AtomicLong();
     private final AtomicReference<@Nullable Failure> failure = new AtomicReference<>();
     private long sent;
-    private long bytes;
+
     private long shownAt = System.nanoTime();
 
     /** {@code size} is the total number of bytes; 0 if unknown. */
@@ -45,8 +45,8 @@ final class RecordSender {
         }
     }
 
-    /** Sends a record, unless an earlier one has failed. Returns whether it was sent. */
-    boolean send(ProducerRecord<byte[], byte[]> record, long length, Origin origin) {
+    /** Sends a record, unless an earlier one has failed. Returns whether it was sent. {@code bytes} of the input have been read. */
+    boolean send(ProducerRecord<byte[], byte[]> record, long bytes, Origin origin) {
         if (failure.get() != null) {
             return false;
         }
@@ -58,7 +58,7 @@ final class RecordSender {
                 failure.accumulateAndGet(new Failure(number, origin.text(), failed), Failure::earlier);
             }
         });
-        bytes += length;
+
         if (System.nanoTime() - shownAt > SHOW_NANOS) {
             shownAt = System.nanoTime();
             if (size > 0) {

@@ -38,7 +38,7 @@ final class RestoreCommand implements Callable<Integer> {
     private String prefix = "";
 
     @Option(
-            names = {"-r", "--replicas"},
+            names = {"-r", "--replicas", "--replication-factor"},
             paramLabel = "N",
             description = "Replication factor of new topics. Default: as in the backup, if there are enough nodes.")
     private @Nullable Integer replicas;

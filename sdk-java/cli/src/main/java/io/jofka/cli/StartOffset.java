@@ -16,14 +16,15 @@ record StartOffset(String text) {
      */
     private static final long FIRST_TIME = 100_000_000_000L;
 
-    static StartOffset of(String text) {
+    static StartOffset of(String typed) {
+        String text = Times.normalized(typed);
         if (!text.matches("earliest|latest|-?[0-9]{1,18}")) {
             try {
                 Instant.parse(text);
             } catch (DateTimeParseException e) {
                 throw new IllegalArgumentException(
                         "'" + text + "' is not a position. Use earliest, latest, an offset, -N for the last N records, "
-                                + "or a time such as 2026-01-31T08:00:00Z",
+                                + "or " + Times.EXAMPLES,
                         e);
             }
         }

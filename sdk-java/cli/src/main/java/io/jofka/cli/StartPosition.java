@@ -30,8 +30,10 @@ final class StartPosition {
     /** Reads these partitions (all if null) from a start offset. */
     void assign(List<String> names, @Nullable List<Integer> partitions, StartOffset start) {
         spans.putAll(spans(topics, names, partitions));
-        if (spans.isEmpty()) {
-            throw new IllegalArgumentException("no such partition");
+        for (int partition : partitions == null ? List.<Integer>of() : partitions) {
+            Usage.reject(
+                    spans.keySet().stream().noneMatch(one -> one.partition() == partition),
+                    "no such partition: " + partition);
         }
         StartOffset resolved = start.within(spans);
         consumer.assign(spans.keySet());

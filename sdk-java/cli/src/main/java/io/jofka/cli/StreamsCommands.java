@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -97,12 +98,11 @@ final class StreamsCommands {
             @Parameters(paramLabel = APPLICATION) String application,
             @Parameters(paramLabel = "TABLE", description = "Name of a table; 'describe' shows them.") String table,
             @Parameters(paramLabel = "KEY", arity = "0..1") @Nullable String key,
-            @Option(
-                            names = "--limit",
-                            paramLabel = "N",
-                            defaultValue = "20",
-                            description = "Without a key, how many rows; default: 20.")
-                    int limit) {
+            @Option(names = "--limit", paramLabel = "N", description = "Without a key, how many rows; default: 20.")
+                    @Nullable
+                    Integer given) {
+        Usage.reject(key != null && given != null, "a key has one row, so it excludes --limit");
+        int limit = Objects.requireNonNullElse(given, 20);
         if (limit < 1) {
             throw new IllegalArgumentException("--limit must be at least 1, not " + limit);
         }

@@ -17,4 +17,9 @@ final class Terminal {
     static boolean shows() {
         return KNOWN.contains("err");
     }
+
+    /** Whether a user sees the output. */
+    static boolean prints() {
+        return KNOWN.contains("out");
+    }
 }

@@ -3,13 +3,18 @@ package io.jofka.cli;
 import static io.jofka.cli.Column.number;
 import static io.jofka.cli.Column.text;
 
+import io.jofka.api.VisibleText;
+import io.jofka.api.fault.Fault;
 import io.jofka.api.model.DamageReport;
+import io.jofka.api.model.Node;
 import io.jofka.api.model.Partition;
+import io.jofka.api.model.ReassignmentSpec;
 import io.jofka.api.model.RepairSpec;
 import io.jofka.api.model.Topic;
 import io.jofka.api.model.TopicPatch;
 import io.jofka.api.model.TopicSpec;
 import io.jofka.sdk.admin.TopicAdmin;
+import io.jofka.sdk.error.ProblemException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,6 +53,47 @@ final class TopicCommands {
                         number("REPLICAS", Topic::replicationFactor),
                         number("UNDER-REPLICATED", Topic::underReplicatedPartitions),
                         number("OFFLINE", Topic::offlinePartitions));
+        noteSingleReplicas(found);
+    }
+
+    /** Points out topics that one disk can destroy, if the cluster could replicate them. */
+    private void noteSingleReplicas(List<Topic> shown) {
+        List<String> names = shown.stream()
+                .filter(topic -> topic.replicationFactor() == 1)
+                .map(Topic::name)
+                .toList();
+        if (!names.isEmpty() && !main.out().json() && brokers().size() > 1) {
+            main.note("the loss of one disk destroys records of " + VisibleText.shortened(String.join(", ", names), 200)
+                    + "; add replicas with 'jofka topic replicate TOPIC N'");
+        }
+    }
+
+    /** Empty if the user may not see them. */
+    private List<Node> brokers() {
+        try {
+            return main.admin().nodes().list().items().stream()
+                    .filter(node -> node.roles().contains("broker") && !node.decommissioning())
+                    .toList();
+        } catch (ProblemException e) {
+            if (e.is(Fault.FORBIDDEN) || e.is(Fault.UNAUTHENTICATED)) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
+
+    @Command(description = "Add replicas to a topic. 'jofka node moves' shows the progress.")
+    void replicate(
+            @Parameters(paramLabel = TOPIC) String topic,
+            @Parameters(paramLabel = "REPLICAS", description = "The new replication factor.") int replicas,
+            @Option(names = "--dry-run", description = "Only show what would be copied.") boolean dryRun) {
+        ReassignmentSpec spec = new ReassignmentSpec(
+                null, null, AddedReplicas.plan(topic, topics().partitions(topic), brokers(), replicas), null, null);
+        NodeCommands.show(
+                main.out(),
+                dryRun
+                        ? main.admin().nodes().planReassign(spec)
+                        : main.admin().nodes().reassign(spec));
     }
 
     @Command(description = "Show a topic and its partitions.")
@@ -87,7 +133,7 @@ final class TopicCommands {
                     @Nullable
                     Integer partitions,
             @Option(
-                            names = {"-r", "--replicas"},
+                            names = {"-r", "--replicas", "--replication-factor"},
                             paramLabel = "N",
                             description = "Replication factor; default: the cluster's setting.")
                     @Nullable
@@ -107,6 +153,7 @@ final class TopicCommands {
                     .say("Created " + topic + " with " + NumberFormat.of(made.partitions(), "partition")
                             + " and replication factor " + made.replicationFactor() + ".");
         }
+        noteSingleReplicas(List.of(made));
     }
 
     @Command(description = "Add partitions to a topic. Records with the same key may then go to another one.")
@@ -156,11 +203,11 @@ final class TopicCommands {
                             names = "--at",
                             defaultValue = "latest",
                             paramLabel = "POSITION",
-                            description = "earliest, latest, maxTimestamp, or a time such as 2026-01-31T08:00:00Z.")
+                            description = "earliest, latest, maxTimestamp, or " + Times.EXAMPLES + ".")
                     String at) {
         main.out()
                 .list(
-                        topics().offsets(topic, at).offsets(),
+                        topics().offsets(topic, Times.normalized(at)).offsets(),
                         number("PARTITION", o -> o.partition()),
                         number("OFFSET", o -> o.offset()));
     }

@@ -33,12 +33,13 @@ final class TransactionCommands {
             @Option(
                             names = "--open-for",
                             paramLabel = "SECONDS",
+                            converter = Seconds.class,
                             description = "Only transactions that have been open for at least this long.")
                     @Nullable
-                    Integer seconds) {
+                    Duration seconds) {
         main.out()
                 .list(
-                        seconds == null ? transactions().list() : transactions().openSince(Duration.ofSeconds(seconds)),
+                        seconds == null ? transactions().list() : transactions().openSince(seconds),
                         text("TRANSACTION", Transaction::transaction),
                         text("STATE", Transaction::state),
                         text("STARTED", Transaction::startedAt),

@@ -42,8 +42,7 @@ final class Utf8 {
         int wrong = wrongByte(bytes);
         if (wrong >= 0) {
             throw new IllegalArgumentException(String.format(
-                    "byte %,d (0x%02x) is not UTF-8. Convert the input first, for example with 'iconv -f WINDOWS-1252"
-                            + " -t UTF-8'",
+                    "byte %,d (0x%02x) is not UTF-8. Name the encoding, for example with --encoding windows-1252",
                     wrong + 1, bytes[wrong]));
         }
         return new String(bytes, StandardCharsets.UTF_8);

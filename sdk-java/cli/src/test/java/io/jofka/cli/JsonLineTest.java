@@ -51,7 +51,7 @@ class JsonLineTest {
     void whatIsWrittenIsReadBackByteForByte(String value) {
         String line = line(value.getBytes(StandardCharsets.UTF_8));
         assertThat(line, line.chars().filter(c -> c == '\n').count(), is(1L));
-        ProducerRecord<byte[], byte[]> read = JsonLine.read("copy", line);
+        ProducerRecord<byte[], byte[]> read = read("copy", line);
         assertThat(value(read), is(value));
         assertThat(read.topic(), is("copy"));
         assertThat(read.partition(), is(1));
@@ -62,13 +62,13 @@ class JsonLineTest {
     void bytesThatAreNoTextGoAsBase64AndTombstonesStayOne() {
         byte[] bytes = {(byte) 0xff, 0, 1};
         assertThat(line(bytes), containsString("\"valueBase64\":\"/wAB\""));
-        assertThat(JsonLine.read("t", line(bytes)).value(), is(bytes));
-        assertThat(JsonLine.read("t", line(null)).value(), is(nullValue()));
+        assertThat(read("t", line(bytes)).value(), is(bytes));
+        assertThat(read("t", line(null)).value(), is(nullValue()));
     }
 
     @Test
     void numbersKeepTheirDigits() {
-        assertThat(value(JsonLine.read("t", " { \"value\" : 12.50 , \"key\":null } ")), is("12.50"));
+        assertThat(value(read("t", " { \"value\" : 12.50 , \"key\":null } ")), is("12.50"));
     }
 
     @Test
@@ -85,22 +85,26 @@ class JsonLineTest {
                 "{\"partition\":9999999999}",
                 "{\"timestampMs\":\"2026-01-31T08:00:00Z\"}",
                 "{\"valueBase64\":\"a b\"}",
-                "{\"headers\":{}}"
+                "{\"headers\":7}"
             })
     void aMemberOfAnotherKindIsNamed(String line) {
-        IllegalArgumentException refused = assertThrows(IllegalArgumentException.class, () -> JsonLine.read("t", line));
+        IllegalArgumentException refused = assertThrows(IllegalArgumentException.class, () -> read("t", line));
         assertThat(refused.getMessage(), containsString(line.substring(2, line.indexOf(':') - 1)));
     }
 
     @Test
     void whatIsWrongIsSaid() {
         assertThat(
-                assertThrows(IllegalArgumentException.class, () -> JsonLine.read("t", "{\"vlaue\":1}"))
+                assertThrows(IllegalArgumentException.class, () -> read("t", "{\"vlaue\":1}"))
                         .getMessage(),
                 containsString("'vlaue'"));
-        assertThrows(IllegalArgumentException.class, () -> JsonLine.read("t", "[1]"));
-        assertThrows(IllegalArgumentException.class, () -> JsonLine.read("t", "{\"headers\":[1]}"));
-        assertThrows(DataException.class, () -> JsonLine.read("t", "{\"value\":"));
-        assertThrows(DataException.class, () -> JsonLine.read("t", ""));
+        assertThrows(IllegalArgumentException.class, () -> read("t", "[1]"));
+        assertThrows(IllegalArgumentException.class, () -> read("t", "{\"headers\":[1]}"));
+        assertThrows(DataException.class, () -> read("t", "{\"value\":"));
+        assertThrows(DataException.class, () -> read("t", ""));
+    }
+
+    private static ProducerRecord<byte[], byte[]> read(String topic, String line) {
+        return JsonLine.read(topic, JsonLine.members(line)).record();
     }
 }

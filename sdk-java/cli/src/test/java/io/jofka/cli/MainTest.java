@@ -65,7 +65,16 @@ class MainTest {
                 "consume t --from yesterday",
                 "config list",
                 "topic grow t x",
-                "restore"
+                "restore",
+                "acl deny ann read topic pay*roll",
+                "acl allow user:ann read topic t",
+                "acl allow ann read cluster orders",
+                "topic create t -c a=1 -c a=2",
+                "produce t -H nothing",
+                "completion bash -s a",
+                "topic list --password-file p",
+                "topic list -s http://a --cacert c",
+                "topic list --timeout -1"
             })
     void aWrongCommandLineIsOneLineAndTwo(String line) {
         assertThat(run(line.isEmpty() ? new String[0] : line.split(" ", -1)), is(2));
@@ -89,7 +98,7 @@ class MainTest {
     @Test
     void theLauncherPassesEveryCommandOn() throws IOException {
         String dispatch = Files.readAllLines(Path.of("../../deploy/lib/commands.sh")).stream()
-                .filter(line -> line.contains("run_cli \"$@\" ;;"))
+                .filter(line -> line.contains("topic|produce|"))
                 .findFirst()
                 .orElseThrow()
                 .strip()

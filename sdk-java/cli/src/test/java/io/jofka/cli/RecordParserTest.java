@@ -1,15 +1,16 @@
 package io.jofka.cli;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.jofka.sdk.ProducerRecord;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -17,10 +18,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RecordParserTest {
-    private final ByteArrayOutputStream remarks = new ByteArrayOutputStream();
+    private final List<String> remarks = new ArrayList<>();
 
-    private RecordParser parser(boolean isJson, @Nullable String separator) {
-        return new RecordParser("t", isJson, separator, false, new PrintStream(remarks, true, StandardCharsets.UTF_8));
+    private RecordParser parser(@Nullable String separator) {
+        return new RecordParser("t", separator, remarks::add);
     }
 
     private static byte[] latin(String text) {
@@ -37,40 +38,38 @@ class RecordParserTest {
 
     @Test
     void textThatIsNotUtf8IsRefusedWithItsPlace() {
-        IllegalArgumentException json = assertThrows(
-                IllegalArgumentException.class, () -> record(parser(true, null), latin("{\"value\":\"M\u00fcller\"}")));
-        assertThat(json.getMessage(), containsString("byte 12 (0xfc) is not UTF-8"));
-        assertThrows(IllegalArgumentException.class, () -> record(parser(false, ";"), latin("gr\u00f6\u00dfe;1")));
+        IllegalArgumentException json =
+                assertThrows(IllegalArgumentException.class, () -> record(parser(":"), latin("M\u00fcller:1")));
+        assertThat(json.getMessage(), containsString("byte 2 (0xfc) is not UTF-8"));
+        assertThrows(IllegalArgumentException.class, () -> record(parser(";"), latin("gr\u00f6\u00dfe;1")));
     }
 
     @Test
     void valuesKeepTheirBytesWithOneRemark() {
-        RecordParser parser = parser(false, null);
+        RecordParser parser = parser(null);
         byte[] value = latin("M\u00fcller");
         assertThat(record(parser, value).value(), is(value));
         assertThat(record(parser, value).value(), is(value));
-        assertThat(
-                remarks.toString(StandardCharsets.UTF_8).lines().toList().toString(),
-                is("[note: line 7 of f is not UTF-8; values are stored unchanged]"));
+        assertThat(remarks, contains(containsString("line 7 of f is not UTF-8; values are stored unchanged")));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "  ", "\t", "\uFEFF"})
     void blankLinesHaveNoRecordWhereOneNeedsAKeyOrJson(String line) {
-        assertThat(parser(true, null).record(utf8(line), () -> ""), nullValue());
-        assertThat(parser(false, ";").record(utf8(line), () -> ""), nullValue());
-        assertThat(record(parser(false, null), utf8(line)).value(), is(utf8(line)));
+
+        assertThat(parser(";").record(utf8(line), () -> ""), nullValue());
+        assertThat(record(parser(null), utf8(line)).value(), is(utf8(line)));
     }
 
     @Test
     void aTabMayBeWrittenAsInFormats() {
-        ProducerRecord<byte[], byte[]> read = record(parser(false, "\\t"), utf8("k\tv\tw"));
+        ProducerRecord<byte[], byte[]> read = record(parser("\\t"), utf8("k\tv\tw"));
         assertThat(read.key(), is(utf8("k")));
         assertThat(read.value(), is(utf8("v\tw")));
     }
 
     @Test
     void aMarkInFrontOfAKeyIsNoPartOfIt() {
-        assertThat(record(parser(false, ":"), utf8("\uFEFFo-17:paid")).key(), is(utf8("o-17")));
+        assertThat(record(parser(":"), utf8("\uFEFFo-17:paid")).key(), is(utf8("o-17")));
     }
 }

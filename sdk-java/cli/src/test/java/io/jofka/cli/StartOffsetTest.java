@@ -39,7 +39,7 @@ class StartOffsetTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"yesterday", "1.5", "2026-01-31"})
+    @ValueSource(strings = {"yesterday", "1.5", "2026-02-31", "31.01.2026"})
     void whatIsNoPlaceIsRefused(String text) {
         assertThrows(IllegalArgumentException.class, () -> StartOffset.of(text));
     }

@@ -8,6 +8,8 @@ import io.jofka.api.model.ConfigPatch;
 import io.jofka.api.model.Decommission;
 import io.jofka.api.model.Node;
 import io.jofka.api.model.NodePage;
+import io.jofka.api.model.ReassignmentPage;
+import io.jofka.api.model.ReassignmentSpec;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -84,5 +86,20 @@ public final class NodeAdmin {
     /** Returns the progress of a decommission. Fails with {@code UNKNOWN_NODE} once the node is gone. */
     public Decommission decommission(int node) {
         return calls.get(Decommission.class, path("/nodes/{}/decommission", node));
+    }
+
+    /** Starts to move replicas between nodes, and returns the moves. */
+    public ReassignmentPage reassign(ReassignmentSpec spec) {
+        return calls.change(ReassignmentPage.class, "POST", "/reassignments", spec);
+    }
+
+    /** Returns what {@link #reassign} would move. */
+    public ReassignmentPage planReassign(ReassignmentSpec spec) {
+        return calls.repeatable(ReassignmentPage.class, "POST", "/reassignments?dryRun=true", spec);
+    }
+
+    /** The moves in progress, at most 1,000. */
+    public ReassignmentPage reassignments() {
+        return calls.get(ReassignmentPage.class, "/reassignments?limit=1000");
     }
 }

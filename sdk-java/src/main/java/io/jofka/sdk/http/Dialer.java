@@ -43,8 +43,8 @@ final class Dialer {
 
     Connection connect(URI node) throws NotSent {
         boolean isSecure = node.getScheme().equals("https");
-        int port = node.getPort() > 0 ? node.getPort() : isSecure ? 443 : 80;
-        String host = node.getHost();
+        int port = NodeAddress.port(node) > 0 ? NodeAddress.port(node) : isSecure ? 443 : 80;
+        String host = NodeAddress.host(node);
         IOException failure = new UnknownHostException(host);
         try {
             for (InetAddress address : addresses(host)) {

@@ -41,7 +41,11 @@ final class JsonReader {
         if (reader.peek() != '{') {
             reader.value();
         } else {
-            reader.members(name -> members.put(name, reader.raw()));
+            reader.members(name -> {
+                if (members.put(name, reader.raw()) != null) {
+                    throw reader.wrong("the member '" + name + "' is repeated");
+                }
+            });
         }
         reader.end();
         return members;
