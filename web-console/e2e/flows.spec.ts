@@ -1,4 +1,4 @@
-import { statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { createTopic, nodeUrls, open, openTransaction, produce, runApplication, url, whole } from './console';
 
@@ -38,6 +38,30 @@ test('create a topic, produce a record, follow the live tail and read the record
   await page.getByRole('searchbox', { name: 'Value contains' }).fill('tail 4');
   await page.keyboard.press('Enter');
   await expect(page.getByText('11 records, end of log')).toBeVisible();
+});
+
+test('load the CSV of a spreadsheet, and save the topic without formulas', async ({ page, request }) => {
+  const topic = unique('sheet');
+  await request.post(`${url()}/api/v1/topics`, { data: { name: topic, replicationFactor: 1 } });
+  await open(page, `/topics/${topic}/messages`);
+  await expect(page.getByText('One replica')).toBeVisible();
+  await page.getByRole('button', { name: 'Load file' }).click();
+  const buffer = Buffer.from('Orders;\r\nid;note\r\n=1+1;"two\nlines"\r\n18;Müller\r\n', 'latin1');
+  await page.getByLabel('File', { exact: true }).setInputFiles({ name: 'orders.csv', mimeType: 'text/csv', buffer });
+  await expect(page.getByRole('alert')).toContainText('not UTF-8');
+  await page.getByRole('combobox', { name: 'Encoding' }).selectOption('windows-1252');
+  await page.getByRole('combobox', { name: 'Key' }).selectOption('id');
+  await page.getByRole('button', { name: 'Load 2 records' }).click();
+  await expect(page.getByText('Stored 2 of 2 records')).toBeVisible();
+  await page.screenshot({ path: 'target/load.png' });
+  await page.keyboard.press('Escape');
+
+  await page.getByRole('button', { name: 'Save file' }).click();
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
+  const saved = readFileSync(await (await download).path(), 'utf8');
+  expect(saved).toContain(`,"'=1+1",`);
+  expect(saved).toContain(',18,"{""id"":""18"",""note"":""Müller""}",');
 });
 
 test('the live tail continues after a node that was starting rejected it', async ({ page, request }) => {

@@ -177,6 +177,7 @@ test('a new user may do what ACLs allow', async ({ page, browser }) => {
   // A new password ends the session, which the page replaces.
   await hers.getByRole('button', { name: 'Logged in as ann' }).click();
   await hers.getByRole('button', { name: 'New password' }).click();
+  await hers.getByLabel('Current password').fill(password);
   await hers.getByLabel('Password', { exact: true }).fill('a password of her own');
   await hers.getByRole('button', { name: 'Set password' }).click();
   await hers.getByRole('button', { name: 'Done' }).click();

@@ -52,7 +52,7 @@ const topicHome = createRoute({
 const messages = createRoute({
   getParentRoute: () => topic,
   path: '/messages',
-  validateSearch: texts('from', 'partition', 'key', 'text', 'header', 'pointer', 'equals', 'record', 'produce'),
+  validateSearch: texts('from', 'partition', 'key', 'text', 'header', 'pointer', 'equals', 'record', 'produce', 'file'),
   component: lazyRouteComponent(() => import('../messages/MessagesTab'), 'MessagesTab'),
 });
 

@@ -1,9 +1,9 @@
-import { IconFilter } from '@tabler/icons-react';
+import { IconDownload, IconFilter, IconUpload } from '@tabler/icons-react';
 import { useState } from 'react';
 import { Choice, Field, Input, Select } from '../ui/Field';
 import { type Filters, placeOf } from './place';
 
-type MessageSearch = Filters & { from?: string; partition?: string };
+type MessageSearch = Filters & { from?: string; partition?: string; file?: string };
 
 interface MessageBarProps {
   search: MessageSearch;
@@ -62,6 +62,12 @@ export function MessageBar({ search, change, partitions }: MessageBarProps) {
       </div>
       <button type="button" className="button" aria-expanded={more} onClick={() => setMore(!more)}>
         <IconFilter size={15} aria-hidden /> More filters
+      </button>
+      <button type="button" className="button" onClick={() => change({ file: 'load' })}>
+        <IconUpload size={15} aria-hidden /> Load file
+      </button>
+      <button type="button" className="button" onClick={() => change({ file: 'save' })}>
+        <IconDownload size={15} aria-hidden /> Save file
       </button>
       {more && (
         <div className="pair" style={{ flex: '1 0 100%' }}>

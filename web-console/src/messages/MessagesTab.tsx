@@ -1,4 +1,5 @@
 import { getRouteApi } from '@tanstack/react-router';
+import { lazy, Suspense } from 'react';
 import { useApiQuery } from '../api/query';
 import { api } from '../api/client';
 import { Browse } from './Browse';
@@ -7,6 +8,9 @@ import { MessageBar } from './MessageBar';
 import { placeOf } from './place';
 import { ProduceDialog } from './ProduceDialog';
 import { RecordDialog } from './RecordDialog';
+
+const LoadDialog = lazy(() => import('../files/LoadDialog'));
+const SaveDialog = lazy(() => import('../files/SaveDialog'));
 
 const route = getRouteApi('/topics/$topic/messages');
 
@@ -40,6 +44,10 @@ export function MessagesTab() {
           go={(record) => change({ record })}
         />
       )}
+      <Suspense>
+        {search.file === 'load' && described.data && <LoadDialog topic={topic} partitions={described.data.partitions} close={() => change({ file: undefined })} />}
+        {search.file === 'save' && <SaveDialog topic={topic} close={() => change({ file: undefined })} />}
+      </Suspense>
       {search.produce && (
         <ProduceDialog
           topic={topic}

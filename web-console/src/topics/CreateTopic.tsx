@@ -2,7 +2,6 @@ import { useNavigate } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api, type Call, type Schema } from '../api/client';
 import { useApiMutation } from '../api/mutation';
-import { useApiQuery } from '../api/query';
 import { Curl } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
 import { Field, Input, Select } from '../ui/Field';
@@ -16,17 +15,11 @@ const retentions = [
   ['-1', 'Forever'],
 ] as const;
 
-const SAFE_REPLICAS = 3;
-
 export function CreateTopic({ close }: { close: () => void }) {
   const navigate = useNavigate();
   const [name, setName] = useState('');
   const [partitions, setPartitions] = useState('6');
-  const nodes = useApiQuery(['nodes'], (fetch) => api.GET('/api/v1/nodes', { fetch }), { everyMs: false });
-  const brokers = nodes.data?.items.filter(({ roles }) => roles.includes('broker')).length;
-  const [chosen, setReplicas] = useState<string>();
-  // By default, use enough replicas to survive a node failure. If the field is empty, the cluster default applies.
-  const replicas = chosen ?? (brokers === undefined ? '' : String(Math.min(SAFE_REPLICAS, brokers)));
+  const [replicas, setReplicas] = useState('');
   const [retention, setRetention] = useState<(typeof retentions)[number][0]>('');
   const [compact, setCompact] = useState<'delete' | 'compact'>('delete');
   const mutation = useApiMutation<Schema['Topic'] | Schema['TopicPlan']>(() => void navigate({ to: '/topics/$topic', params: { topic: name } }));
@@ -53,7 +46,7 @@ export function CreateTopic({ close }: { close: () => void }) {
         <Field label="Partitions" hint="Can only be increased later">
           <Input type="number" min={1} max={10000} value={partitions} change={setPartitions} />
         </Field>
-        <Field label="Replicas" hint="Leave empty for the cluster default">
+        <Field label="Replicas" hint="Empty: the cluster default, 3 with three or more brokers">
           <Input type="number" min={1} max={100} value={replicas} change={setReplicas} />
         </Field>
       </div>

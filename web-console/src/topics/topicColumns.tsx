@@ -1,5 +1,6 @@
 import { Link } from '@tanstack/react-router';
-import type { Schema } from '../api/client';
+import { api, type Schema } from '../api/client';
+import { useApiQuery } from '../api/query';
 import { bytes, grouped, short } from '../ui/numbers';
 import type { Column } from '../ui/columns';
 import { Pill } from '../ui/Pill';
@@ -107,9 +108,24 @@ export const topicColumns: Column<Topic>[] = [
   },
 ];
 
+/** Warns if the cluster could replicate the topic. */
+function SingleReplica({ topic }: { topic: string }) {
+  const nodes = useApiQuery(['nodes'], (fetch) => api.GET('/api/v1/nodes', { fetch }), { everyMs: false });
+  return (nodes.data?.items.filter(({ roles }) => roles.includes('broker')).length ?? 0) > 1 ? (
+    <Pill tone="warning" title={`The loss of one disk destroys records. Add replicas with: jofka topic replicate ${topic} 3`}>
+      One replica
+    </Pill>
+  ) : (
+    <Pill tone="ok">In sync</Pill>
+  );
+}
+
 export function TopicHealth({ topic }: { topic: Topic }) {
   if (topic.offlinePartitions > 0) {
     return <Pill tone="down">{topic.offlinePartitions} offline</Pill>;
+  }
+  if (topic.replicationFactor === 1) {
+    return <SingleReplica topic={topic.name} />;
   }
   return topic.underReplicatedPartitions > 0 ? (
     <Pill tone="warning" title="Under-replicated partitions">

@@ -21,12 +21,19 @@ export function PasswordDialog({ user, users = [], close }: PasswordDialogProps)
   const self = useCaller();
   const [name, setName] = useState(user ?? '');
   const [password, setPassword] = useState('');
+  const [old, setOld] = useState('');
+  const isOwnSession = self?.mechanism === 'Session' && self.name === name;
   const mutation = useApiMutation<Schema['User']>();
   const taken = user === undefined && users.includes(name);
   const call: Call<Schema['User']> = async (fetch) => {
-    const answer = await api.PUT('/api/v1/users/{user}', { params: { path: { user: name } }, body: password ? { password } : {}, fetch });
+    // A session may not change its own password. Checking the old one first keeps a typo from looking like an ended session.
+    if (isOwnSession && !(await logIn(name, old)).data) {
+      return { error: { title: 'Wrong password', detail: 'The current password is not accepted.', type: '/problems', code: 'FORBIDDEN' }, response: new Response(null, { status: 403 }) };
+    }
+    const headers = isOwnSession ? { Authorization: `Basic ${btoa(String.fromCharCode(...new TextEncoder().encode(`${name}:${old}`)))}` } : {};
+    const answer = await api.PUT('/api/v1/users/{user}', { params: { path: { user: name } }, body: password ? { password } : {}, headers, fetch });
     const current = answer.data?.password ?? password;
-    if (answer.data && self?.mechanism === 'Session' && self.name === name) {
+    if (answer.data && isOwnSession) {
       // The old session has ended with the old password.
       await logIn(name, current);
       setLogin('idle');
@@ -44,6 +51,11 @@ export function PasswordDialog({ user, users = [], close }: PasswordDialogProps)
         </Field>
       ) : (
         <div className="notice leader">Connections with the old password end immediately.</div>
+      )}
+      {isOwnSession && (
+        <Field label="Current password">
+          <Input type="password" value={old} change={setOld} required autoComplete="current-password" />
+        </Field>
       )}
       <Field label="Password" hint="Leave empty to have one generated">
         <Input type="password" value={password} change={setPassword} minLength={8} maxLength={1024} autoComplete="new-password" />

@@ -1,0 +1,124 @@
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useMemo, useState } from 'react';
+import { api, run, type Schema } from '../api/client';
+import { Code } from '../ui/Curl';
+import { Dialog } from '../ui/Dialog';
+import { Field, Input, Select } from '../ui/Field';
+import { grouped, plural } from '../ui/numbers';
+import { ProblemNotice } from '../ui/Problem';
+import { type Format, formatOf, type Loaded, placed, recordsOf, requestsOf } from './records';
+import { textOf } from './text';
+
+const formats = [
+  ['csv', 'CSV or TSV'],
+  ['values', 'JSON values'],
+  ['json', 'JSON dump of records'],
+  ['lines', 'Lines of text'],
+] as const;
+
+const encodings = [
+  ['utf-8', 'UTF-8'],
+  ['windows-1252', 'Windows-1252'],
+] as const;
+
+async function store(topic: string, records: Schema['RecordInput'][], stored: (count: number) => void) {
+  let count = 0;
+  for (const part of requestsOf(records)) {
+    const { results, failed } = await run<Schema['ProduceResult']>((fetch) =>
+      api.POST('/api/v1/topics/{topic}/records', { params: { path: { topic } }, body: { records: part }, fetch }),
+    );
+    const first = results.findIndex(({ offset }) => offset === undefined);
+    stored(count + part.length - failed);
+    if (failed > 0) {
+      throw new Error(`Record ${grouped(count + first + 1)} was not stored: ${results[first]?.problem?.detail}`);
+    }
+    count += part.length;
+  }
+}
+
+/** Reads a whole file and shows its first records before any is sent. */
+export default function LoadDialog({ topic, partitions, close }: { topic: string; partitions: number; close: () => void }) {
+  const queries = useQueryClient();
+  const [file, setFile] = useState<File>();
+  const [encoding, setEncoding] = useState<(typeof encodings)[number][0]>('utf-8');
+  const [chosen, setFormat] = useState<Format>();
+  const [keyField, setKeyField] = useState('');
+  const [headerRow, setHeaderRow] = useState('');
+  const [stored, setStored] = useState(0);
+  const text = useQuery({
+    queryKey: ['file', file?.name, file?.size, file?.lastModified, encoding],
+    queryFn: () => textOf(file ?? new Blob(), encoding),
+    retry: false,
+    gcTime: 0,
+    staleTime: Infinity,
+    refetchInterval: false,
+  });
+  const format = chosen ?? formatOf(file?.name ?? '', text.data ?? '');
+  const read = useMemo((): { loaded?: Loaded; error?: Error } => {
+    try {
+      return text.data ? { loaded: recordsOf(text.data, format, keyField, headerRow ? Number(headerRow) : undefined) } : {};
+    } catch (error) {
+      return { error: error as Error };
+    }
+  }, [text.data, format, keyField, headerRow]);
+  const records = read.loaded?.records ?? [];
+  const load = useMutation({
+    mutationFn: () => store(topic, records.map((record) => placed(record, partitions)), setStored),
+    onSettled: () => queries.invalidateQueries(),
+  });
+  const choose = (next?: File) => {
+    setFile(next);
+    setFormat(undefined);
+    setKeyField('');
+    setHeaderRow('');
+    setStored(0);
+    load.reset();
+  };
+  const error = text.error ?? read.error;
+  const isReady = records.length > 0 && load.isIdle;
+  return (
+    <Dialog title={`Load a file into ${topic}`} close={close} submit={() => isReady && load.mutate()}>
+      <Field label="File" hint="CSV, TSV, JSON or text, also compressed with gzip; up to 100 MiB">
+        <input type="file" aria-label="File" disabled={load.isPending} onChange={(event) => choose(event.target.files?.[0])} />
+      </Field>
+      <div className="pair">
+        <Field label="Format">
+          <Select label="Format" value={format} options={formats} change={setFormat} />
+        </Field>
+        <Field label="Encoding">
+          <Select label="Encoding" value={encoding} options={encodings} change={setEncoding} />
+        </Field>
+        <Field label="Key">
+          <Select label="Key" value={keyField} options={[['', format === 'json' ? 'As in the file' : 'None'], ...(read.loaded?.fields ?? []).map((name) => [name, name] as const)]} change={setKeyField} />
+        </Field>
+        {format === 'csv' && (
+          <Field label="Header row" hint="Rows above it are skipped; 0 for none">
+            <Input type="number" min={0} placeholder={`${read.loaded?.headerRow ?? ''}`} value={headerRow} change={setHeaderRow} />
+          </Field>
+        )}
+      </div>
+      {error && (
+        <div className="notice down" role="alert">
+          {error.message}
+        </div>
+      )}
+      {records.length > 0 && (
+        <Code label="first records" text={records.slice(0, 3).map(({ key, value, valueBase64 }) => `${key ? `${key}: ` : ''}${valueBase64 ?? value}`.slice(0, 300)).join('\n')} />
+      )}
+      <ProblemNotice error={load.error} />
+      {!load.isIdle && (
+        <div className={`notice ${load.isSuccess ? 'ok' : ''}`} role="status">
+          Stored {grouped(stored)} of {plural(records.length, 'record')}
+        </div>
+      )}
+      <footer>
+        <button type="button" className="button" onClick={close}>
+          Close
+        </button>
+        <button type="submit" className="button primary" disabled={!isReady}>
+          {isReady ? `Load ${plural(records.length, 'record')}` : 'Load'}
+        </button>
+      </footer>
+    </Dialog>
+  );
+}

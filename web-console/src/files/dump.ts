@@ -1,0 +1,69 @@
+import type { Schema } from '../api/client';
+import { plain, rawItems, rawMembers } from './rawJson';
+
+type Stored = Schema['LogRecord'];
+type Input = Schema['RecordInput'];
+
+export const COLUMNS = ['topic', 'partition', 'offset', 'timestamp', 'key', 'value', 'headers', 'tombstone', 'keyBase64', 'valueBase64'];
+
+/** With apostrophes in front too, so that reading can remove exactly one. */
+const FORMULA = /^'*([\t\r\n]|\s*[-=+@＝＋－＠])/;
+
+function cell(text: string): string {
+  return /^(-?\d+(\.\d+)?|\w*)$/.test(text) ? text : `"${FORMULA.test(text) ? "'" : ''}${text.replaceAll('"', '""')}"`;
+}
+
+/** A record, read as text, in the CSV of the command line. Text that a spreadsheet would run gets an apostrophe. */
+export function csvRow(topic: string, record: Stored): string {
+  const time = (record.timestampMs ?? -1) < 0 ? '' : new Date(record.timestampMs ?? 0).toISOString();
+  const tombstone = record.value === null && record.valueBase64 === undefined;
+  const cells = [topic, record.partition, record.offset, time, record.key, record.value, record.headers && JSON.stringify(record.headers)];
+  return `${[...cells, tombstone ? 'true' : '', record.keyBase64, record.valueBase64].map((value) => cell(String(value ?? ''))).join(',')}\r\n`;
+}
+
+export function fromCsvRow(row: string[]): Input {
+  const [, partition, , timestamp, key, value = '', headers, tombstone, keyBase64, valueBase64] = row.map((text) =>
+    text.startsWith("'") && FORMULA.test(text) ? text.slice(1) : text,
+  );
+  return {
+    ...(partition && { partition: Number(partition) }),
+    ...(timestamp && { timestamp }),
+    ...(keyBase64 ? { keyBase64 } : key && { key }),
+    ...(valueBase64 ? { valueBase64 } : { value: tombstone?.toLowerCase() === 'true' ? null : value }),
+    ...(headers && { headers: headersOf(headers) }),
+  };
+}
+
+/** kcat prints names and values in turn. */
+function headersOf(json: string): Input['headers'] {
+  const items = JSON.parse(json) as unknown[] | null;
+  return typeof items?.[0] === 'string'
+    ? items.flatMap((name, at) => (at % 2 === 0 ? [{ name: String(name), value: items[at + 1] }] : []))
+    : ((items ?? undefined) as Input['headers']);
+}
+
+const RENAMED: Record<string, string> = { payload: 'value', ts: 'timestampMs' };
+const IGNORED = ['topic', 'offset', 'tstype', 'broker'];
+const KEPT = ['keyBase64', 'valueBase64', 'partition', 'timestamp', 'timestampMs'];
+
+/** The records in a value of a dump by the command line, REST or kcat: one, those of a page, or none. */
+export function fromJson(json: string): Input[] {
+  const members = rawMembers(json);
+  if (members.has('records') || members.has('cursor')) {
+    return rawItems(members.get('records') ?? '[]').flatMap(fromJson);
+  }
+  if (!json.startsWith('{')) {
+    throw new Error('A record must be a JSON object. Choose the format "JSON values".');
+  }
+  const entries = [...members].filter(([name]) => !IGNORED.includes(name)).map(([given, raw]) => {
+    const name = RENAMED[given] ?? given;
+    if (name === 'key' || name === 'value') {
+      return [name, plain(raw)];
+    }
+    if (name !== 'headers' && !KEPT.includes(name)) {
+      throw new Error(`A record has no member "${name}". To store each object as a value, choose the format "JSON values".`);
+    }
+    return [name, name === 'headers' ? headersOf(raw) : JSON.parse(raw)];
+  });
+  return [Object.fromEntries(entries)];
+}

@@ -1,0 +1,55 @@
+const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\],:]|[^\s{}[\],:"]+|"/g;
+
+/** The values that follow each other in a text, without white space. Numbers would lose digits in JSON.parse. */
+function sequence(text: string): string[] {
+  const values: string[] = [];
+  let value = '';
+  let depth = 0;
+  for (const [token] of text.matchAll(TOKEN)) {
+    if (depth > 0 || (token !== ',' && token !== ':')) {
+      value += token;
+      depth += '{['.includes(token) ? 1 : '}]'.includes(token) ? -1 : 0;
+      if (depth <= 0) {
+        values.push(value);
+        value = '';
+      }
+    }
+  }
+  return values;
+}
+
+const parts = (json: string) => sequence(json.trim().slice(1, -1));
+
+/** The members of an object as they are written. */
+export function rawMembers(json: string): Map<string, string> {
+  const all = json.trimStart().startsWith('{') ? parts(json) : [];
+  return new Map(all.flatMap((name, at) => (at % 2 === 0 ? [[JSON.parse(name) as string, all[at + 1] ?? 'null'] as const] : [])));
+}
+
+/** The text of a string, other JSON as it is written, and null for null. */
+export const plain = (json = 'null') => (json.startsWith('"') || json === 'null' ? (JSON.parse(json) as string | null) : json);
+
+export const rawItems = parts;
+
+function problemOf(json: string): string | undefined {
+  try {
+    JSON.parse(json);
+    return undefined;
+  } catch (error) {
+    return (error as Error).message;
+  }
+}
+
+/** The elements of an array, a single value, or one value for each line. */
+export function valuesOf(text: string): string[] {
+  const whole = problemOf(text);
+  if (!whole) {
+    return text.trimStart().startsWith('[') ? parts(text) : sequence(text);
+  }
+  const lines = text.split('\n').map((line) => line.trim());
+  const wrong = lines.findIndex((line) => line && problemOf(line));
+  if (wrong >= 0) {
+    throw new Error(wrong === 0 ? `The file is not JSON: ${whole}` : `Line ${wrong + 1} is not JSON: ${problemOf(lines[wrong] ?? '')}`);
+  }
+  return lines.filter(Boolean);
+}
