@@ -4,3 +4,9 @@
 #   port: 8081
 #
 # The node serves only this machine. docs/install.md shows how to serve others.
+#
+# The service can write only below /var/lib/jofka. For another jofka.data-dir, run "systemctl edit jofka" and add:
+#   [Service]
+#   ReadWritePaths=/srv/jofka
+#
+# The pages are in /usr/share/doc/jofka/docs.

@@ -13,12 +13,14 @@ run_cli() {
   prepare_cli
   terminal=
   [ ! -t 0 ] || terminal=in
+  [ ! -t 1 ] || terminal="$terminal,out"
   [ ! -t 2 ] || terminal="$terminal,err"
   name_files_in_utf8
   # only measurements and backups run long enough for the optimising compiler
   tier=-XX:TieredStopAtLevel=1
-  case $1 in perf | backup | restore) tier=-XX:TieredStopAtLevel=4 ;; esac
-  set -- -XX:+UseSerialGC "$tier" -Xms16m -Xmx512m --enable-native-access=ALL-UNNAMED \
+  case " $* " in *' perf '* | *' backup '* | *' restore '*) tier=-XX:TieredStopAtLevel=4 ;; esac
+  # shellcheck disable=SC2046
+  set -- $(collector '') "$tier" -Xms16m -Xmx512m --enable-native-access=ALL-UNNAMED \
       "-Djofka.terminal=$terminal" -cp "$cli/jofka-cli.jar" io.jofka.cli.Main "$@"
   if [ -n "$native" ]; then
     set -- "-Djava.library.path=$native" -Dorg.xerial.snappy.use.systemlib=true "-DZstdNativePath=$native/libzstd-jni.so" "$@"

@@ -78,7 +78,7 @@ node_pid() {
 setting() {
   value=
   while IFS= read -r line || [ -n "$line" ]; do
-    case $line in "-D$2="*) value=${line#*=} ;; esac
+    case $line in "-D$2="*) value=${line#*=} ;; "-Dlauncher.default.$2="*) value=${value:-${line#*=}} ;; esac
   done <"$cluster/node-$1/settings"
   printf '%s\n' "$value"
 }
@@ -87,6 +87,8 @@ setting() {
 rest_address() {
   scheme=http
   [ -z "${JOFKA_TLS_DIR:-}$(setting "$1" jofka.tls.dir)" ] || scheme=https
+  # a settings file may have turned on TLS
+  [ -z "${JOFKA_CONFIG:-}$(setting "$1" jofka.config)" ] || ! grep -qs '^ready rest=https' "$cluster/node-$1/node.log" || scheme=https
   printf '%s://127.0.0.1:%s\n' "$scheme" "$(setting "$1" server.port)"
 }
 
@@ -157,8 +159,7 @@ give_up_start() {
 await_ready() {
   tries=0
   for id in "$@"; do
-    rest=$(rest_address "$id")
-    until answers_ready "$rest" && [ -n "$(node_pid "$id")" ]; do
+    until answers_ready "$(rest_address "$id")" && [ -n "$(node_pid "$id")" ]; do
       [ $((tries % 5)) -ne 0 ] || [ -n "$(node_pid "$id")" ] || {
         tail -n 5 "$cluster/node-$id/node.log" >&2
         [ -z "${fresh:-}" ] || give_up_start "$@"
@@ -273,10 +274,45 @@ change_cluster() {
   [ -z "$running" ] || say "note: these nodes keep their old settings until you restart them ($me restart NODE):$running"
 }
 
-# Removes a cluster that never ran, so that the next start creates it again.
+# Whether the folder has a cluster. Another program's file may be named id, too.
+has_cluster() { grep -qs '^local-' "$cluster/id"; }
+
+# Prints the existing files that have the names of the launcher's own, one per line.
+own_files() {
+  for file in id supervisor security/ca.crt security/ca.p12 security/next-ca.p12 security/ca.password security/admin.password \
+      security/users security/mode security/profile security/client.properties security/kcat.conf; do
+    [ ! -e "$cluster/$file" ] || printf '%s\n' "$cluster/$file"
+  done
+  for id in "$@"; do
+    for file in "node-$id/data" "node-$id/pid" "node-$id/node.log" "node-$id/settings" "security/node-$id/tls.p12" "security/node-$id/tls.password"; do
+      [ ! -e "$cluster/$file" ] || printf '%s\n' "$cluster/$file"
+    done
+  done
+}
+
+# Deletes what the launcher has made, and nothing else.
 forget_cluster() {
-  rm -rf "$cluster"/node-* "$cluster/id" "$cluster/supervisor"
-  rmdir "$cluster" 2>/dev/null || true
+  ids=$(node_ids)
+  # shellcheck disable=SC2086
+  own_files $ids | while IFS= read -r file; do rm -rf "$file"; done
+  for id in $ids; do rmdir "$cluster/node-$id" "$cluster/security/node-$id" 2>/dev/null || true; done
+  rmdir "$cluster/security" 2>/dev/null || true
+  rmdir "$cluster" 2>/dev/null || say "note: $cluster has other files, which are kept"
+}
+
+# A new cluster must not take over files that are there: down --wipe would delete them.
+require_free_names() {
+  # shellcheck disable=SC2046
+  used=$(own_files $(seq 1 $((nodes + brokers))) 101 102 103 104 105 | sed -n 1p)
+  [ -z "$used" ] || die "$used exists, but is not part of a cluster; choose another folder with --dir"
+}
+
+# Nodes run in their own folders, where they would look for the settings file.
+find_settings_file() {
+  case ${JOFKA_CONFIG:-/} in /*) ;; *) JOFKA_CONFIG=$PWD/$JOFKA_CONFIG ;; esac
+  if [ -f jofka.yaml ] && [ -z "${JOFKA_CONFIG:-}$(setting "$(node_ids | head -n 1)" jofka.config)" ]; then
+    say "note: nodes of a cluster do not read jofka.yaml in the current folder; to use it, add jofka.config=$PWD/jofka.yaml"
+  fi
 }
 
 # Creates the nodes of a new cluster: $1 nodes with both roles, or $2 controllers and $3 brokers.
@@ -287,7 +323,6 @@ make_cluster() {
   first=1
   role=both
   if [ "$1" = 0 ]; then voters=$2 first=101 role=controller; fi
-  case $voters in 1|3|5) ;; *) die "a cluster has 1, 3 or 5 controllers, not $voters" ;; esac
   peers=
   place=0
   while [ "$place" -lt "$voters" ]; do
@@ -317,10 +352,17 @@ SH
   chmod +x "$cluster/supervisor"
 }
 
+# Prints the option for an argument key=value. Nodes run in their own folders.
+as_option() {
+  case $1 in jofka.config=[!/]*) set -- "jofka.config=$PWD/${1#*=}" ;; esac
+  printf -- '-D%s\n' "$1"
+}
+
 up_cluster() {
-  nodes=0 controllers=0 brokers=0 more='' lab='' fresh=''
+  nodes=0 controllers=0 brokers=0 more='' lab='' fresh='' seen=''
   base='' kafka_base='' peer_base=''
   while [ $# -gt 0 ]; do
+    case $1 in --*) case $seen in *" $1 "*) die "$1 is given twice" ;; esac; seen="$seen $1 " ;; esac
     case $1 in
       --nodes|--controllers|--brokers)
         case ${2:-} in ''|*[!0-9]*|0) die "$1 needs a number" ;; esac
@@ -332,7 +374,7 @@ up_cluster() {
         case $1 in --rest-port) base=$2 ;; --kafka-port) kafka_base=$2 ;; --peer-port) peer_base=$2 ;; esac
         shift 2 ;;
       --lab) lab=yes; shift ;;
-      *=*) more="$more${more:+$newline}-D$1"; shift ;;
+      *=*) more="$more${more:+$newline}$(as_option "$1")"; shift ;;
       *) usage >&2; die "'$1' is neither an option nor of the form key=value" ;;
     esac
   done
@@ -341,13 +383,17 @@ up_cluster() {
     die "these options are for a cluster: add --nodes N. A single node takes its port as a key: $me up server.port=8081"
   fi
   if [ "$nodes" = 0 ] && { [ "$controllers" = 0 ] || [ "$brokers" = 0 ]; }; then die "--controllers and --brokers must be given together"; fi
+  case ${controllers}_$nodes in [135]_0|0_[135]) ;; *) die "a cluster has 1, 3 or 5 controllers, not $((controllers + nodes))" ;; esac
+  heap_size >/dev/null
   prepare
+  note_other_variables
   lock_cluster
+  has_cluster || require_free_names
   if [ -n "$lab" ]; then
     write_supervisor
     more="$more${more:+$newline}-Djofka.lab.enabled=true$newline-Djofka.lab.supervisor=$cluster/supervisor"
   fi
-  if [ -f "$cluster/id" ]; then
+  if has_cluster; then
     have=$(node_ids | wc -l)
     want=$((nodes + controllers + brokers))
     [ "$have" -eq "$want" ] || die "the cluster in $cluster has $have nodes, not $want; remove it with $me down --wipe"
@@ -365,8 +411,9 @@ up_cluster() {
     done
     # shellcheck disable=SC2046
     make_security "$cluster/security" $(node_ids) --cluster "$(cat "$cluster/id")"
-    for id in $(node_ids); do change_settings "$id" "$(security_options "$id")$newline-Djofka.peer.tls=true"; done
+    for id in $(node_ids); do change_settings "$id" "$(security_options "$id")$newline-Dlauncher.default.jofka.peer.tls=true"; done
   fi
+  find_settings_file
   JOFKA_HEAP=${JOFKA_HEAP:-512m}
   missing=
   for id in $(node_ids); do [ -n "$(node_pid "$id")" ] || missing="$missing $id"; done
@@ -381,31 +428,53 @@ up_cluster() {
 }
 
 down_cluster() {
-  [ -f "$cluster/id" ] || die "there is no cluster in $cluster"
+  case "$*" in ''|--wipe) ;; *) die "'$*' is not an option of down" ;; esac
+  has_cluster || die "there is no cluster in $cluster"
   # signals all nodes first: the last one would have no node to hand its leadership over to
   for id in $(node_ids); do
     pid=$(node_pid "$id")
     [ -z "$pid" ] || { kill -CONT "$pid"; kill -TERM "$pid"; } 2>/dev/null || true
   done
   for id in $(node_ids); do [ -z "$(node_pid "$id")" ] || stop_node "$id"; done
-  case ${1:-} in
-    '') ;;
-    --wipe) rm -rf "$cluster" ;;
-    *) die "'$1' is not an option of down" ;;
-  esac
+  [ $# -eq 0 ] || forget_cluster
+}
+
+# Starts or restarts ($1) the node $2; the rest are new settings for it.
+start_again() {
+  how=$1 node=${2:-}
+  node_folder "$node" >/dev/null
+  shift 2
+  require_settings "$@"
+  heap_size >/dev/null
+  case ${JOFKA_CONFIG:-/} in /*) ;; *) JOFKA_CONFIG=$PWD/$JOFKA_CONFIG ;; esac
+  [ "$how" = restart ] || [ -z "$(node_pid "$node")" ] || die "node $node is already running (pid $(node_pid "$node"))"
+  more=$(for argument in "$@"; do as_option "$argument"; done)
+  # a mistake must neither stop a node that runs nor be stored
+  if [ -n "$more$(node_pid "$node")" ]; then
+    problems=$(cd "$cluster/node-$node" && run_tool boot.ConfigCheckCommand "$(cat settings)$newline$more" 2>&1 >/dev/null) ||
+      { say "$problems"; exit 1; }
+  fi
+  [ -z "$more" ] || change_settings "$node" "$more"
+  [ "$how" = start ] || stop_node "$node"
+  start_node "$node"
+  unlock_cluster
+  await_ready "$node"
+  print_warnings
 }
 
 cluster_command() {
   verb=$1
   shift
+  case $verb/$# in
+    status/[!0]*|stop/[!01]*|kill/[!01]*|pause/[!01]*|resume/[!01]*) die "$verb has too many arguments: $*" ;;
+  esac
   [ "$verb" = status ] || lock_cluster
   case $verb in
-    status) [ -f "$cluster/id" ] || die "there is no cluster in $cluster; create one with $me up --nodes 3"; print_status ;;
+    status) has_cluster || die "there is no cluster in $cluster; create one with $me up --nodes 3"; print_status ;;
     down) down_cluster "$@" ;;
     stop)
       if [ $# -eq 0 ]; then down_cluster; else node_folder "$1" >/dev/null; stop_node "$1"; fi ;;
-    start) node_folder "${1:-}" >/dev/null; start_node "$1"; unlock_cluster; await_ready "$1" ;;
-    restart) node_folder "${1:-}" >/dev/null; stop_node "$1"; start_node "$1"; unlock_cluster; await_ready "$1" ;;
+    start|restart) start_again "$verb" "$@" ;;
     kill) node_folder "${1:-}" >/dev/null; signal_node KILL "$1" ;;
     pause) node_folder "${1:-}" >/dev/null; signal_node STOP "$1" ;;
     resume) node_folder "${1:-}" >/dev/null; signal_node CONT "$1" ;;

@@ -16,10 +16,12 @@ usage: $me COMMAND
   up --secure          with or without --nodes: clients use TLS and log in; prints how (docs/security.md)
   status               show the nodes of that cluster
   stop [NODE]          stop one node, or all, gracefully
-  start|restart NODE   start or restart a node
+  start|restart NODE   start or restart a node; key=value changes its settings
   kill NODE            kill a node immediately (kill -9)
   pause|resume NODE    suspend or resume a node's process
   down [--wipe]        stop the cluster; --wipe also deletes its data
+  config check         print the settings that "up" would use, their sources and the warnings;
+                       takes key=value and --secure
   certs FOLDER NODE... create certificates for nodes, so that clients use TLS; --help shows more
   import kafka         copy ACLs and quotas from Apache Kafka; --help shows more
 $(own_commands)
@@ -41,86 +43,115 @@ Work with a running node or cluster (docs/cli.md; each command has --help):
 Every cluster command accepts --dir FOLDER, where the cluster is stored (default $default_cluster,
 or JOFKA_CLUSTER).
 
-docs/config.md describes all keys. They can also be set in a file jofka.yaml in the current folder.
+docs/config.md describes all keys. A single node also reads them from jofka.yaml in the current folder.
 Environment: JAVA_HOME (version $need or newer), JOFKA_OPTS (extra JVM options), JOFKA_HEAP (maximum heap, default 1g, or a
 share of the memory such as 40%), JOFKA_CACHE_DIR (folder for the JVM's startup caches; empty: none).
 TXT
 }
 
-# Prints the value of the last argument of the form $1=value, or $2.
-given() {
-  key=$1 value=$2
-  shift 2
-  for argument in "$@"; do case $argument in "$key="*) value=${argument#*=} ;; esac; done
-  printf '%s\n' "$value"
-}
-
-up() {
+# Fails unless all arguments are settings.
+require_settings() {
   for argument in "$@"; do
     case $argument in
-      *=*) ;;
+      [!-=]*=*) ;;
       *) usage >&2; die "'$argument' is not of the form key=value" ;;
     esac
   done
+}
+
+# Runs the class $1 of the node's jar with the JVM options in $2, one per line; the rest are its arguments.
+run_tool() {
+  name_files_in_utf8
+  class=$1 properties=$2
+  shift 2
+  set -f
+  IFS=$newline
+  # shellcheck disable=SC2046,SC2086
+  set -- $(collector '') -XX:TieredStopAtLevel=1 $properties -cp "$dist/jofka-node.jar" "io.jofka.node.$class" "$@"
+  unset IFS
+  set +f
+  "$JAVA_HOME/bin/java" "$@"
+}
+
+# Sets $options to what a single node gets as system properties: those of JOFKA_OPTS, and the arguments.
+settings_options() {
+  options=$(
+    set -f
+    for option in ${JOFKA_OPTS:-}; do case $option in -D*) printf '%s\n' "$option" ;; esac; done
+    for argument in "$@"; do printf -- '-D%s\n' "$argument"; done
+  )
+}
+
+up() {
+  require_settings "$@"
+  [ -z "$named_cluster" ] || die "--dir is for a cluster: add --nodes N. A single node takes jofka.data-dir=FOLDER"
   prepare one
-  node='' rest_port=''
-  if [ -n "$secure" ]; then
-    node=$(given server.node-id "${SERVER_NODE_ID:-1}" "$@")
-    rest_port=$(given server.port "${SERVER_PORT:-8080}" "$@")
-    kafka_port=$(given jofka.kafka.port "${JOFKA_KAFKA_PORT:-9092}" "$@")
-    make_security security "$node"
-  fi
-  count=$#
-  while [ "$count" -gt 0 ]; do
-    set -- "$@" "-D$1"
-    shift
-    count=$((count - 1))
-  done
-  if [ -n "$secure" ]; then
-    print_connections "$rest_port"
-    set -- "-Djofka.security.bootstrap-file=$safe/users" "$@"
-    set -- "-Djofka.security.mode=$(security_mode)" -Djofka.security.super-users=User:admin "$@"
-    set -- "-Djofka.tls.dir=$safe/node-$node" "$@"
-  fi
+  note_other_variables
+  settings_options "$@"
+  [ -z "$secure" ] || secure_node
+  set -f
+  IFS=$newline
+  # shellcheck disable=SC2086
+  set -- $options
+  unset IFS
+  set +f
   exec_node '' '' "$@"
 }
 
-# Runs the program that creates certificates.
-certificates() {
-  name_files_in_utf8
-  "$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto \
-      -cp "$dist/jofka-node.jar" io.jofka.node.boot.CertificateCommand "$@"
+check_config() {
+  case " $* " in *' --help '*|*' -h '*) usage; exit ;; esac
+  secure=
+  for argument in "$@"; do
+    shift
+    if [ "$argument" = --secure ]; then secure=yes; else set -- "$@" "$argument"; fi
+  done
+  require_settings "$@"
+  find_java
+  [ -f "$home/VERSION" ] || prepare one
+  note_other_variables
+  jvm_options >/dev/null
+  settings_options "$@"
+  if [ -n "$secure" ]; then
+    [ -d security ] || die "--secure needs the folder security; create it with $me certs security 1 --admin"
+    safe=$PWD/security
+    node=$(run_tool boot.ConfigCheckCommand "$options" --values server.node-id)
+    options=$options$newline$(security_options "$node")
+  fi
+  run_tool boot.ConfigCheckCommand "$options"
 }
 
-certs() {
-  prepare one
-  certificates "$@"
-  exit $?
-}
+certificates() { run_tool boot.CertificateCommand '' "$@"; }
 
-# Runs the program that copies ACLs and quotas of Apache Kafka.
-import() {
-  prepare one
-  name_files_in_utf8
-  exec "$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto \
-      -cp "$dist/jofka-node.jar" io.jofka.node.kafka.migration.ImportCommand "$@"
+is_cli_command() {
+  case $1 in
+    topic|produce|consume|group|transaction|transactions|streams|node|raft|config|user|acl|quota|events|perf|completion|backup|restore) return 0 ;;
+  esac
+  return 1
 }
 
 run_command() {
-  case ${1:-} in
-    certs) shift; certs "$@" ;;
-    import) shift; import "$@" ;;
-    topic|produce|consume|group|transaction|transactions|streams|node|raft|config|user|acl|quota|events|perf|completion|backup|restore) run_cli "$@" ;;
+  case "${1:-} ${2:-}" in
+    'certs '*) shift; prepare one; certificates "$@"; exit ;;
+    'import '*) shift; prepare one; run_tool kafka.migration.ImportCommand '' "$@"; exit ;;
+    'config check') shift 2; check_config "$@"; exit ;;
+    '--version '|'-V ') set -- version ;;
+    '--dir '*) if [ $# -gt 2 ]; then first=$2 command=$3; shift 3; set -- "$command" --dir "$first" "$@"; fi ;;
+    # options of the command line may come before its command
+    -*) for argument in "$@"; do ! is_cli_command "$argument" || run_cli "$@"; done ;;
   esac
+  ! is_cli_command "${1:-}" || run_cli "$@"
   command=${1:-help}
   [ $# -eq 0 ] || shift
 
   # --dir FOLDER and --secure may appear anywhere after the command
-  secure=
+  secure='' named_cluster=''
   count=$#
   while [ "$count" -gt 0 ]; do
+    case $1 in --*=*) first=$1; shift; set -- "${first%%=*}" "${first#*=}" "$@"; count=$((count + 1)) ;; esac
     if [ "$1" = --dir ]; then
       if [ "$count" -eq 1 ] || [ -z "$2" ]; then die "--dir needs a folder"; fi
+      [ -z "$named_cluster" ] || die "--dir is given twice"
+      named_cluster=yes
       mkdir -p "$(dirname "$2")"
       cluster=$(cd "$(dirname "$2")" && pwd)/$(basename "$2")
       shift 2
@@ -136,6 +167,7 @@ run_command() {
     fi
   done
   case " $* " in *' --help '*|*' -h '*) command=help ;; esac
+  case $command in options|version) [ $# -eq 0 ] || die "$command takes no arguments" ;; esac
   case $command in
     up)
       case " $*" in

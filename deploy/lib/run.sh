@@ -108,23 +108,53 @@ native_options() {
   printf '%s\n' "$@"
 }
 
+# Prints the option for our garbage collector, unless $1 or a variable of the JVM selects one: the JVM refuses two.
+collector() {
+  for option in ${1:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}; do
+    case $option in -XX:+Use*GC) return 0 ;; esac
+  done
+  printf '%s\n' -XX:+UseSerialGC
+}
+
+# Prints JOFKA_HEAP in MiB, or as a percentage.
+heap_size() {
+  printf '%s\n' "${JOFKA_HEAP:-1g}" | LC_ALL=C awk '
+    /^[0-9]+(\.[0-9]+)?%$/ && $0 + 0 > 0 && $0 + 0 <= 100 { print; exit }
+    {
+      unit = tolower($0)
+      if (!sub(/^[0-9]+(\.[0-9]+)? ?/, "", unit) || unit !~ /^([kmgt](i|ib|b)?)?$/) exit 1
+      size = ($0 + 0) * (unit ~ /^.b$/ ? 1000 : 1024) ^ (unit == "" ? 0 : index("kmgt", substr(unit, 1, 1))) / 1048576
+      if (size < 32) exit 1
+      printf "%d\n", size
+    }' || die "JOFKA_HEAP=$JOFKA_HEAP must be a size of at least 32 MiB such as 512m, 2Gi or 1.5GB, or a share such as 40%"
+}
+
+# Names the variables of other launchers, which people expect to count.
+note_other_variables() {
+  for name in KAFKA_HEAP_OPTS KAFKA_OPTS JAVA_OPTS; do
+    [ -z "$(printenv "$name")" ] || say "note: $name has no effect; use JOFKA_HEAP and JOFKA_OPTS"
+  done
+}
+
 # docs/decisions/0016-jvm-options.md has the reasons for these options.
 jvm_options() {
-  case ${JOFKA_HEAP:-1g} in
-    *%) heap=-XX:MaxRAMPercentage=${JOFKA_HEAP%?} ;;
-    *) heap=-Xmx${JOFKA_HEAP:-1g} ;;
+  size=$(heap_size) || exit 1
+  case $size in
+    *%) heap=-XX:MaxRAMPercentage=${size%?} ;;
+    *) heap=-Xmx${size}m ;;
   esac
   # the JVM does not start if its initial heap exceeds the maximum
   case "${JOFKA_OPTS:-} ${_JAVA_OPTIONS:-}" in
     *-Xmx* | *MaxHeapSize=*) initial=32m ;;
-    *) case ${JOFKA_HEAP:-1g} in *[gG%] | [1-9]??*[mM]) initial=96m ;; *) initial=32m ;; esac ;;
+    *) case $size in *% | ???*) initial=96m ;; *) initial=32m ;; esac ;;
   esac
   # the JVM prints a warning if it is asked for large pages that the system does not have
   case $(cat /sys/kernel/mm/transparent_hugepage/enabled 2>/dev/null) in
     *'[always]'* | *'[madvise]'*) pages=-XX:+UseTransparentHugePages ;;
     *) pages='' ;;
   esac
-  set -- "-Xms$initial" "$heap" -XX:+UseSerialGC ${pages:+"$pages"} -XX:InlineSmallCode=1000 -XX:+ExitOnOutOfMemoryError \
+  collector "${JOFKA_OPTS:-}"
+  set -- "-Xms$initial" "$heap" ${pages:+"$pages"} -XX:InlineSmallCode=1000 -XX:+ExitOnOutOfMemoryError \
       -XX:+UnlockDiagnosticVMOptions -XX:TrimNativeHeapInterval=10000 \
       --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true
   printf '%s\n' "$@"
@@ -173,6 +203,7 @@ name_files_in_utf8() {
 # rest are further JVM options. Options may contain spaces.
 exec_node() {
   name_files_in_utf8
+  heap_size >/dev/null
   wrapper=$1 file=$2
   shift 2
   set -f

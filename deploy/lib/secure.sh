@@ -1,5 +1,8 @@
 # What `up --secure` makes: certificates, the first user and settings for clients; sourced by the launchers.
 
+# The host that clients connect to, if it is not localhost.
+host=''
+
 # Makes what is missing in the folder $1 for the nodes $2, $3, ...; clients reach Kafka at port $kafka_port.
 make_security() {
   safe=$1
@@ -15,7 +18,7 @@ ssl.truststore.type=PEM
 ssl.truststore.location=$safe/ca.crt
 CLIENT
     cat >"$safe/kcat.conf" <<CLIENT
-metadata.broker.list=localhost:$kafka_port
+metadata.broker.list=${host:-localhost}:$kafka_port
 security.protocol=sasl_ssl
 ssl.ca.location=$safe/ca.crt
 sasl.mechanisms=SCRAM-SHA-512
@@ -30,12 +33,29 @@ security_mode() {
   cat "$safe/mode" 2>/dev/null || echo authenticated
 }
 
-# Prints the options of node $1, one per line.
+# Prints the options of node $1, one per line. They are defaults: any other source of a setting overrides them.
 security_options() {
-  printf -- '-Djofka.tls.dir=%s/node-%s\n' "$safe" "$1"
-  printf -- '-Djofka.security.mode=%s\n' "$(security_mode)"
-  printf -- '-Djofka.security.super-users=User:admin\n'
-  printf -- '-Djofka.security.bootstrap-file=%s/users\n' "$safe"
+  printf -- '-Dlauncher.default.%s\n' "jofka.tls.dir=$safe/node-$1" "jofka.security.mode=$(security_mode)" \
+      jofka.security.super-users=User:admin "jofka.security.bootstrap-file=$safe/users"
+}
+
+# Secures a single node, whose settings are in $options. Adds the defaults to $options.
+secure_node() {
+  values=$(run_tool boot.ConfigCheckCommand "$options$newline-Dlauncher.default.jofka.security.mode=enforce" \
+        --values server.node-id server.address server.port jofka.kafka.port \
+        jofka.tls.dir jofka.security.bootstrap-file jofka.security.super-users) || exit 1
+  { read -r node; read -r host; read -r rest_port; read -r kafka_port; read -r keys; read -r users; read -r supers; } <<TXT || true
+$values
+TXT
+  case $host in 0.0.0.0|::|'[::]'|127.0.0.1|localhost) host='' ;; esac
+  make_security security "$node${host:+=$host}"
+  case $host in *:*) host=[$host] ;; esac
+  options=$options$newline$(security_options "$node")
+  print_connections "$rest_port"
+  [ -z "$keys" ] || [ "$(cd "$keys" 2>/dev/null && pwd)" = "$safe/node-$node" ] ||
+    say "note: jofka.tls.dir=$keys is set; clients need its authority instead of $shown/ca.crt"
+  [ -z "$users" ] || cmp -s "$users" "$safe/users" || say "note: the first users come from $users, not from $shown/users"
+  case ${supers:-User:admin} in *User:admin|*User:admin[!A-Za-z0-9._@-]*) ;; *) say "note: admin is not among the super users $supers" ;; esac
 }
 
 # Prints a path for use in a shell command.
@@ -48,16 +68,16 @@ quoted() {
 
 # Prints how clients connect to the REST port $1 and the Kafka port $kafka_port.
 print_connections() {
-  printf '%s\n' "server=https://localhost:$1" ca=ca.crt user=admin password-file=admin.password >"$safe/profile"
+  printf '%s\n' "server=https://${host:-localhost}:$1" ca=ca.crt user=admin password-file=admin.password >"$safe/profile"
   shown=${safe#"$PWD/"}
   authority=$(quoted "$shown/ca.crt")
   password=$(quoted "$shown/admin.password")
   cat >&2 <<TXT
 Clients log in as admin; the password is in $shown/admin.password.
-  REST     curl --cacert $authority -u "admin:\$(cat $password)" https://localhost:$1/api/v1/topics
-  Console  https://localhost:$1/console  (import $shown/ca.crt into the browser, or accept its warning)
+  REST     curl --cacert $authority -u "admin:\$(cat $password)" https://${host:-localhost}:$1/api/v1/topics
+  Console  https://${host:-localhost}:$1/console  (import $shown/ca.crt into the browser, or accept its warning)
   kcat     kcat -F $(quoted "$shown/kcat.conf") -L
-  Kafka    kafka-topics.sh --bootstrap-server localhost:$kafka_port --command-config $(quoted "$shown/client.properties") --list
+  Kafka    kafka-topics.sh --bootstrap-server ${host:-localhost}:$kafka_port --command-config $(quoted "$shown/client.properties") --list
   CLI      export JOFKA_PROFILE=$(quoted "$shown/profile")
            $me topic list
 TXT

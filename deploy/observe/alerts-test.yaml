@@ -19,6 +19,31 @@ tests:
     promql_expr_test:
       - {expr: 'count by (alertname, instance) (ALERTS{alertstate="firing"})', eval_time: 5m, exp_samples: [{labels: '{alertname="JofkaNodeDown", instance="a"}', value: 1}]}
 
+  - name: all nodes of a cluster are down
+    interval: 30s
+    input_series:
+      - {series: 'up{job="jofka", instance="a"}', values: '1 1 0x20'}
+      - {series: 'up{job="jofka-2", instance="b"}', values: '1 1 0x20'}
+      - {series: 'up{job="jofka-2", instance="c"}', values: '1x22'}
+    promql_expr_test:
+      - {expr: 'count by (alertname, job) (ALERTS{alertstate="firing", severity="critical"})', eval_time: 5m, exp_samples: [{labels: '{alertname="JofkaClusterDown", job="jofka"}', value: 1}]}
+
+  - name: partitions have one replica for longer than it takes to add more
+    interval: 30s
+    input_series:
+      - {series: 'jofka_partitions{job="jofka", instance="a", state="single_replica"}', values: '2x40'}
+      - {series: 'jofka_partitions{job="jofka-2", instance="b", state="single_replica"}', values: '2x10 0x30'}
+    promql_expr_test:
+      - {expr: 'count by (alertname, job) (ALERTS{alertstate="firing"})', eval_time: 17m, exp_samples: [{labels: '{alertname="JofkaPartitionsWithOneReplica", job="jofka"}', value: 1}]}
+
+  - name: a certificate expires within two weeks
+    interval: 30s
+    input_series:
+      - {series: 'jofka_tls_certificate_days{job="jofka", instance="a"}', values: '13x5'}
+      - {series: 'jofka_tls_certificate_days{job="jofka", instance="b"}', values: '15x5'}
+    promql_expr_test:
+      - {expr: 'count by (alertname, instance) (ALERTS{alertstate="firing"})', eval_time: 1m, exp_samples: [{labels: '{alertname="JofkaCertificateExpires", instance="a"}', value: 1}]}
+
   - name: no controller is active for more than 30 seconds
     interval: 10s
     input_series:

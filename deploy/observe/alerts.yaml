@@ -11,6 +11,14 @@ groups:
           summary: "Node {{ $labels.instance }} does not respond"
           description: Other nodes lead its partitions. Start it again before a second one fails.
 
+      - alert: JofkaClusterDown
+        expr: max by (job) (up{job=~"jofka.*"}) == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "No node of {{ $labels.job }} responds"
+          description: The cluster is down, or Prometheus cannot reach it or log in. No other alert can fire.
+
       - alert: JofkaNoActiveController
         expr: sum by (job) (jofka_controller_active) == 0
         for: 30s
@@ -46,6 +54,21 @@ groups:
         annotations:
           summary: "{{ $value }} partitions of {{ $labels.job }} have replicas that are not in sync"
           description: A node is down, or its disk or network is too slow to keep up.
+
+      - alert: JofkaPartitionsWithOneReplica
+        expr: sum by (job) (jofka_partitions{state="single_replica"}) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} partitions of {{ $labels.job }} have only one replica"
+          description: The loss of one disk destroys them. "jofka topic list" names them, "jofka topic replicate" adds replicas.
+
+      - alert: JofkaCertificateExpires
+        expr: jofka_tls_certificate_days < 14
+        labels: {severity: critical}
+        annotations:
+          summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanize }} days"
+          description: Clients and other nodes will refuse it. Renew it as docs/security.md shows.
 
       - alert: JofkaDiskLow
         expr: jofka_disk_free_bytes / jofka_disk_total_bytes < 0.15

@@ -1,4 +1,4 @@
-# Three nodes, each a broker and a controller. `kubectl scale` adds brokers: the controllers stay the first three.
+# Three nodes, each a broker and a controller. More replicas add brokers: the controllers stay the first three.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:

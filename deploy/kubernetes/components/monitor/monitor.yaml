@@ -9,3 +9,12 @@ spec:
   endpoints:
     - port: rest
       path: /metrics
+      # One job for each cluster: alerts and dashboards add up the nodes of a job.
+      relabelings:
+        - {sourceLabels: [__meta_kubernetes_namespace], targetLabel: job, replacement: jofka-$1}
+      # With the components tls and users:
+      # scheme: https
+      # tlsConfig: {serverName: jofka, ca: {secret: {name: jofka-tls, key: ca.crt}}}
+      # basicAuth:
+      #   username: {name: jofka-monitor, key: username}
+      #   password: {name: jofka-monitor, key: password}

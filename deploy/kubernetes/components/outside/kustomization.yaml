@@ -1,5 +1,7 @@
 # Lets Kafka clients outside the Kubernetes cluster connect: each node gets a load balancer of its own. Replace
 # example.org, and point kafka-0 to kafka-2 there to the addresses of the load balancers.
+# Without the components tls and users, everyone who reaches a load balancer may read and delete everything.
+# For more than three nodes, add a service for each to services.yaml.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:

@@ -1,0 +1,9 @@
+# OpenShift chooses the user and the group of a pod, and its default policy rejects fixed ones.
+apiVersion: kustomize.config.k8s.io/v1alpha1
+kind: Component
+patches:
+  - patch: |
+      - {op: remove, path: /spec/template/spec/securityContext/runAsUser}
+      - {op: remove, path: /spec/template/spec/securityContext/runAsGroup}
+      - {op: remove, path: /spec/template/spec/securityContext/fsGroup}
+    target: {kind: StatefulSet, name: jofka}
