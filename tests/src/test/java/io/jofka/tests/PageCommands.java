@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.matchesPattern;
 
+import io.jofka.tests.cli.Shell;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeProcess;
@@ -19,8 +20,8 @@ import java.util.stream.Collectors;
 
 /**
  * Runs the commands of a page. A {@code sh} block is run as it is printed, with the documented ports replaced by those of the
- * test's node; a {@code text} block right after it is what it must print, where {@code ...} stands for anything. Blocks that call
- * the launcher are not run.
+ * test's node; a {@code text} block right after it is what it must print, where {@code ...} stands for anything. A comment {@code <!-- not run: WHY -->} before a block leaves it out, and so does a start of a node: the caller has
+ * started one.
  */
 public final class PageCommands {
     /** Some builds of Maven end what they print by one, whatever they are told. */
@@ -28,7 +29,7 @@ public final class PageCommands {
 
     private PageCommands() {}
 
-    private record Block(String commands, String output) {}
+    record Block(String commands, String output) {}
 
     /** All blocks in their order, in one folder; how many there were. */
     public static int run(String page, NodeProcess node, Path folder, Map<String, String> environment)
@@ -47,6 +48,9 @@ public final class PageCommands {
         for (Block block : blocks) {
             if (block.commands().contains("kcat") && Commands.find("kcat").isEmpty()) {
                 System.out.println("kcat is not installed: not run: " + block.commands());
+                continue;
+            }
+            if (block.commands().equals("./jofka up")) {
                 continue;
             }
             if (block.commands().startsWith("java ")) {
@@ -80,7 +84,9 @@ public final class PageCommands {
     }
 
     private static String here(NodeProcess node, String commands) {
-        return commands.replace("localhost:8080", node.rest().getAuthority()).replace("localhost:9092", node.kafka());
+        return commands.replace("localhost:8080", node.rest().getAuthority())
+                .replace("localhost:9092", node.kafka())
+                .replace("./jofka ", "JOFKA_SERVER=" + node.rest() + " " + String.join(" ", Shell.command()) + " ");
     }
 
     private static Pattern pattern(String output) {
@@ -91,7 +97,7 @@ public final class PageCommands {
                 Pattern.DOTALL);
     }
 
-    private static List<Block> blocks(List<String> lines) {
+    static List<Block> blocks(List<String> lines) {
         List<Block> blocks = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
             if (!lines.get(i).equals("```sh")) {
@@ -103,7 +109,7 @@ public final class PageCommands {
             if (end + 1 < lines.size() && lines.get(end + 1).equals("```text")) {
                 output = String.join("\n", lines.subList(end + 2, end(lines, end + 1)));
             }
-            if (!commands.startsWith("./jofka")) {
+            if (!lines.get(i - 1).startsWith("<!-- not run: ")) {
                 blocks.add(new Block(commands, output));
             }
             i = end;

@@ -77,4 +77,11 @@ class InputIT {
         assertThat(shell.run("jofka consume counted -g g --from -2 -e").orFail(), is("8\n9\n"));
         assertThat(shell.run("jofka consume counted -g g --from -2 -e").orFail(), is(""));
     }
+
+    @Test
+    void aFullDiskIsNotAReaderThatHasLeft() {
+        Commands.Result full = shell.run("jofka node list >/dev/full");
+        assertThat(full.err(), containsString("The output is incomplete"));
+        assertThat(full.exit(), is(5));
+    }
 }

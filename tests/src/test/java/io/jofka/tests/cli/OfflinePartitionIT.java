@@ -1,7 +1,9 @@
 package io.jofka.tests.cli;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.startsWith;
 
@@ -16,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Commands that need every partition, while the only replica of one is down. */
+/** Commands and defaults around topics with one replica, and a node that is down. */
 @Tag("cluster")
 class OfflinePartitionIT {
     @RegisterExtension
@@ -32,6 +34,7 @@ class OfflinePartitionIT {
                 .orFail();
         cluster.node(3).stop();
         try {
+            assertThat(shell.run("jofka node await-sync --within 1s").exit(), is(7));
             Commands.Result backup = shell.run("jofka backup all --timeout 3");
             assertThat(backup.exit(), not(0));
             assertThat(backup.err(), containsString("fragile"));
@@ -42,5 +45,31 @@ class OfflinePartitionIT {
             cluster.start(3);
         }
         assertThat(shell.run("jofka backup later").orFail(), startsWith("Saved 2 topics with 2 records"));
+    }
+
+    @Test
+    void newTopicsAreReplicatedWhileANodeIsDownAndOldOnesArePointedOut(@TempDir Path folder) {
+        TestCluster cluster = SHARED.get();
+        cluster.createTopicOn("single", List.of(1), Map.of());
+        Shell shell = new Shell(cluster.node(1), folder);
+        cluster.node(3).stop();
+        try {
+            assertThat(
+                    shell.run(
+                                    "jofka topic create safe && echo a | jofka produce safe && jofka config list --topic safe --changed")
+                            .orFail(),
+                    allOf(containsString("replication factor 3"), containsString("min.insync.replicas  2")));
+        } finally {
+            cluster.start(3);
+        }
+        cluster.awaitInSync("safe", 3);
+        assertThat(
+                shell.run("jofka topic replicate single 3 --dry-run && jofka topic list")
+                        .err(),
+                containsString("destroys records of single;"));
+        shell.run("jofka topic replicate single 3").orFail();
+        cluster.awaitInSync("single", 3);
+        assertThat(shell.run("jofka node decommission 3 --wait --dry-run").exit(), is(2));
+        assertThat(shell.run("jofka topic list").err(), is(""));
     }
 }

@@ -15,7 +15,7 @@ import java.util.Map;
 public record Shell(NodeProcess node, Path folder) {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
-    private static List<String> command() {
+    public static List<String> command() {
         Path jar = Folders.root().resolve("sdk-java/cli/target/jofka-cli.jar");
         if (!Files.exists(jar)) {
             throw new AssertionError("no command line at " + jar + ": build it first (mvn -DskipTests package)");

@@ -97,7 +97,10 @@ class DebianPackageIT {
     @Test
     @Order(7)
     void theCommandsOfThePageServeOtherMachinesWithTls() throws IOException {
-        String commands = Page.block("docs/install.md", "[TLS and a first user](security.md):\n\n```sh", "```");
+        String commands = Page.block(
+                "docs/install.md",
+                "[TLS and a first user](security.md):\n\n<!-- not run: needs root and systemd -->\n```sh",
+                "```");
         String sudo = "sudo() { if [ $1 = -u ]; then shift 2; runuser -u jofka -- \"$@\"; else \"$@\"; fi; }\n";
         host.run(INSTALL + sudo + commands + READY.replace("localhost", "-k https://localhost"));
         String topics =

@@ -1,0 +1,146 @@
+package io.jofka.cli;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** A command line for each command that has options, and values for each option. In them, @ stands for a fresh name. */
+final class OptionSamples {
+    /** The arguments of a command, and the command that shows what it has changed. */
+    record Usual(String arguments, String check) {}
+
+    private static final String RECORDS = "consume @ -e -f json";
+
+    static final Map<String, Usual> COMMANDS = Map.ofEntries(
+            usual("produce", "@ FILE", RECORDS),
+            usual("consume", "@ --end", "group describe @-new"),
+            usual("backup", "DIR/@-backup", "restore DIR/@-backup --dry-run"),
+            usual("restore", "DIR/saved", "topic list"),
+            usual("events", "", ""),
+            usual("topic list", "", ""),
+            usual("topic create", "@-new", ""),
+            usual("topic delete", "@", ""),
+            usual("topic truncate", "@ 0 --before=1", ""),
+            usual("topic offsets", "@", ""),
+            usual("topic repair", "@ 0", ""),
+            usual("group reset", "@ --to=earliest", ""),
+            usual("transaction list", "", ""),
+            usual("transaction abort", "@", ""),
+            usual("streams rows", "app table", ""),
+            usual("node decommission", "7", ""),
+            usual("node balance", "", ""),
+            usual("config list", "--topic=@", ""),
+            usual("config set", "--topic=@ log.retention.ms=1d", ""),
+            usual("config reset", "--topic=@ log.retention.ms", ""),
+            usual("user set", "@", ""),
+            usual("acl list", "", ""),
+            usual("acl allow", "@ read topic t", ""),
+            usual("acl deny", "@ read topic t", ""),
+            usual("acl delete", "@ read topic t", ""),
+            usual("acl check", "@ read topic t", ""),
+            usual("quota set", "producer_byte_rate=1GB", ""),
+            usual("quota delete", "producer_byte_rate", ""),
+            usual("perf produce", "@ --records=3", RECORDS),
+            usual("perf consume", "@", ""));
+
+    private static final Map<String, String> VALUES = Map.ofEntries(
+            Map.entry("produce --format", "json values csv tsv whole"),
+            Map.entry("consume --format", "json csv %o"),
+            Map.entry("consume --columns", "id"),
+            Map.entry("consume --group", "@-new"),
+            Map.entry("backup --topic", "@"),
+            Map.entry("restore --topic", "saved-a"),
+            Map.entry("restore --prefix", "@."),
+            Map.entry("--key-separator", ":"),
+            Map.entry("--key-field", "id"),
+            Map.entry("--delimiter", ","),
+            Map.entry("--header-line", "2"),
+            Map.entry("--columns", "id,b"),
+            Map.entry("--encoding", "windows-1252"),
+            Map.entry("--key", "other"),
+            Map.entry("--header", "h=1"),
+            Map.entry("--acks", "leader"),
+            Map.entry("--compression", "gzip"),
+            Map.entry("--config", "retention.ms=-1"),
+            Map.entry("--topic", "@-more"),
+            Map.entry("--to", "latest"),
+            Map.entry("--at", "earliest"),
+            Map.entry("--type", "topic"),
+            Map.entry("--host", "10.0.0.0/8"),
+            Map.entry("--for-ip", "10.0.0.1"),
+            Map.entry("--for-user", "@"),
+            Map.entry("--for-client", "@"),
+            Map.entry("--new-password-file", "DIR/password"),
+            Map.entry("--before", "2"),
+            Map.entry("--partitions", "2"),
+            Map.entry("--replicas", "2"),
+            Map.entry("--records", "2"));
+
+    /** Options whose effect needs time or a cluster, with the test that shows it. */
+    static final Map<String, String> ELSEWHERE = Map.of(
+            "events --follow",
+            "EndingsIT",
+            "consume --end",
+            "TranscriptIT",
+            "perf produce --rate",
+            "OptionsIT.aRateSlowsTheProducer",
+            "node await-sync --within",
+            "OfflinePartitionIT",
+            "node decommission --wait",
+            "OfflinePartitionIT",
+            "topic replicate --dry-run",
+            "OfflinePartitionIT");
+
+    /** Pairs in which the first option only says what the second implies, or may by chance. */
+    static final Set<String> IMPLIED = Set.of(
+            "--format=csv --delimiter=,",
+            "--format=csv --header-line=2",
+            "--format=csv --no-quotes",
+            "--format=csv --columns=id,b",
+            "--format=csv --columns=id",
+            "--format=values --key-field=id",
+            "--no-access --topic=@",
+            "--partition=1 --max=1",
+            "--format=json --output=json",
+            "--output=json --format=json");
+
+    private OptionSamples() {}
+
+    private static Map.Entry<String, Usual> usual(String command, String arguments, String check) {
+        return Map.entry(command, new Usual(arguments, check));
+    }
+
+    /** The ways to give an option. */
+    static List<String> of(String command, OptionSpec option) {
+        String name = Stream.of(option.names())
+                .filter(one -> one.startsWith("--"))
+                .findFirst()
+                .orElseThrow();
+        if (option.arity().max() == 0) {
+            return List.of(name);
+        }
+        String values = VALUES.getOrDefault(command + " " + name, VALUES.getOrDefault(name, "1"));
+        return Stream.of(values.split(" ", -1)).map(value -> name + "=" + value).toList();
+    }
+
+    /** An input of {@code produce} on which these options can have an effect. */
+    static String input(String options) {
+        int partition = options.contains("--repartition") ? 1 : 0;
+        if (options.contains("--format=json")) {
+            return "{\"partition\":" + partition
+                    + ",\"offset\":0,\"key\":\"d\",\"value\":\"é\"}\n{\"partition\":0,\"offset\":1,\"value\":\"\"}\n";
+        }
+        if (options.contains("--repartition")) {
+            return (String.join(",", CsvDump.COLUMNS) + "\n").repeat(2) + ",1,0,,\"d\",é,,,,\n";
+        }
+        if (options.matches(".*(=csv|=tsv|--delimiter|--header-line|--columns|--no-quotes).*")) {
+            return options.contains("=tsv") ? "id\ta;b\nid\tc;d\n\"k\"\té;f\ng;h\n" : "id;a,b\nid;c,d\n\"k\";é,f\n";
+        }
+        if (options.contains("=whole") && options.contains("--tombstones")) {
+            return "";
+        }
+        return options.matches(".*(=values|--key-field).*") ? "[{\"id\":\"é\"}]" : "a:é\nb:\n\n";
+    }
+}

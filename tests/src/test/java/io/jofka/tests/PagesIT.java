@@ -1,0 +1,120 @@
+package io.jofka.tests;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.is;
+
+import io.jofka.tests.harness.Commands;
+import io.jofka.tests.harness.Folders;
+import io.jofka.tests.harness.Ports;
+import io.jofka.tests.launcher.Checkout;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Runs the commands of each page that no other test runs, in its order and in one shell. Only the ports differ, and
+ * {@code up} returns when its node is ready, as if it ran in another terminal. The next {@code up} stops that node.
+ */
+@Tag("cluster")
+class PagesIT {
+    /** By {@code ReadmeIT}, {@code SdkPagesIT} and {@code StreamsPageIT}, which also compare the output. */
+    private static final Set<String> RUN_ELSEWHERE = Set.of(
+            "first-steps.md", "rest-produce.md", "rest-consume.md", "rest-transactions.md", "sdk.md", "streams.md");
+
+    private static final String LAUNCHER = """
+            #!/bin/bash
+            stop() { [ ! -f node.pid ] || { kill $(cat node.pid); while kill -0 $(cat node.pid) && ! grep -q '(java) Z' /proc/$(cat node.pid)/stat; do sleep 0.1; done; rm node.pid; } 2>/dev/null; }
+            case "$*" in
+              end) stop; exec "$REAL" down >/dev/null 2>&1 ;;
+              up*--nodes*) stop; exec "$REAL" "$@" --rest-port $REST --kafka-port $KAFKA --peer-port $PEER ;;
+              up*) stop; "$REAL" "$@" server.port=$REST jofka.kafka.port=$KAFKA >node.log 2>&1 & echo $! >node.pid
+                until grep -q '^ready ' node.log; do kill -0 $! || { cat node.log; exit 1; }; sleep 0.2; done ;;
+              *) exec "$REAL" "$@" ;;
+            esac
+            """;
+
+    /** Errors of requests count, and a stream ends as after Ctrl-C. */
+    private static final String PREAMBLE = """
+            set -eo pipefail
+            trap './jofka end || true' EXIT
+            curl() {
+              case " $* " in
+                *' -sN '*) command curl --fail-with-body --max-time 2 "$@" || [ $? = 28 ] ;;
+                *) command curl --fail-with-body --no-progress-meter "$@" ;;
+              esac
+            }
+            """;
+
+    /** For pages that show a group which the reader is assumed to have. */
+    private static final String WITH_GROUP =
+            "./jofka topic create bills\n./jofka group reset billing --topic bills --to earliest\n";
+
+    private static List<PageCommands.Block> blocks(Path page) {
+        try {
+            return PageCommands.blocks(Files.readAllLines(page));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static List<Path> pages() throws IOException {
+        try (Stream<Path> files = Files.list(Folders.root().resolve("docs"))) {
+            return files.filter(file -> file.toString().endsWith(".md")
+                            && !RUN_ELSEWHERE.contains(String.valueOf(file.getFileName()))
+                            && !blocks(file).isEmpty())
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void everyCommandSucceeds(Path page, @TempDir Path folder) throws IOException {
+        Checkout checkout = new Checkout(folder.resolve("checkout"));
+        assertThat(Files.writeString(folder.resolve("jofka"), LAUNCHER).toFile().setExecutable(true), is(true));
+        int rest = Ports.pairsTenApart(3);
+        int kafka = Ports.pairsTenApart(3);
+        Map<String, String> environment = new HashMap<>(checkout.environment());
+        environment.putAll(Map.of(
+                "JOFKA_CLUSTER",
+                folder.resolve("cluster").toString(),
+                "REAL",
+                checkout.launcher().toString(),
+                "REST",
+                "" + rest,
+                "KAFKA",
+                "" + kafka,
+                "PEER",
+                "" + Ports.pairsTenApart(3)));
+        String commands = blocks(page).stream()
+                .map(PageCommands.Block::commands)
+                .collect(Collectors.joining("\n"))
+                .replace("localhost:8080", "localhost:" + rest)
+                .replace("localhost:9092", "localhost:" + kafka);
+        String start = (commands.contains("JOFKA_PROFILE") ? "" : "export JOFKA_SERVER=localhost:$REST\n")
+                + (commands.contains("./jofka up") ? "" : "./jofka up\n")
+                + (commands.contains("groups/billing") ? WITH_GROUP : "");
+        Commands.Result result = Commands.run(
+                Duration.ofMinutes(8),
+                List.of(
+                        "bash",
+                        "-c",
+                        "exec 2>&1\n" + PREAMBLE + start + "trap 'echo \"failed: $BASH_COMMAND\"' ERR\n" + commands),
+                new byte[0],
+                environment,
+                folder);
+        assertThat(result.out(), result.exit(), is(0));
+    }
+}
