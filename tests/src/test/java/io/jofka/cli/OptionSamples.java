@@ -99,6 +99,8 @@ final class OptionSamples {
             "--format=csv --header-line=2",
             "--format=csv --no-quotes",
             "--format=csv --columns=id,b",
+            "--format=tsv --columns=id,b",
+            "--format=tsv --header-line=2",
             "--format=csv --columns=id",
             "--format=values --key-field=id",
             "--no-access --topic=@",
