@@ -13,7 +13,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /** A file or standard input of {@code produce}: unpacks gzip, converts text to UTF-8, and recognizes what is not text. */
@@ -80,7 +79,7 @@ final class InputFile implements Closeable {
     /** From now on, the stream is unpacked, and in UTF-8 if it has a byte order mark or this encoding. */
     void decode(@Nullable Charset encoding) throws IOException {
         if (sample().startsWith("\37\u008b")) {
-            in = new BufferedInputStream(new GZIPInputStream(new NeverEmpty(in), SAMPLE), SAMPLE);
+            in = new BufferedInputStream(new StrictGzip(in, SAMPLE), SAMPLE);
         }
         String start = sample();
         Charset charset = start.startsWith("\u00ff\u00fe") || start.startsWith("\u00fe\u00ff")
@@ -123,18 +122,6 @@ final class InputFile implements Closeable {
     @Override
     public void close() throws IOException {
         in.close();
-    }
-
-    /** Older JDKs take a pipe that pauses between two gzip files for the end. */
-    private static final class NeverEmpty extends FilterInputStream {
-        NeverEmpty(InputStream in) {
-            super(in);
-        }
-
-        @Override
-        public int available() {
-            return 1;
-        }
     }
 
     /** Text as UTF-8. */

@@ -239,6 +239,9 @@ final class JsonLine {
 
     private static String string(String json) {
         if (Json.value(json) instanceof String text) {
+            Usage.reject(
+                    text.codePoints().anyMatch(c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE),
+                    "a string has half of a surrogate pair, which UTF-8 cannot store");
             return text;
         }
         throw new IllegalArgumentException(json + " is not a string");

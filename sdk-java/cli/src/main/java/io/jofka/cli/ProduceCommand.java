@@ -9,18 +9,19 @@ import io.jofka.sdk.ProducerConfig;
 import io.jofka.sdk.ProducerRecord;
 import io.jofka.sdk.Serde;
 import io.jofka.sdk.error.DataException;
-import io.jofka.sdk.error.ProblemException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -41,9 +42,8 @@ import picocli.CommandLine.ParentCommand;
         })
 final class ProduceCommand implements Callable<Integer> {
     private static final Path STANDARD_INPUT = Path.of("-");
-    private static final int LARGE = 16 << 10;
 
-    private long maxBytes;
+    private final TopicLimits limits = new TopicLimits(this::configs, Instant.now());
 
     @SuppressWarnings("NullAway.Init")
     @ParentCommand
@@ -153,32 +153,20 @@ final class ProduceCommand implements Callable<Integer> {
         }
     }
 
-    /** Asks for the limit of the topic only if a record is large. Compression may let any record fit. */
+    /** Compression may let any record fit. */
     private void requireFits(ProducerRecord<byte[], byte[]> record) {
         long size = Stream.of(record.key(), record.value())
                 .mapToLong(bytes -> bytes == null ? 0 : bytes.length)
                 .sum();
-        if (size > LARGE && compression == Compression.NONE) {
-            if (maxBytes == 0) {
-                maxBytes = maxBytes();
-            }
-            Usage.reject(
-                    size > maxBytes,
-                    "the record has " + NumberFormat.bytes((double) size)
-                            + "; raise max.message.bytes of the topic, or add --compression");
+        if (compression == Compression.NONE && limits.isTooLarge(size)) {
+            throw new IllegalArgumentException("the record has " + NumberFormat.bytes((double) size)
+                    + "; raise max.message.bytes of the topic, or add --compression");
         }
     }
 
-    private long maxBytes() {
-        try {
-            return main.admin().topics().configs(topic).stream()
-                    .filter(config -> config.name().equals("max.message.bytes"))
-                    .mapToLong(config -> Long.parseLong(String.valueOf(config.value())))
-                    .findFirst()
-                    .orElse(Long.MAX_VALUE);
-        } catch (ProblemException unknownOrHidden) {
-            return Long.MAX_VALUE;
-        }
+    private Map<String, String> configs() {
+        return main.admin().topics().configs(topic).stream()
+                .collect(Collectors.toMap(config -> config.name(), config -> String.valueOf(config.value())));
     }
 
     private InputFile open(Path file) throws IOException {
@@ -304,11 +292,16 @@ final class ProduceCommand implements Callable<Integer> {
     private ProducerRecord<byte[], byte[]> complete(InputRecord input, CopiedPartitions partitions) {
         ProducerRecord<byte[], byte[]> read = input.record();
         byte[] value = read.value();
+        Instant timestamp = read.timestamp();
+        if (timestamp != null && limits.hasExpired(timestamp)) {
+            main.note("some records are older than the retention.ms of " + topic
+                    + ", which may delete them within minutes; raise it, or set it to -1");
+        }
         byte[] usedKey = read.key() == null && key != null ? key.getBytes(StandardCharsets.UTF_8) : read.key();
         ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
                 topic,
                 partition == null ? partitions.of(input) : partition,
-                read.timestamp(),
+                timestamp,
                 usedKey,
                 tombstones && value != null && value.length == 0 ? null : value,
                 read.headers());

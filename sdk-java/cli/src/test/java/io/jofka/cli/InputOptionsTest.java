@@ -131,6 +131,46 @@ class InputOptionsTest {
     }
 
     @Test
+    void aGzipFileIsReadWholeOrRefusedWhereverItIsCutOrDamaged() throws IOException {
+        ByteArrayOutputStream member = new ByteArrayOutputStream();
+        try (OutputStream gzip = new GZIPOutputStream(member)) {
+            gzip.write(utf8("a\n"));
+        }
+        int size = member.size();
+        member.write(member.toByteArray());
+        byte[] both = member.toByteArray();
+        assertThat(read(both), contains("a", "a"));
+        for (int length = size + 1; length < both.length; length++) {
+            byte[] cut = Arrays.copyOf(both, length);
+            assertThrows(IOException.class, () -> read(cut));
+        }
+        both[size] = 'x';
+        assertThat(refusal(both), containsString("not gzip"));
+    }
+
+    @Test
+    void gzipMembersMayEndAnywhereInTheBuffer() throws IOException {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        for (int i = 0; i < 3; i++) {
+            try (OutputStream gzip = new GZIPOutputStream(packed)) {
+                gzip.write('a');
+            }
+        }
+        for (int buffer = 1; buffer <= packed.size(); buffer++) {
+            try (InputStream in = new StrictGzip(new ByteArrayInputStream(packed.toByteArray()), buffer)) {
+                assertThat(in.readAllBytes(), is(utf8("aaa")));
+            }
+        }
+    }
+
+    @Test
+    void aKeyThatUtf8CannotStoreIsRefused() {
+        assertThat(
+                refusal(utf8("{\"id\":\"\\ud800\"}"), "-f", "values", "--key-field", "id"),
+                containsString("surrogate"));
+    }
+
+    @Test
     void quotesCanBeTextAndKcatsBytesStayBytes() throws IOException {
         assertThat(
                 read(utf8("id\tname\n1\t\"open\n2\tb"), "--no-quotes"),
