@@ -1,5 +1,5 @@
 # Runs a cluster of processes on this machine; sourced by the launchers. Nodes that exit are not restarted.
-# State: $cluster/id, $cluster/node-N/{settings,pid,node.log,data}; $cluster/supervisor if the failure lab is open.
+# State: $cluster/id, $cluster/node-N/{settings,variables,pid,node.log,data}; $cluster/supervisor if the failure lab is open.
 
 # Only one launcher at a time changes a cluster: two would start the same nodes twice. The lock contains the pid of its
 # holder, so that the lock of a killed launcher can be taken over.
@@ -107,6 +107,7 @@ node_state() {
 start_node() {
   folder=$(node_folder "$1") || exit 1
   [ -z "$(node_pid "$1")" ] || die "node $1 is already running (pid $(node_pid "$1"))"
+  critical_variables >"$folder/variables"
   # redirects the whole subshell: a node that kept the launcher's output open would keep the end of a pipeline waiting
   (cd "$folder" && exec_node 'setsid nohup' "$folder/settings") >>"$folder/node.log" 2>&1 </dev/null &
   pid=$!
@@ -274,39 +275,6 @@ change_cluster() {
   [ -z "$running" ] || say "note: these nodes keep their old settings until you restart them ($me restart NODE):$running"
 }
 
-# Whether the folder has a cluster. Another program's file may be named id, too.
-has_cluster() { grep -qs '^local-' "$cluster/id"; }
-
-# Prints the existing files that have the names of the launcher's own, one per line.
-own_files() {
-  for file in id supervisor security/ca.crt security/ca.p12 security/next-ca.p12 security/ca.password security/admin.password \
-      security/users security/mode security/profile security/client.properties security/kcat.conf; do
-    [ ! -e "$cluster/$file" ] || printf '%s\n' "$cluster/$file"
-  done
-  for id in "$@"; do
-    for file in "node-$id/data" "node-$id/pid" "node-$id/node.log" "node-$id/settings" "security/node-$id/tls.p12" "security/node-$id/tls.password"; do
-      [ ! -e "$cluster/$file" ] || printf '%s\n' "$cluster/$file"
-    done
-  done
-}
-
-# Deletes what the launcher has made, and nothing else.
-forget_cluster() {
-  ids=$(node_ids)
-  # shellcheck disable=SC2086
-  own_files $ids | while IFS= read -r file; do rm -rf "$file"; done
-  for id in $ids; do rmdir "$cluster/node-$id" "$cluster/security/node-$id" 2>/dev/null || true; done
-  rmdir "$cluster/security" 2>/dev/null || true
-  rmdir "$cluster" 2>/dev/null || say "note: $cluster has other files, which are kept"
-}
-
-# A new cluster must not take over files that are there: down --wipe would delete them.
-require_free_names() {
-  # shellcheck disable=SC2046
-  used=$(own_files $(seq 1 $((nodes + brokers))) 101 102 103 104 105 | sed -n 1p)
-  [ -z "$used" ] || die "$used exists, but is not part of a cluster; choose another folder with --dir"
-}
-
 # Nodes run in their own folders, where they would look for the settings file.
 find_settings_file() {
   case ${JOFKA_CONFIG:-/} in /*) ;; *) JOFKA_CONFIG=$PWD/$JOFKA_CONFIG ;; esac
@@ -397,6 +365,8 @@ up_cluster() {
     have=$(node_ids | wc -l)
     want=$((nodes + controllers + brokers))
     [ "$have" -eq "$want" ] || die "the cluster in $cluster has $have nodes, not $want; remove it with $me down --wipe"
+    # shellcheck disable=SC2046
+    require_same_variables $(for id in $(node_ids); do [ -n "$(node_pid "$id")" ] || echo "$id"; done)
     change_cluster "$more"
   else
     fresh=yes
@@ -406,8 +376,11 @@ up_cluster() {
   kafka_port=$(first_port jofka.kafka.port)
   if [ -n "$secure" ]; then
     for id in $(node_ids); do
-      [ -z "$(node_pid "$id")" ] || [ -n "$(setting "$id" jofka.tls.dir)" ] ||
-        die "node $id runs without TLS; stop the cluster first ($me down)"
+      [ -n "$(node_pid "$id")" ] || continue
+      case $(setting "$id" jofka.security.mode):$(setting "$id" jofka.tls.dir) in
+        enforce:?*|authenticated:?*) ;;
+        *) die "node $id runs without TLS or logins; stop the cluster first ($me down)" ;;
+      esac
     done
     # shellcheck disable=SC2046
     make_security "$cluster/security" $(node_ids) --cluster "$(cat "$cluster/id")"
@@ -449,6 +422,7 @@ start_again() {
   case ${JOFKA_CONFIG:-/} in /*) ;; *) JOFKA_CONFIG=$PWD/$JOFKA_CONFIG ;; esac
   [ "$how" = restart ] || [ -z "$(node_pid "$node")" ] || die "node $node is already running (pid $(node_pid "$node"))"
   more=$(for argument in "$@"; do as_option "$argument"; done)
+  require_same_variables "$node"
   # a mistake must neither stop a node that runs nor be stored
   if [ -n "$more$(node_pid "$node")" ]; then
     problems=$(cd "$cluster/node-$node" && run_tool boot.ConfigCheckCommand "$(cat settings)$newline$more" 2>&1 >/dev/null) ||

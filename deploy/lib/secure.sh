@@ -9,6 +9,8 @@ make_security() {
   shift
   certificates "$safe" "$@" --admin >/dev/null
   safe=$(cd "$safe" && pwd)
+  [ -f "$safe/mode" ] ||
+    say "note: $safe/mode is missing, so by default ACLs are off and every user may do everything; write enforce into it to turn them on"
   (umask 077
     cat >"$safe/client.properties" <<CLIENT
 security.protocol=SASL_SSL

@@ -96,6 +96,9 @@ final class SettingKeyCheck {
             .map(setting -> environmentName(setting.key()))
             .toList();
 
+    private static final List<String> RETENTION_VARIABLES =
+            List.of("LOG_RETENTION_MS", "LOG_RETENTION_BYTES", "LOG_CLEANUP_POLICY");
+
     private SettingKeyCheck() {}
 
     /** Why a key is wrong; empty if it is known or may belong to something else. */
@@ -174,6 +177,7 @@ final class SettingKeyCheck {
         return Optional.of(VARIABLE_PREFIX + name)
                 .filter(VARIABLES::contains)
                 .or(() -> misspelt(name, VARIABLES))
+                .or(() -> misspelt(name, RETENTION_VARIABLES).filter(meant -> !meant.equals(name)))
                 .or(() -> Optional.of("LOG_RETENTION_MS").filter(_ -> name.startsWith("LOG_RETENTION")));
     }
 

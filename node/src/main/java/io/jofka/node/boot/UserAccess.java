@@ -137,6 +137,12 @@ final class UserAccess {
                 create(users.subList(from, Math.min(users.size(), from + CREATED_AT_ONCE)), file);
             }
         }
+        if (!settings.isSet(AccessSettings.MODE) && !accounts.users().isEmpty() && file.isEmpty()) {
+            LOGGER.log(
+                    System.Logger.Level.WARNING,
+                    "SECURITY: there are users, but without --secure or " + AccessSettings.MODE
+                            + " anyone may do everything, unless the cluster enforces ACLs");
+        }
         if (AccessSettings.isLoginUsual(settings) && control.authenticator().hasNoUsers()) {
             throw new StartFailure(
                     AccessSettings.MODE + "=" + settings.text(AccessSettings.MODE) + ", but there are no users. Set "

@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 
 import io.jofka.tests.harness.Commands;
+import io.jofka.tests.harness.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,6 +70,7 @@ class ConfigCheckIT {
             ./jofka up --dir other                                               | --nodes
             ./jofka status 1                                                     | too many
             mkdir -p c/node-1/data; ./jofka up --nodes=1 --dir c                    | not part of a cluster
+            mkdir -p c/node-2; touch c/node-2/settings; ./jofka up --nodes=1 --dir c | not part of a cluster
             mkdir c; echo mine >c/id; ./jofka --dir c down --wipe                | no cluster
             ./jofka --timeout 1 topic create                                     | TOPIC
             """)
@@ -81,8 +83,30 @@ class ConfigCheckIT {
     @Test
     void aWipeKeepsOtherFiles() {
         assertThat(
-                sh("mkdir -p c/node-1 c/node-7 && echo local-1 >c/id && touch c/node-1/settings c/node-1/mine c/notes && ./jofka down --wipe --dir c && find c -type f | sort")
+                sh("mkdir -p c/node-1 c/node-7 && echo local-1 >c/id && mkdir c/security && touch c/node-1/settings c/node-1/mine c/notes c/security/ca.p12 && ./jofka down --wipe --dir c && find c -type f | sort")
                         .orFail(),
-                is("c/node-1/mine\nc/notes\n"));
+                is("c/node-1/mine\nc/notes\nc/security/ca.p12\n"));
+    }
+
+    @Test
+    void aMisspelledVariableForRetentionIsNamed() {
+        assertThat(sh("LOG_RETENTON_MS=-1 ./jofka config check").err(), containsString("LOG_RETENTION_MS"));
+    }
+
+    @Test
+    void aRunningNodeKeepsItsProtectionAndGetsNoneThatItLacks() {
+        String up = "./jofka up --nodes 1 --dir c --rest-port " + Ports.pairsTenApart(1) + " --kafka-port "
+                + Ports.pairsTenApart(1) + " --peer-port " + Ports.pairsTenApart(1);
+        try {
+            sh("./jofka certs own 1 && LOG_RETENTION_MS=-1 " + up + " jofka.tls.dir=$PWD/own/node-1")
+                    .orFail();
+            assertThat(sh(up + " --secure").err(), containsString("without TLS or logins"));
+            assertThat(sh("./jofka restart 1 --dir c").err(), containsString("variable LOG_RETENTION_MS"));
+            assertThat(sh("./jofka status --dir c").orFail(), containsString("ready"));
+            assertThat(sh("./jofka down --dir c && " + up).err(), containsString("variable LOG_RETENTION_MS"));
+            sh("LOG_RETENTION_MS=-1 ./jofka start 1 --dir c").orFail();
+        } finally {
+            sh("./jofka down --dir c");
+        }
     }
 }
