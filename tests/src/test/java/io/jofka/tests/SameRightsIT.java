@@ -292,8 +292,7 @@ class SameRightsIT {
             }
             HttpResponse<String> response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
             int status = response.statusCode();
-            // 429: too many failed logins
-            boolean denied = status == 401 || status == 403 || status == 429;
+            boolean denied = status == 401 || status == 403;
             assertThat(
                     caller.name() + ": " + operation.name() + " " + resource + ": " + response.body(),
                     denied || status / 100 == 2 || PERMITTED_BUT_REFUSED_OVER_REST.contains(status));
@@ -327,8 +326,6 @@ class SameRightsIT {
                 password("ann, with ACLs", "ann", PASSWORD),
                 password("bob, without ACLs", "bob", PASSWORD),
                 password("super user", "admin", PASSWORD),
-                password("wrong password", "ann", "guess"),
-                password("deleted user", "carl", PASSWORD),
                 certificate("certificate of eve", "eve.pem"),
                 certificate("certificate named like a node", "node-1.pem"));
         List<String> differences = new ArrayList<>();
@@ -345,12 +342,17 @@ class SameRightsIT {
                 }
             }
         }
+        // a login fails before the operation is known; more attempts would reach the limit on failed logins
+        for (Caller caller :
+                List.of(password("wrong password", "ann", "guess"), password("deleted user", "carl", PASSWORD))) {
+            compare(caller, ON_TOPICS.getFirst(), "own", differences, denied);
+        }
         assertThat(differences, empty());
         // 5 operations on 4 topics, and 2 on 2 other resources
         assertThat(denied.getOrDefault("super user", 0), is(0));
         assertThat(denied.get("bob, without ACLs"), is(24));
-        assertThat(denied.get("wrong password"), is(24));
-        assertThat(denied.get("deleted user"), is(24));
+        assertThat(denied.get("wrong password"), is(1));
+        assertThat(denied.get("deleted user"), is(1));
         assertThat(denied.get("certificate named like a node"), is(24));
         assertThat(denied.get("anonymous"), is(23));
         // all on the own topic, and describing the own group

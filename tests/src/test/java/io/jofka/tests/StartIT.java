@@ -81,13 +81,15 @@ class StartIT {
 
     @Test
     void aMissingSettingsFileAndAnUnknownVariableAreRefused() {
-        String log = NodeProcess.startRefused(
-                NodeOptions.fresh("variables")
-                        .withEnvironment(Map.of("JOFKA_CONFIG", "absent.yaml", "JOFKA_KAFKA_PROT", "9092")),
-                Duration.ofMinutes(2));
+        assertThat(
+                refusal("JOFKA_CONFIG", "absent.yaml"),
+                containsString("the file absent.yaml, named by JOFKA_CONFIG, does not exist"));
+        assertThat(refusal("JOFKA_KAFKA_PROT", "9092"), containsString("did you mean JOFKA_KAFKA_PORT?"));
+    }
 
-        assertThat(log, containsString("the file absent.yaml, named by JOFKA_CONFIG, does not exist"));
-        assertThat(log, containsString("did you mean JOFKA_KAFKA_PORT?"));
+    private static String refusal(String variable, String value) {
+        return NodeProcess.startRefused(
+                NodeOptions.fresh("variables").withEnvironment(Map.of(variable, value)), Duration.ofMinutes(2));
     }
 
     /** A supervisor restarts a node whose health checks do not answer, and then a majority never forms. */

@@ -103,6 +103,11 @@ class TlsIT {
     }
 
     @Test
+    void theAlertOnCertificatesHasItsMetric() {
+        assertThat(curl("/metrics"), containsString("\njofka_tls_certificate_days"));
+    }
+
+    @Test
     void recordsOfEveryClientAreReadByOthers() throws Exception {
         assumeTrue(Commands.find("kcat").isPresent(), "kcat is installed");
         String json = "Content-Type: application/json";

@@ -55,6 +55,8 @@ class MetricNamesIT {
     void everyMetricOfAlertsAndDashboardsExists() throws IOException {
         Set<String> named = named();
         assertThat(named.size(), greaterThan(30));
+        // only a node with TLS has it: see TlsIT
+        named.remove("jofka_tls_certificate_days");
         try (NodeProcess node = NodeProcess.start("metrics")) {
             Rest api = node.api();
             // a group with a lag, and a garbage collection
