@@ -64,8 +64,8 @@ final class Calls {
             JsonNode schema = parameter.path("schema");
             String in = parameter.path("in").asText();
             String value = spoil ? spoiler.parameter() : text(values.of(name, schema));
-            if (in.equals("path") && value.isEmpty()) {
-                // nothing between two slashes is another address
+            // an empty or dot segment would address another resource
+            if (in.equals("path") && value.matches("\\.{0,2}")) {
                 value = "-";
             }
             if (in.equals("header") && !value.chars().allMatch(c -> c >= ' ' && c < 127)) {
