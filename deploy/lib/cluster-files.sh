@@ -41,10 +41,10 @@ require_free_names() {
 
 # Prints the names of the variables without which a node may be open or delete records.
 critical_variables() {
-  env | sed -nE 's/^(JOFKA_(CONFIG|REST_ALLOWED_HOSTS|PEER_TLS[A-Z_]*|(SECURITY|TLS|OAUTH)_[A-Z_]*)|LOG_(RETENTION|CLEANUP)_[A-Z]*)=.+/\1/p'
-  case ${JOFKA_OPTS:-} in
-    *-Djofka.config=*|*-Djofka.security.*|*-Djofka.tls.*|*-Djofka.oauth.*|*-Djofka.peer.tls*|*-Dlog.retention.*|*-Dlog.cleanup.*) echo JOFKA_OPTS ;;
-  esac
+  env | sed -nE \
+      -e 's/^(JOFKA_(CONFIG|REST_ALLOWED_HOSTS|PEER_TLS[A-Z_]*|(SECURITY|TLS|OAUTH)_[A-Z_]*))=.+/\1/p' \
+      -e 's/^((JOFKA|LOG|OFFSETS)_[A-Z_]*RETENTION[A-Z_]*|LOG_CLEANUP_POLICY|DELETE_TOPIC_ENABLE)=.+/\1/p' \
+      -e 's/^(JOFKA_OPTS|JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS)=.*-D(jofka\.(config=|security\.|tls\.|oauth\.|peer\.tls|rest\.allowed-hosts)|[a-z.-]*retention|log\.cleanup\.|delete\.topic\.).*/\1/p'
 }
 
 # Fails if one of the given nodes was last started with such a variable, and it is missing now.

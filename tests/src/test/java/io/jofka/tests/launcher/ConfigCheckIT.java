@@ -93,6 +93,21 @@ class ConfigCheckIT {
         assertThat(sh("LOG_RETENTON_MS=-1 ./jofka config check").err(), containsString("LOG_RETENTION_MS"));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "JOFKA_CONFIG, a.yaml",
+        "JOFKA_SECURITY_MODE, enforce",
+        "JOFKA_IDEMPOTENCY_RETENTION, 7d",
+        "JOFKA_GROUPS_OFFSET_RETENTION_FILE, a",
+        "DELETE_TOPIC_ENABLE, false",
+        "JOFKA_OPTS, -Djofka.security.mode=enforce",
+        "JAVA_TOOL_OPTIONS, -Dlog.retention.ms=-1"
+    })
+    void variablesThatProtectDataAreRemembered(String name, String value) {
+        String script = ". deploy/lib/cluster-files.sh; export " + name + "=" + value + "; critical_variables";
+        assertThat(sh(script).orFail().lines().toList(), hasItems(name));
+    }
+
     @Test
     void aRunningNodeKeepsItsProtectionAndGetsNoneThatItLacks() {
         String up = "./jofka up --nodes 1 --dir c --rest-port " + Ports.pairsTenApart(1) + " --kafka-port "
