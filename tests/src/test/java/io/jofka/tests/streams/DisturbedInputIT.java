@@ -139,6 +139,41 @@ class DisturbedInputIT {
     }
 
     @Test
+    void inputThatWasDeletedBeforeTheFirstRecordWasProcessedIsReported() throws InterruptedException {
+        Topology topology = topology("unread", stream -> stream);
+        try (Streams app = run(topology)) {
+            assertThat(app.awaitReady(DEADLINE), is(true));
+        }
+        send("unread", "a", "b", "c");
+        client.admin().topics().truncate("unread-in", 0, 2);
+        try (Streams _ = run(topology)) {
+            awaitValues("unread-out", "c");
+        }
+        assertThat(
+                Committed.all(node, "unread.errors", "headers"),
+                contains(containsString("Offsets 0 to 1 of unread-in-0 were deleted")));
+    }
+
+    @Test
+    void anInputThatWasCreatedAgainAndTruncatedNamesItsUnreadRecords() {
+        Topology topology = withReplacedInput("cut");
+        send("cut", "c", "d", "e", "f");
+        try (Streams _ = run(topology)) {
+            awaitValues("cut-out", "a", "b", "c", "d", "e", "f");
+        }
+        client.admin().topics().delete("cut-in");
+        client.admin().topics().create("cut-in", 1);
+        send("cut", "g", "h");
+        client.admin().topics().truncate("cut-in", 0, 1);
+        try (Streams _ = run(topology)) {
+            awaitValues("cut-out", "a", "b", "c", "d", "e", "f", "h");
+        }
+        assertThat(
+                Committed.all(node, "cut.errors", "headers").getLast(),
+                containsString("deleted before they were read"));
+    }
+
+    @Test
     void anAddedPartitionStopsTheApplicationUntilItIsStartedAgain() {
         Topology topology = topology("grown", stream -> stream);
         try (Streams app = run(topology)) {

@@ -98,7 +98,7 @@ final class RecordQueue {
         receivedMs = clockMs;
     }
 
-    /** Continues at another offset, because records were deleted. */
+    /** Sets the position: at the first start, or because records were deleted. */
     void skipTo(long offset) {
         position = offset;
         topicId = openId;
@@ -140,7 +140,10 @@ final class RecordQueue {
             }
             errors.skipped(
                     record.topic(),
-                    change + ": the topic was created again. The task continues at " + record.offset() + ".");
+                    change + ": the topic was created again. The task continues at " + record.offset()
+                            + (record.offset() == 0
+                                    ? "."
+                                    : "; any earlier records of the new topic were deleted before they were read."));
             restarts++;
         }
         return record;
@@ -249,12 +252,12 @@ final class RecordQueue {
             newestMs = bytes.getLong();
             lastHash = bytes.getInt();
             int before = bytes.getInt();
-            if (hasKeysInState && before != partitions) {
-                throw TaskFailure.keysHaveMoved(source.topic(), partitions, before);
-            }
             if (own == null && bytes.hasRemaining()) {
                 lastOffset = bytes.getLong();
                 topicId = new UUID(bytes.getLong(), bytes.getLong());
+            }
+            if (hasKeysInState && lastOffset >= 0 && before != partitions) {
+                throw TaskFailure.keysHaveMoved(source.topic(), partitions, before);
             }
             while (own != null && bytes.hasRemaining()) {
                 own.watermarks().put(bytes.getInt(), bytes.getLong());

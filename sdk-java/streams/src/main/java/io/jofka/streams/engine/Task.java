@@ -469,10 +469,10 @@ public final class Task {
         }
         List<Row> changed = new ArrayList<>();
         states.values().forEach(rows -> rows.collect(changed));
-        inputs.collect(changed);
-        if (!changed.isEmpty()) {
+        if (!changed.isEmpty() || handledBytes > 0) {
             stateList.collect(changed);
         }
+        inputs.collect(changed);
         return changed;
     }
 

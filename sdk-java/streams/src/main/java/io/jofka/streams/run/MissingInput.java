@@ -54,14 +54,21 @@ final class MissingInput {
                             "Offsets " + position + " to " + (start - 1) + " of " + partition
                                     + " were deleted before they were read. The task continues at " + start + ".");
             task.skipTo(partition.topic(), start);
-        } else if (!isNewerThanState(partition.topic())) {
+        } else {
+            requireCreatedAgain(partition, end, position);
+        }
+        return start;
+    }
+
+    /** A partition may end before the position only if its topic was created again. */
+    private void requireCreatedAgain(TopicPartition partition, long end, long position) {
+        if (!isNewerThanState(partition.topic())) {
             throw new TaskFailure(
                     partition + " ends at offset " + end + ", but the application has read it up to " + position
                             + ": the topic has lost records that are in the state. Restore all its topics from one backup, or "
                             + StateLog.reset(plan.application()),
                     null);
         }
-        return start;
     }
 
     /** Returns the offset at which a task starts: its position, unless the topic was replaced by one with other records. */
@@ -69,6 +76,8 @@ final class MissingInput {
         Topic topic = topics.get(partition.topic());
         Processed processed = task.open(topic.name(), topic.id());
         if (position < 0) {
+            // stored at once, so that records that are deleted before the first one is processed are noticed
+            task.skipTo(topic.name(), logStart);
             return logStart;
         }
         if (plan.own().containsKey(topic.name()) || topic.id().equals(processed.topicId())) {
@@ -77,7 +86,9 @@ final class MissingInput {
         // offsets that were skipped in the old topic may have records in this one
         long next = Math.max(processed.lastOffset() + 1, Math.min(position, logStart));
         if (next > logEnd) {
-            return position;
+            // decided now: by the first fetch, the new topic may have grown beyond the position
+            requireCreatedAgain(partition, logEnd, position);
+            return logStart;
         }
         boolean isNewer = isNewerThanState(topic.name());
         boolean isKnown = processed.topicId() != null;

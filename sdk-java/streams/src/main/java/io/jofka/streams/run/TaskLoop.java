@@ -58,7 +58,7 @@ final class TaskLoop implements AutoCloseable {
     private final List<TopicPartition> partitions = new ArrayList<>();
     private final Set<TopicPartition> paused = new HashSet<>();
     private final Map<TopicPartition, Long> ends = new HashMap<>();
-    private long committedNanos = System.nanoTime();
+    private long committedNanos;
     private long purgedNanos = System.nanoTime();
     /** Whether there may be more to do at once, as in the beginning. */
     private boolean isBusy = true;
@@ -71,6 +71,9 @@ final class TaskLoop implements AutoCloseable {
         this.number = number;
         this.store = rows;
         this.outbox = outbox;
+        // the first turn commits the positions at which a new task starts
+        this.committedNanos =
+                System.nanoTime() - context.settings().commitEvery().toNanos();
         this.missing = new MissingInput(context.client(), context.plan());
         this.task = new Task(
                 context.plan(),
