@@ -5,12 +5,18 @@ import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.hasItems;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.startsWith;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.jofka.node.metadata.ConfigKey;
+import io.jofka.node.metadata.NodeConfigKeys;
+import java.io.BufferedReader;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,5 +70,21 @@ final class StraySettingsTest {
                 assertThrows(IllegalArgumentException.class, () -> ShellText.expand("$NONE/data", environment))
                         .getMessage(),
                 is("NONE"));
+    }
+
+    @Test
+    void theLauncherRemembersTheVariableOfEveryCriticalSetting() throws IOException {
+        List<String> variables = Stream.concat(
+                        SettingsTable.ALL.stream().map(Setting::key),
+                        NodeConfigKeys.table().keys().stream().map(ConfigKey::name))
+                // the launcher passes the data directory as an argument
+                .filter(key -> SettingKeyCheck.isCritical(key) && !key.equals("jofka.data-dir"))
+                .map(SettingKeyCheck::environmentName)
+                .toList();
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", ". ../deploy/lib/cluster-files.sh; critical_variables");
+        variables.forEach(name -> shell.environment().put(name, "x"));
+        try (BufferedReader printed = shell.start().inputReader()) {
+            assertThat(printed.lines().toList(), hasItems(variables.toArray(String[]::new)));
+        }
     }
 }
