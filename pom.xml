@@ -41,7 +41,7 @@
     <!-- true: work on Java alone; the last build of the console is packaged if there is one -->
     <console.skip>false</console.skip>
 
-    <!-- Helidon: core 4.5.0 with the MicroProfile glue at 4.4.0, see docs/decisions/0001-helidon-mix.md -->
+    <!-- Helidon: core 4.5.0 with the MicroProfile glue at 4.4.0, see docs/internals/decisions/0001-helidon-mix.md -->
     <version.helidon>4.5.0</version.helidon>
     <version.helidon.mp>4.4.0</version.helidon.mp>
     <version.kafka>4.4.0</version.kafka>

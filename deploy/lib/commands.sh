@@ -11,9 +11,9 @@ usage: $me COMMAND
                        (or --controllers N --brokers M); key=value applies to every node
                        --rest-port 8080, --kafka-port 9092, --peer-port 9190: ports of the first node;
                        each further node adds 10
-                       --lab opens the failure lab (docs/lab.md)
+                       --lab opens the failure lab (docs/operate/lab.md)
                        run it again to start the nodes that are down
-  up --secure          with or without --nodes: clients use TLS and log in; prints how (docs/security.md)
+  up --secure          with or without --nodes: clients use TLS and log in; prints how (docs/operate/security.md)
   status               show the nodes of that cluster
   stop [NODE]          stop one node, or all, gracefully
   start|restart NODE   start or restart a node; key=value changes its settings
@@ -29,7 +29,7 @@ $(own_commands)
   version              print the versions of Java and of Jofka
   help                 show this help
 
-Work with a running node or cluster (docs/cli.md; each command has --help):
+Work with a running node or cluster (docs/use/cli.md; each command has --help):
   topic, group, node, raft, config    show and change them, for example: $me topic list
   produce, consume                    write and read records
   transaction                         show transactions, and abort those of producers that are gone
@@ -43,7 +43,7 @@ Work with a running node or cluster (docs/cli.md; each command has --help):
 Every cluster command accepts --dir FOLDER, where the cluster is stored (default $default_cluster,
 or JOFKA_CLUSTER).
 
-docs/config.md describes all keys. A single node also reads them from jofka.yaml in the current folder.
+docs/reference/config.md describes all keys. A single node also reads them from jofka.yaml in the current folder.
 Environment: JAVA_HOME (version $need or newer), JOFKA_OPTS (extra JVM options), JOFKA_HEAP (maximum heap, default 1g, or a
 share of the memory such as 40%), JOFKA_CACHE_DIR (folder for the JVM's startup caches; empty: none).
 TXT

@@ -136,7 +136,7 @@ note_other_variables() {
   done
 }
 
-# docs/decisions/0016-jvm-options.md has the reasons for these options.
+# docs/internals/decisions/0016-jvm-options.md has the reasons for these options.
 jvm_options() {
   size=$(heap_size) || exit 1
   case $size in

@@ -37,7 +37,7 @@ groups:
           summary: "{{ $value }} partitions of {{ $labels.job }} have no leader"
           description: >-
             They cannot be read or written. Start the nodes that have their in-sync replicas, or recover them as
-            docs/operate.md shows.
+            docs/operate/operate.md shows.
 
       - alert: JofkaPartitionsUnderMinIsr
         expr: sum by (job) (jofka_partitions{state="under_min_isr"}) > 0
@@ -68,7 +68,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanize }} days"
-          description: Clients and other nodes will refuse it. Renew it as docs/security.md shows.
+          description: Clients and other nodes will refuse it. Renew it as docs/operate/security.md shows.
 
       - alert: JofkaDiskLow
         expr: jofka_disk_free_bytes / jofka_disk_total_bytes < 0.15
@@ -106,7 +106,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} cannot repair damaged records"
-          description: Start the other replicas. If none has the records, see docs/damage.md.
+          description: Start the other replicas. If none has the records, see docs/operate/damage.md.
 
       - alert: JofkaRequestsRejected
         expr: sum by (job, instance, limit) (rate(jofka_rest_data_refusals_total{limit=~"requests|bodyBytes|longPolls|tails"}[5m])) > 0
@@ -114,7 +114,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} rejects requests at its limit of {{ $labels.limit }}"
-          description: Clients get 429 or 503. Spread them over more nodes, or raise the limit (docs/limits.md).
+          description: Clients get 429 or 503. Spread them over more nodes, or raise the limit (docs/reference/limits.md).
 
       - alert: JofkaTransactionHangs
         expr: sum by (job) (jofka_transactions_hanging) > 0
@@ -122,7 +122,7 @@ groups:
         annotations:
           summary: "{{ $value }} transactions of {{ $labels.job }} are open, and no coordinator will end them"
           description: >-
-            Readers of committed records wait behind them. Decide whether to abort them as docs/transactions.md shows.
+            Readers of committed records wait behind them. Decide whether to abort them as docs/internals/transactions.md shows.
 
       - alert: JofkaTransactionCannotEnd
         expr: sum by (job, instance) (rate(jofka_transactions_markers_repeated_total[5m])) > 0

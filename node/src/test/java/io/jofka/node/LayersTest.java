@@ -17,7 +17,7 @@ import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The picture of docs/architecture.md, executed. */
+/** The picture of docs/internals/architecture.md, executed. */
 final class LayersTest {
     private static final String ROOT = "io.jofka.node.";
 

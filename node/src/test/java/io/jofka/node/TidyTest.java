@@ -149,7 +149,7 @@ final class TidyTest {
 
     @Test
     void everyClassNamedInTheArchitecturePageExists() throws IOException {
-        Path page = ROOT.resolve("docs/architecture.md");
+        Path page = ROOT.resolve("docs/internals/architecture.md");
         List<String> known = sources(".java").stream()
                 .map(file -> file.getFileName().toString().replace(".java", ""))
                 .toList();

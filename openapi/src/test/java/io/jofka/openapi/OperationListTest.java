@@ -8,9 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** The list of operations in docs/rest-api.md is that of the document; {@code -Dgolden=update} rewrites it. */
+/** The list of operations in docs/reference/rest-api.md is that of the document; {@code -Dgolden=update} rewrites it. */
 class OperationListTest {
-    private static final Path PAGE = Path.of("..", "docs", "rest-api.md");
+    private static final Path PAGE = Path.of("..", "docs/reference/rest-api.md");
     private static final String END = "<!-- /operations -->";
 
     @Test

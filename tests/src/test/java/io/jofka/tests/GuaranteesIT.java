@@ -25,7 +25,7 @@ class GuaranteesIT {
     @Test
     void everyClassThatTheGuaranteesCiteHasRun() throws IOException {
         Set<String> missing = new TreeSet<>();
-        CITED.matcher(Files.readString(Folders.root().resolve("docs/guarantees.md")))
+        CITED.matcher(Files.readString(Folders.root().resolve("docs/reference/guarantees.md")))
                 .results()
                 .forEach(cited -> missing.add(cited.group(1)));
         assertThat(missing, hasItems("FailoverIT", "ReplicaSim"));
@@ -37,7 +37,7 @@ class GuaranteesIT {
                         .forEach(summary -> missing.remove(summary.group(3)));
             }
         }
-        assertThat("classes that docs/guarantees.md cites, but that did not run", missing, empty());
+        assertThat("classes that docs/reference/guarantees.md cites, but that did not run", missing, empty());
     }
 
     private static boolean isReport(Path file) {

@@ -70,7 +70,7 @@ class PagesIT {
     }
 
     static List<Path> pages() throws IOException {
-        try (Stream<Path> files = Files.list(Folders.root().resolve("docs"))) {
+        try (Stream<Path> files = Files.walk(Folders.root().resolve("docs"))) {
             return files.filter(file -> file.toString().endsWith(".md")
                             && !RUN_ELSEWHERE.contains(String.valueOf(file.getFileName()))
                             && !blocks(file).isEmpty())

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node behind a real nginx: without any setting, and below a path as docs/proxies.md has it. */
+/** A node behind a real nginx: without any setting, and below a path as docs/operate/proxies.md has it. */
 @Tag("slow")
 class ProxyIT {
     @TempDir

@@ -44,10 +44,10 @@ class ReadmeIT {
     @ValueSource(
             strings = {
                 "README.md",
-                "docs/first-steps.md",
-                "docs/rest-produce.md",
-                "docs/rest-consume.md",
-                "docs/rest-transactions.md"
+                "docs/use/first-steps.md",
+                "docs/use/rest-produce.md",
+                "docs/use/rest-consume.md",
+                "docs/use/rest-transactions.md"
             })
     void everyCommandDoesWhatThePageSays(String page) throws IOException {
         assumeTrue(

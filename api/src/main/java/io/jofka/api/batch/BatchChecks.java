@@ -11,7 +11,7 @@ import java.util.List;
  *
  * <p>{@code structure} and {@code records} check what producers send: offsets must be dense, and a batch needs at least
  * one record. {@code storedStructure} and {@code storedRecords} check batches of a log (replication, recovery), where
- * compaction leaves gaps, batches without records, and delete horizons. docs/format.md lists where Kafka's broker is
+ * compaction leaves gaps, batches without records, and delete horizons. docs/internals/format.md lists where Kafka's broker is
  * more lenient.
  */
 public final class BatchChecks {

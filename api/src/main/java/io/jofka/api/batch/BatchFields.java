@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * The header of a version 2 record batch (KIP-98; see docs/format.md): the position of each field, and setters for the
+ * The header of a version 2 record batch (KIP-98; see docs/internals/format.md): the position of each field, and setters for the
  * few that are changed in place. Buffers are big-endian, heap or direct. No method moves position or limit. {@code
  * position} is that of the first byte of a batch, and all methods except {@link #sizeAt} require a whole batch there.
  */

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * The catalogue of errors that callers can receive. REST returns them as problems (RFC 9457), Kafka as error codes, and
- * gRPC as statuses. docs/problems.md and the pages at {@code /problems} are generated from it and {@link Advice}.
+ * gRPC as statuses. docs/reference/problems.md and the pages at {@code /problems} are generated from it and {@link Advice}.
  * {@code kafkaCode} is Kafka's error code, or -1 (unknown server error) if Kafka has none.
  */
 public enum Fault {

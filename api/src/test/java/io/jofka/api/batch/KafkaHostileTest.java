@@ -15,13 +15,13 @@ import org.junit.jupiter.api.Test;
 /**
  * Our codec against Kafka's own on damaged batches whose checksum is right. What we accept, Kafka must read with the
  * same records, else a batch in the log would stop its consumers. What Kafka reads and we refuse must be one of the
- * cases of docs/format.md. {@code -Dseeds=} asks for more; a failure names its seed.
+ * cases of docs/internals/format.md. {@code -Dseeds=} asks for more; a failure names its seed.
  */
 class KafkaHostileTest {
     private static final InflationLimits LIMITS = InflationLimits.defaults();
     private static final int SEEDS = RandomRecords.seeds(1_500);
 
-    /** Where Kafka's reader is laxer, by what we say; each is a row of docs/format.md. */
+    /** Where Kafka's reader is laxer, by what we say; each is a row of docs/internals/format.md. */
     private static final List<Pattern> STRICTER = List.of(
             Pattern.compile("Bytes follow the end of the LZ4 frame\\."),
             Pattern.compile("The content checksum of the LZ4 frame is wrong\\."),

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** docs/problems.md is generated from the catalogue; {@code -Dgolden=update} regenerates it. */
+/** docs/reference/problems.md is generated from the catalogue; {@code -Dgolden=update} regenerates it. */
 class ProblemsPageTest {
-    private static final Path PAGE = Path.of("../docs/problems.md");
+    private static final Path PAGE = Path.of("../docs/reference/problems.md");
 
     @Test
     void thePageIsThatOfTheCatalogue() throws IOException {

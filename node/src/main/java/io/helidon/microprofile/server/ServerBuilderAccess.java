@@ -4,7 +4,7 @@ import io.helidon.webserver.WebServerConfig;
 
 /**
  * The one door to the builder of the MicroProfile server, which keeps it package-private: without it neither the bodies
- * of transport faults nor the bounded inflation of request bodies can be set. See docs/decisions/0002-server-builder.md.
+ * of transport faults nor the bounded inflation of request bodies can be set. See docs/internals/decisions/0002-server-builder.md.
  */
 public final class ServerBuilderAccess {
     private ServerBuilderAccess() {}

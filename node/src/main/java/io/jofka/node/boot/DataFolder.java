@@ -37,8 +37,9 @@ final class DataFolder {
                 return Optional.of("The data folder " + folder + " cannot be used: " + part + " is not a folder.");
             }
             if (!writable.test(part) && isReadOnly(part)) {
-                return Optional.of("The data folder " + folder + " cannot be used: " + part
-                        + " is on a read-only file system. With systemd, add it to ReadWritePaths= (docs/install.md).");
+                return Optional.of(
+                        "The data folder " + folder + " cannot be used: " + part
+                                + " is on a read-only file system. With systemd, add it to ReadWritePaths= (docs/operate/install.md).");
             }
             if (!writable.test(part)) {
                 return Optional.of("The data folder " + folder + " cannot be used: permission denied for user "

@@ -104,7 +104,7 @@ final class IneffectiveSettings {
         List<String> all = new ArrayList<>(warnings);
         if (!unprotected.isEmpty()) {
             all.add("SECURITY: this node is NOT protected by " + String.join(", ", unprotected) + ". "
-                    + protection(settings) + "; see docs/security.md");
+                    + protection(settings) + "; see docs/operate/security.md");
         }
         return all;
     }

@@ -19,8 +19,8 @@ public final class Main {
 
     public static void main(String[] args) {
         if (args.length > 0) {
-            System.err.println(
-                    "jofka: unexpected argument '" + args[0] + "'; pass settings as -Dkey=value (docs/config.md)");
+            System.err.println("jofka: unexpected argument '" + args[0]
+                    + "'; pass settings as -Dkey=value (docs/reference/config.md)");
             System.exit(1);
         }
         if (System.getProperty(LOG_MANAGER) == null) {

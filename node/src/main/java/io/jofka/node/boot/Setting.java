@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * One configuration key: lower-case name with dashes, default as text, valid values, and one sentence for
- * docs/config.md.
+ * docs/reference/config.md.
  */
 record Setting(String key, String defaultValue, Kind kind, long min, long max, String doc) {
     /** How a value is parsed. */

@@ -119,7 +119,7 @@ final class SettingKeyCheck {
             String advice = nearest(key, MOST_TYPOS)
                     .or(() -> meant(key))
                     .map(known -> " (did you mean " + known + "?)")
-                    .orElse("; docs/config.md and docs/config-topics.md list all keys");
+                    .orElse("; docs/reference/config.md and docs/reference/config-topics.md list all keys");
             return Optional.of(visible(key) + " is not a known key" + advice);
         }
         return key.length() < SHORT_KEY || key.startsWith("server.")
@@ -199,7 +199,7 @@ final class SettingKeyCheck {
         }
         String advice = nearest(VARIABLES, name, MOST_TYPOS)
                 .map(meant -> " (did you mean " + meant + "?)")
-                .orElse("; docs/config.md lists all settings");
+                .orElse("; docs/reference/config.md lists all settings");
         return Optional.of("the environment variable " + name + " is not a known setting" + advice);
     }
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Every configuration key of a node. docs/config.md is generated from it. */
+/** Every configuration key of a node. docs/reference/config.md is generated from it. */
 final class SettingsTable {
     /** Prefix of our own keys: one that is not in the table is an error. */
     static final String PREFIX = "jofka.";
@@ -94,7 +94,7 @@ final class SettingsTable {
                     "jofka.tls.dir",
                     "",
                     "Folder with tls.crt and tls.key, or tls.p12 and tls.password, and optionally ca.crt. REST and"
-                            + " Kafka clients then use TLS; see docs/security.md. Changed files are used within 10"
+                            + " Kafka clients then use TLS; see docs/operate/security.md. Changed files are used within 10"
                             + " seconds."),
             text(
                     "jofka.peer.tls",
@@ -112,7 +112,7 @@ final class SettingsTable {
                     "off: anyone may do everything. authenticated: clients must log in, over REST with Basic"
                             + " authentication and over Kafka with SASL; every user may do everything. enforce: the ACLs"
                             + " decide what users may do. observe: as off, but reports what"
-                            + " the ACLs deny. See docs/security.md."),
+                            + " the ACLs deny. See docs/operate/security.md."),
             text(
                     "jofka.security.super-users",
                     "",
@@ -127,7 +127,7 @@ final class SettingsTable {
             text(
                     "jofka.oauth.issuer",
                     "",
-                    "Accepts tokens (JWT) of the identity provider with this issuer; see docs/security.md."),
+                    "Accepts tokens (JWT) of the identity provider with this issuer; see docs/operate/security.md."),
             text("jofka.oauth.audience", "", "Audience that the tokens must name."),
             text("jofka.oauth.jwks", "", "Public keys of the identity provider (JWKS): an https address or a file."),
             path(
@@ -146,7 +146,7 @@ final class SettingsTable {
             text(
                     "jofka.logging.format",
                     "text",
-                    "Format of the log: text, or json for one object per line; see docs/operate.md."),
+                    "Format of the log: text, or json for one object per line; see docs/operate/operate.md."),
             flag(
                     "jofka.boot.train",
                     false,
@@ -154,7 +154,7 @@ final class SettingsTable {
             flag(
                     "jofka.lab.enabled",
                     false,
-                    "Opens the failure lab (/api/v1/lab), which disrupts and kills nodes on purpose; see docs/lab.md."),
+                    "Opens the failure lab (/api/v1/lab), which disrupts and kills nodes on purpose; see docs/operate/lab.md."),
             text(
                     "jofka.lab.supervisor",
                     "",

@@ -27,7 +27,7 @@ final class StartChecks {
                 .ifPresent(exposed -> {
                     throw new StartFailure(
                             exposed
-                                    + " is reachable from other machines, and clients are not authenticated. Bind to 127.0.0.1, let clients log in over TLS (docs/security.md), or allow this with jofka.security.allow-anonymous=true.",
+                                    + " is reachable from other machines, and clients are not authenticated. Bind to 127.0.0.1, let clients log in over TLS (docs/operate/security.md), or allow this with jofka.security.allow-anonymous=true.",
                             null);
                 });
         internalPorts(settings).ifPresent(warnings::add);
@@ -79,8 +79,8 @@ final class StartChecks {
                 "The internal ports are reachable from other machines without TLS, and give access to all records and users.";
         if (!settings.isSet(PEER_TLS) && !settings.flag(AccessSettings.ALLOW_ANONYMOUS)) {
             throw new StartFailure(
-                    open + " Set " + PEER_TLS + "=true (docs/security.md) or, if a firewall protects them, " + PEER_TLS
-                            + "=false.",
+                    open + " Set " + PEER_TLS + "=true (docs/operate/security.md) or, if a firewall protects them, "
+                            + PEER_TLS + "=false.",
                     null);
         }
         return Optional.of("SECURITY: " + open);

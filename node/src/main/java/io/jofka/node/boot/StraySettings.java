@@ -55,7 +55,7 @@ final class StraySettings {
         } else {
             warnings.add(key + " in " + source
                     + " is an option of the web server, which the node's own settings may override; see "
-                    + (key.startsWith("server.tls") ? "jofka.tls.dir" : "jofka.rest.* in docs/config.md"));
+                    + (key.startsWith("server.tls") ? "jofka.tls.dir" : "jofka.rest.* in docs/reference/config.md"));
         }
     }
 

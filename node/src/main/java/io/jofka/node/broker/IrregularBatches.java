@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /**
  * Rewrites batches that Kafka accepts from a sender, but that must not enter a log as they are: those with irregular
- * offset deltas, and those with attributes of another log or without a meaning. See docs/format.md.
+ * offset deltas, and those with attributes of another log or without a meaning. See docs/internals/format.md.
  */
 final class IrregularBatches {
     private IrregularBatches() {}

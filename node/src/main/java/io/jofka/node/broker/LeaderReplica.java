@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It has no thread of its own. A caller that submits a command and finds no owner becomes the owner and executes
  * everything queued as one batch: one append and, with {@code durability=forced}, one flush for all (see {@link
- * FlatCombiner} and docs/decisions/0010-flat-combining.md). While a flush runs on a flush thread, appends continue; the
+ * FlatCombiner} and docs/internals/decisions/0010-flat-combining.md). While a flush runs on a flush thread, appends continue; the
  * next flush covers them together. Futures complete on the owner's thread, in log order.
  */
 public final class LeaderReplica {

@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 
 /**
  * Sets a damaged metadata log aside at the start, if the other voters can replace it. A voter then returns like one that
- * has lost its disk (docs/decisions/0012-wiped-voters.md), but never takes the cluster for a new one.
+ * has lost its disk (docs/internals/decisions/0012-wiped-voters.md), but never takes the cluster for a new one.
  */
 final class DamagedLogRemoval {
     private static final System.Logger LOGGER = System.getLogger(DamagedLogRemoval.class.getName());

@@ -14,7 +14,7 @@ import java.util.List;
  * @param fetchMs fetch timeout, 50 ms or more
  * @param segmentBytes size at which a new segment is rolled, 8 MiB or more
  * @param votersMayChange whether voters can be added and removed while the cluster is running; {@code voters} are then
- *     the initial voters and the nodes that may become voters (docs/decisions/0020-fixed-voters.md)
+ *     the initial voters and the nodes that may become voters (docs/internals/decisions/0020-fixed-voters.md)
  */
 public record RaftConfig(
         Path directory,

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Asks all other voters about the cluster's history. A voter with an empty folder may have acknowledged records and
  * voted before its disk was lost. It may vote again only if no voter has a history, or once it has the whole log of a
- * leader whose term is at least the latest one known to any other voter (see docs/decisions/0012-wiped-voters.md). Not
+ * leader whose term is at least the latest one known to any other voter (see docs/internals/decisions/0012-wiped-voters.md). Not
  * thread-safe.
  */
 final class VoterRecovery {

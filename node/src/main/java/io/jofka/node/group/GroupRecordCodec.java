@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes group records as keys and values of log records; docs/groups.md shows the format. Equal records have equal
+ * Encodes group records as keys and values of log records; docs/internals/groups.md shows the format. Equal records have equal
  * bytes. Keys and values begin with a version. Newer versions of Jofka may append fields, and raise the version if
  * older ones cannot ignore them.
  */

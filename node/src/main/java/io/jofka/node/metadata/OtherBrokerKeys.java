@@ -47,7 +47,7 @@ public final class OtherBrokerKeys {
     static Optional<String> refusal(String name) {
         String quoted = "'" + QuotedText.of(name) + "'";
         if (KafkaBrokerKeys.isSecurity(name)) {
-            return Optional.of(quoted + " would not protect the node; see docs/security.md");
+            return Optional.of(quoted + " would not protect the node; see docs/operate/security.md");
         }
         if (OWN.matcher(name).matches()
                 || (KafkaBrokerKeys.names().contains(name)

@@ -30,7 +30,7 @@ final class PeerCalls {
     /** Reserved for everything in a message except the body: names of at most 64 characters and a few numbers. */
     private static final int ENVELOPE_BYTES = 4_096;
 
-    /** Types with megabytes in a request or response; see docs/decisions/0013-bulk-over-netty.md. */
+    /** Types with megabytes in a request or response; see docs/internals/decisions/0013-bulk-over-netty.md. */
     static final Set<Network.Call> BULK = EnumSet.of(
             Network.Call.REPLICA,
             Network.Call.REPAIR,

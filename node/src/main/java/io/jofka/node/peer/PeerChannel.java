@@ -33,7 +33,7 @@ import java.util.function.Supplier;
  * for too long. Thread-safe.
  *
  * <p>The stream of a control call is never reset, since resets can make the server close the whole connection
- * (docs/decisions/0014-no-resets.md). The caller's future ends at its deadline, the stream a moment later by the
+ * (docs/internals/decisions/0014-no-resets.md). The caller's future ends at its deadline, the stream a moment later by the
  * server's timeout. Streams that do not end this way belong to a dead connection and end with it.
  */
 final class PeerChannel {

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@link Network} over gRPC. Helidon serves control calls, and Netty serves bulk calls on a port of their own
- * (docs/decisions/0013-bulk-over-netty.md); the calling side uses Netty for both. Thread-safe. Lifecycle: {@link
+ * (docs/internals/decisions/0013-bulk-over-netty.md); the calling side uses Netty for both. Thread-safe. Lifecycle: {@link
  * #serve} for every type, {@link #open}, calls, {@link #close}.
  */
 public final class PeerNetwork implements Network, AutoCloseable {

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * throws a {@link StorageFailure} of scope DIRECTORY, but reads continue to work.
  *
  * <p>Thread-safe. After a clean shutdown, a log opens without reading its files; after a crash each log is recovered
- * when it is opened. docs/log-files.md describes the file layout and the recovery rules.
+ * when it is opened. docs/internals/log-files.md describes the file layout and the recovery rules.
  */
 public final class LogDirectory implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(LogDirectory.class.getName());

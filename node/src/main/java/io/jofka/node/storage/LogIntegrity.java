@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Finds and repairs damage in one {@link Log} (docs/damage.md). Thread-safe; may throw {@link StorageFailure}. */
+/** Finds and repairs damage in one {@link Log} (docs/operate/damage.md). Thread-safe; may throw {@link StorageFailure}. */
 public interface LogIntegrity {
     /** The highest offset known to be committed. It is stored with the checkpoint, so it may lag after a crash. */
     long highWatermark();

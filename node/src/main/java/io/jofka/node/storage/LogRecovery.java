@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  *   <li>a closed segment that is missing or shorter than recorded stays in the log, with a {@link DamagedRange}, and so
  *       does damage between valid batches if {@link TailScan#passDamage} can pass it;
  *   <li>other invalid bytes below the known durable offset, or a log that ends below it, are damage: nothing is removed, but
- *     for readers the log ends there, and it accepts no records until it is truncated (docs/log-files.md);
+ *     for readers the log ends there, and it accepts no records until it is truncated (docs/internals/log-files.md);
  *   <li>invalid bytes above it without valid batches after them are a torn tail, which is truncated;
  *   <li>invalid bytes above it with valid batches after them are damage too, unless one of their sectors was never
- *     written, which is typical of a power failure (docs/decisions/0011-what-recovery-cuts.md).
+ *     written, which is typical of a power failure (docs/internals/decisions/0011-what-recovery-cuts.md).
  * </ul>
  */
 final class LogRecovery {

@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * Chooses the transaction markers for offsets that are given up (docs/damage.md). Without its marker, a transaction
+ * Chooses the transaction markers for offsets that are given up (docs/operate/damage.md). Without its marker, a transaction
  * would get the outcome of its producer's next one when the log is replayed. Batches must be passed in log order. Not
  * thread-safe.
  */

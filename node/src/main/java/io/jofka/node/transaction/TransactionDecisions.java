@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** Decides requests by the state of their transactional id; docs/transactions.md has the table. */
+/** Decides requests by the state of their transactional id; docs/internals/transactions.md has the table. */
 final class TransactionDecisions {
     /** The longest string of the Kafka protocol. */
     private static final int MAX_ID_BYTES = Short.MAX_VALUE;

@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes transaction records as keys and values of log records; docs/transactions.md shows the format. Keys and values
+ * Encodes transaction records as keys and values of log records; docs/internals/transactions.md shows the format. Keys and values
  * begin with a version. Newer versions of Jofka may append fields, and raise the version if older ones cannot ignore
  * them.
  */

@@ -86,7 +86,7 @@ final class SettingsTest {
     @CsvSource({
         "JOFKA_KAFKA_PROT,did you mean JOFKA_KAFKA_PORT?",
         "JOFKA_KAFKA_ADVERTIZED_PORT,did you mean JOFKA_KAFKA_ADVERTISED_PORT?",
-        "JOFKA_COFFEE_STRENGTH,docs/config.md lists all settings"
+        "JOFKA_COFFEE_STRENGTH,docs/reference/config.md lists all settings"
     })
     void unknownVariablesAreRefused(String name, String advice) {
         assertThat(SettingKeyCheck.environmentFault(name, "1").orElse(""), containsString(advice));
@@ -210,7 +210,7 @@ final class SettingsTest {
                             setting.doc()));
         }
         page.append(kafkasSettings());
-        Path file = Path.of("../docs/config.md");
+        Path file = Path.of("../docs/reference/config.md");
         if ("update".equals(System.getProperty("golden"))) {
             Files.writeString(file, page);
         }
@@ -227,7 +227,7 @@ final class SettingsTest {
             effective values. The defaults of topics and groups are in [config-topics.md](config-topics.md).
 
             **Kafka's security settings have no effect**: `listeners`, `ssl.*`, `sasl.*`, `authorizer.class.name` and the
-            like. The warning says which protection the node has; [security.md](security.md) says how to set it up.
+            like. The warning says which protection the node has; [security.md](../operate/security.md) says how to set it up.
 
             In the next two tables, a positive number outside the range is replaced by the nearest valid one, and any
             other invalid number is ignored, both with a warning. An invalid `log.retention.*` stops the start instead.

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The responses that the clients of a partition received, compared with its records. Every value is unique and thus
- * identifies one send. A contradiction is an {@link AssertionError} that names the anomaly of reliability.md.
+ * identifies one send. A contradiction is an {@link AssertionError} that names the anomaly.
  */
 final class SimHistory {
     /** Acknowledged values by offset. They must be as durable as the topic guarantees. */

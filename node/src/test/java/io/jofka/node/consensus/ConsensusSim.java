@@ -51,7 +51,7 @@ class ConsensusSim {
         run(false, 300, unseen);
     }
 
-    /** The door for changes of voters is shut; this keeps the guard behind it alive (docs/decisions/0020-fixed-voters.md). */
+    /** The door for changes of voters is shut; this keeps the guard behind it alive (docs/internals/decisions/0020-fixed-voters.md). */
     @Test
     void guardedVotersMayChange() {
         Set<Mark> unseen = EnumSet.complementOf(EnumSet.copyOf(OF_FIXED_VOTERS));

@@ -201,7 +201,7 @@ final class SimulatedVoter implements SimulatedLinks.Host {
         disk = quorum.newDisk(config, false, fuse);
     }
 
-    // ---------------------------------------------------------------- docs/decisions/0012-wiped-voters.md
+    // ---------------------------------------------------------------- docs/internals/decisions/0012-wiped-voters.md
 
     private void join(Map<Integer, VoterHistory> heard, Consumer<VoterRecovery.Outcome> next) {
         List<Integer> others = config.otherVoters();

@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** The table of states in docs/groups.md is what the machine does; {@code -Dgolden=update} writes it anew. */
+/** The table of states in docs/internals/groups.md is what the machine does; {@code -Dgolden=update} writes it anew. */
 final class GroupStatesTest {
-    private static final Path PAGE = Path.of("../docs/groups.md");
+    private static final Path PAGE = Path.of("../docs/internals/groups.md");
     private static final String BEGIN = "<!-- made by GroupStatesTest -->\n";
     private static final String END = "<!-- end -->\n";
 

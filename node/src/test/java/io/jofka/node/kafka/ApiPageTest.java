@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 final class ApiPageTest {
     @Test
     void theDocumentedApisAreTheServedOnes() throws IOException {
-        Path page = Path.of("..", "docs", "kafka-api.md");
+        Path page = Path.of("..", "docs/reference/kafka-api.md");
         String expected;
         try (TestNode node = new TestNode()) {
             expected = page(node.apis);
@@ -47,7 +47,7 @@ final class ApiPageTest {
             Generated from the table of handlers in the code (`Handlers`); a test keeps this page up to date. The \
             response to ApiVersions comes from the same table, so clients see exactly this. The versions are the \
             stable ones of Apache Kafka 4.4. ApiVersions does not announce other APIs, and a request for one closes \
-            its connection. With [ACLs](security.md#acls), clients need the permissions.
+            its connection. With [ACLs](../operate/security.md#acls), clients need the permissions.
 
             | key | API | versions | permissions | notes |
             |---|---|---|---|---|

@@ -148,7 +148,7 @@ class TopicConfigKeysTest {
 
     @Test
     void theReferencePageIsWhatTheTableSays() throws IOException {
-        Path page = Path.of("..", "docs", "config-topics.md");
+        Path page = Path.of("..", "docs/reference/config-topics.md");
         String expected = page();
         if (System.getProperty("golden", "").equals("update")) {
             Files.writeString(page, expected);

@@ -149,7 +149,7 @@ final class DamageHistory {
         for (int count = kinds.size(); count < 2 && !left.isEmpty(); count++) {
             Place place = left.get(random.nextInt(left.size()));
             Predicate<Place> sameFile = other -> other.segmentBase() == place.segmentBase();
-            // the limits in docs/damage.md: nothing records the offsets and epochs of these batches
+            // the limits in docs/operate/damage.md: nothing records the offsets and epochs of these batches
             boolean unrecorded = (unaided && (stop != Stop.NONE || written.compacted))
                     || stop == Stop.KILL_AFTER_TRUNCATION
                     || (killed && written.compacted && isLast.test(place));

@@ -17,9 +17,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** The table in docs/transactions.md is what the machine does; {@code -Dgolden=update} writes it again. */
+/** The table in docs/internals/transactions.md is what the machine does; {@code -Dgolden=update} writes it again. */
 final class TransactionTableTest {
-    private static final Path PAGE = Path.of("../docs/transactions.md");
+    private static final Path PAGE = Path.of("../docs/internals/transactions.md");
     private static final String BEGIN = "<!-- made by TransactionTableTest -->\n";
     private static final String END = "<!-- end -->\n";
 

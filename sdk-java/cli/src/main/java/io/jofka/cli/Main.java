@@ -131,7 +131,7 @@ final class Main {
             scope = ScopeType.INHERIT,
             paramLabel = "NAME",
             defaultValue = "${env:JOFKA_PROFILE:-}",
-            description = "File in ~/.jofka/profiles with the settings above that are not given; see docs/cli.md."
+            description = "File in ~/.jofka/profiles with the settings above that are not given; see docs/use/cli.md."
                     + " Default: the environment variable JOFKA_PROFILE.")
     private String profile = "";
 

@@ -141,7 +141,7 @@ final class TopicCommands {
             @Option(
                             names = {"-c", "--config"},
                             paramLabel = "NAME=VALUE",
-                            description = "Topic configuration (docs/config-topics.md); can be repeated.")
+                            description = "Topic configuration (docs/reference/config-topics.md); can be repeated.")
                     @Nullable
                     Map<String, String> configs) {
         Topic made = topics().create(new TopicSpec(

@@ -13,7 +13,7 @@ class ExitCodeTest {
     @ParameterizedTest
     @EnumSource(ExitCode.class)
     void thePageHasEachCode(ExitCode code) throws IOException {
-        String page = Files.readString(Path.of("..", "..", "docs", "cli.md"));
+        String page = Files.readString(Path.of("..", "..", "docs/use/cli.md"));
         assertThat(page, containsString("| " + code.number() + " | " + code.meaning()));
     }
 }

@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The sessions in docs/cli.md ({@code console} blocks) are what the command line prints: every line behind {@code $} is run.
+ * The sessions in docs/use/cli.md ({@code console} blocks) are what the command line prints: every line behind {@code $} is run.
  * {@code -Dgolden=update} records them anew. Times, ids and rates may differ.
  */
 @Tag("slow")
 class TranscriptIT {
-    private static final Path PAGE = Folders.root().resolve("docs/cli.md");
+    private static final Path PAGE = Folders.root().resolve("docs/use/cli.md");
     private static final String PROMPT = "$ ";
 
     @Test

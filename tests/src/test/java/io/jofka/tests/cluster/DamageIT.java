@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Damage to the files of running nodes, as docs/damage.md describes it. */
+/** Damage to the files of running nodes, as docs/operate/damage.md describes it. */
 @Tag("cluster")
 class DamageIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);

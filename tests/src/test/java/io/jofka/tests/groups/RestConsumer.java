@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A member over REST behind a balancer: each call goes to the next node, and nothing is kept but the cursor. Follows the
- * table in docs/rest-consume.md: no answer, 503 or 504, the same call again; 404 or 409, join again.
+ * table in docs/use/rest-consume.md: no answer, 503 or 504, the same call again; 404 or 409, join again.
  */
 final class RestConsumer implements AutoCloseable {
     private static final long PAUSE_NANOS = 20_000_000;

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * Allows the answer to one request to differ from Kafka's.
  *
- * @param row the beginning of its row in the table of {@code docs/kafka.md}
+ * @param row the beginning of its row in the table of {@code docs/use/kafka.md}
  * @param fields that may differ, at any depth; {@code *} for all. {@code field=value} also states the node's value.
  *     {@code -name} allows the elements of arrays that have this name to differ
  */

@@ -58,7 +58,7 @@ final class ScenarioCoverageIT {
 
     @Test
     void everyIntendedDifferenceHasOneRowAndEveryRowAScenario() throws IOException {
-        List<String> rows = Files.readAllLines(Folders.root().resolve("docs/kafka.md")).stream()
+        List<String> rows = Files.readAllLines(Folders.root().resolve("docs/use/kafka.md")).stream()
                 .dropWhile(line -> !line.equals("| request | Kafka | Jofka | reason |"))
                 .takeWhile(line -> line.startsWith("|"))
                 .skip(2)

@@ -98,7 +98,7 @@ class DebianPackageIT {
     @Order(7)
     void theCommandsOfThePageServeOtherMachinesWithTls() throws IOException {
         String commands = Page.block(
-                "docs/install.md",
+                "docs/operate/install.md",
                 "[TLS and a first user](security.md):\n\n<!-- not run: needs root and systemd -->\n```sh",
                 "```");
         String sudo = "sudo() { if [ $1 = -u ]; then shift 2; runuser -u jofka -- \"$@\"; else \"$@\"; fi; }\n";

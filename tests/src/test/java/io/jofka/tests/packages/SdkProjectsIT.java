@@ -20,7 +20,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Projects of users, outside of the repository and with empty caches of Maven and Gradle. They consist of the blocks of
- * docs/sdk.md and docs/install.md, and each writes and reads a record.
+ * docs/use/sdk.md and docs/operate/install.md, and each writes and reads a record.
  */
 @EnabledIfSystemProperty(named = Release.PROPERTY, matches = ".+", disabledReason = "needs a release")
 class SdkProjectsIT {
@@ -97,21 +97,21 @@ class SdkProjectsIT {
 
     /** The program of the page, with a topic of its own for each project. */
     private static String program(String topic) throws IOException {
-        return Page.block("docs/sdk.md", "cat > src/main/java/First.java <<'JAVA'", "JAVA")
+        return Page.block("docs/use/sdk.md", "cat > src/main/java/First.java <<'JAVA'", "JAVA")
                 .replace("localhost:8080", node.rest().getAuthority())
                 .replace("greetings", topic);
     }
 
     /** The project of the page, with the repository of the release. */
     private static void writePom(Path project) throws IOException {
-        String repositories = released(Page.block("docs/install.md", "```xml", "```"));
+        String repositories = released(Page.block("docs/operate/install.md", "```xml", "```"));
         Files.writeString(
                 project.resolve("pom.xml"),
                 pom().replace(SNAPSHOT, version).replace("</properties>", "</properties>\n" + repositories));
     }
 
     private static String pom() throws IOException {
-        return Page.block("docs/sdk.md", "cat > pom.xml <<'XML'", "XML");
+        return Page.block("docs/use/sdk.md", "cat > pom.xml <<'XML'", "XML");
     }
 
     private static String released(String text) {
@@ -151,7 +151,7 @@ class SdkProjectsIT {
         Path project = project("gradle");
         Files.writeString(
                 project.resolve("build.gradle"),
-                released(Page.block("docs/install.md", "```groovy", "```"))
+                released(Page.block("docs/operate/install.md", "```groovy", "```"))
                         .replace("jofka-sdk:0.1.0", "jofka-sdk:" + version));
         Files.writeString(project.resolve("settings.gradle"), "");
         Files.writeString(project.resolve("src/main/java/First.java"), program("gradle"));

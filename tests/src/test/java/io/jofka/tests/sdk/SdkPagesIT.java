@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The first steps of docs/sdk.md as a newcomer takes them, and the examples. */
+/** The first steps of docs/use/sdk.md as a newcomer takes them, and the examples. */
 @Tag("slow")
 class SdkPagesIT {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
@@ -49,7 +49,7 @@ class SdkPagesIT {
     void aNewcomerReadsTheFirstRecord() throws IOException {
         assumeTrue(Commands.find("mvn").isPresent(), "Maven is not on the PATH: the first steps are not taken");
         MavenProject project = MavenProject.in(scratch);
-        assertThat(PageCommands.run("docs/sdk.md", node, project.folder(), project.environment()), greaterThan(2));
+        assertThat(PageCommands.run("docs/use/sdk.md", node, project.folder(), project.environment()), greaterThan(2));
     }
 
     @Test

@@ -166,9 +166,9 @@ class SdkTransactionsIT {
         return values;
     }
 
-    /** The loop of docs/sdk.md as it is printed, but for the transactional id. The class has the variables that it uses. */
+    /** The loop of docs/use/sdk.md as it is printed, but for the transactional id. The class has the variables that it uses. */
     private static Class<?> printedLoop(Path folder, String id) throws IOException, ClassNotFoundException {
-        String loop = PageCode.after("docs/sdk.md", "## Transactions").replace("copier-1", id);
+        String loop = PageCode.after("docs/use/sdk.md", "## Transactions").replace("copier-1", id);
         return PageCode.compile(
                 folder.resolve(id),
                 "Loop",

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The word count of docs/streams.md as it is printed, while requests are repeated and members and nodes are killed. */
+/** The word count of docs/use/streams.md as it is printed, while requests are repeated and members and nodes are killed. */
 @Tag("cluster")
 class PrintedWordCountIT {
     private static final Duration DEADLINE = Duration.ofMinutes(3);
@@ -50,7 +50,7 @@ class PrintedWordCountIT {
 
     private void startMember(Path folder, String address) throws IOException {
         Path own = Files.createDirectory(folder.resolve("member-" + members.size()));
-        String program = PageCode.between("docs/streams.md", "<<'JAVA'\n", "\nJAVA\n");
+        String program = PageCode.between("docs/use/streams.md", "<<'JAVA'\n", "\nJAVA\n");
         Files.writeString(own.resolve("WordCount.java"), program.replace("http://localhost:8080", address));
         members.add(new ExampleProcess("WordCount.java", own, List.of()));
     }

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An application on a node that denies everything that no ACL allows: the rights are those of docs/streams.md. */
+/** An application on a node that denies everything that no ACL allows: the rights are those of docs/use/streams.md. */
 @Tag("slow")
 class SecuredStreamsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);

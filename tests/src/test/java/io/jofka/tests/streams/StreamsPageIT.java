@@ -23,7 +23,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The first steps of docs/streams.md as a newcomer takes them. */
+/** The first steps of docs/use/streams.md as a newcomer takes them. */
 @Tag("slow")
 class StreamsPageIT {
     private static final Topic<String, String> COUNTS = Topic.of("counts", Serde.text(), Serde.text());
@@ -39,7 +39,8 @@ class StreamsPageIT {
             client.admin().topics().create("lines", 3);
             client.admin().topics().create("counts", 3);
             MavenProject project = MavenProject.in(scratch);
-            int blocks = PageCommands.run("docs/streams.md", node, project.folder(), project.environment(), programs);
+            int blocks =
+                    PageCommands.run("docs/use/streams.md", node, project.folder(), project.environment(), programs);
             assertThat(blocks, greaterThan(3));
             try (Latest<String, String> counts = new Latest<>(client, COUNTS, "counts")) {
                 Path printed = project.folder().resolve("program.txt");

@@ -16,7 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example with JSON in docs/streams.md, as it is printed. */
+/** The example with JSON in docs/use/streams.md, as it is printed. */
 class StreamsPageTest {
     private static Topic<String, String> text(String name) {
         return Topic.of(name, Serde.text(), Serde.text());
@@ -24,9 +24,10 @@ class StreamsPageTest {
 
     @Test
     void revenueIsSummedUpByCountryAndHour(@TempDir Path folder) throws Exception {
-        Topology topology = (Topology) PageCode.compile(folder, "Revenue", PageCode.after("docs/streams.md", "## JSON"))
-                .getMethod("topology")
-                .invoke(null);
+        Topology topology =
+                (Topology) PageCode.compile(folder, "Revenue", PageCode.after("docs/use/streams.md", "## JSON"))
+                        .getMethod("topology")
+                        .invoke(null);
         TopologyTest test = TopologyTest.of(topology).send(text("customers"), "ann", "{\"country\":\"fr\"}");
         for (String minute : List.of("10", "50")) {
             Instant placed = Instant.parse("2026-01-01T10:" + minute + ":00Z");

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** MirrorMaker 2 between a real Kafka and a node, both ways at once, with the file that docs/moving.md tells to use. */
+/** MirrorMaker 2 between a real Kafka and a node, both ways at once, with the file that docs/use/moving.md tells to use. */
 @Tag("cluster")
 class MirrorMakerIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
@@ -92,7 +92,7 @@ class MirrorMakerIT {
     }
 
     private static Path properties() throws IOException {
-        Matcher file = FILE.matcher(Files.readString(Folders.root().resolve("docs/moving.md")));
+        Matcher file = FILE.matcher(Files.readString(Folders.root().resolve("docs/use/moving.md")));
         assertThat("the page has the file", file.find());
         return Files.writeString(
                 scratch.resolve("mirror.properties"),

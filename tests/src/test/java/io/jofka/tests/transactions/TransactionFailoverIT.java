@@ -67,7 +67,8 @@ class TransactionFailoverIT {
         for (int partition = 0; partition < PARTITIONS; partition++) {
             var _ = producer.send(new ProducerRecord<>("transfers", partition, null, Integer.toString(number)));
         }
-        // aborted records must reach the log, and the client must not end the transaction ahead of them (docs/kafka.md)
+        // aborted records must reach the log, and the client must not end the transaction ahead of them
+        // (docs/use/kafka.md)
         producer.flush();
         if (number % 5 == 0) {
             producer.abortTransaction();

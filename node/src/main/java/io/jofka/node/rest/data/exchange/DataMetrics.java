@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Metrics of the REST data path, {@code jofka.rest.data.*}, described in docs/metrics.md. Requests only increment a
+ * Metrics of the REST data path, {@code jofka.rest.data.*}, described in docs/reference/metrics.md. Requests only increment a
  * {@link LongAdder}, without any lookup by name. Thread-safe.
  */
 public final class DataMetrics {
