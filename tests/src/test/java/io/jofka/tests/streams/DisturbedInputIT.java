@@ -155,6 +155,24 @@ class DisturbedInputIT {
     }
 
     @Test
+    void anInputThatWasReplacedBeforeTheFirstRecordWasProcessedIsReportedOnce() throws InterruptedException {
+        Topology topology = topology("early", stream -> stream);
+        try (Streams app = run(topology)) {
+            assertThat(app.awaitReady(DEADLINE), is(true));
+        }
+        client.admin().topics().delete("early-in");
+        client.admin().topics().create("early-in", 1);
+        send("early", "a", "b");
+        client.admin().topics().truncate("early-in", 0, 1);
+        try (Streams _ = run(topology)) {
+            awaitValues("early-out", "b");
+        }
+        assertThat(
+                Committed.all(node, "early.errors", "headers"),
+                contains(containsString("continues at 1; earlier records were deleted")));
+    }
+
+    @Test
     void anInputThatWasCreatedAgainAndTruncatedNamesItsUnreadRecords() {
         Topology topology = withReplacedInput("cut");
         send("cut", "c", "d", "e", "f");

@@ -83,6 +83,9 @@ final class MissingInput {
         if (plan.own().containsKey(topic.name()) || topic.id().equals(processed.topicId())) {
             return position;
         }
+        if (processed.lastOffset() < 0) {
+            return startAgain(topic, partition, position, logStart, task);
+        }
         // offsets that were skipped in the old topic may have records in this one
         long next = Math.max(processed.lastOffset() + 1, Math.min(position, logStart));
         if (next > logEnd) {
@@ -92,9 +95,7 @@ final class MissingInput {
         }
         boolean isNewer = isNewerThanState(topic.name());
         boolean isKnown = processed.topicId() != null;
-        Comparison found = processed.lastOffset() >= 0 && (isKnown || isNewer)
-                ? compare(topic, partition, processed, logStart)
-                : Comparison.SAME;
+        Comparison found = isKnown || isNewer ? compare(topic, partition, processed, logStart) : Comparison.SAME;
         if (found == Comparison.DIFFERENT) {
             return logStart;
         }
@@ -109,6 +110,23 @@ final class MissingInput {
         }
         task.skipTo(topic.name(), next);
         return next;
+    }
+
+    /** Nothing was processed in the old topic, so all records of this one are new. */
+    private long startAgain(Topic topic, TopicPartition partition, long position, long logStart, Task task) {
+        if (isNewerThanState(topic.name())) {
+            task.errors()
+                    .skipped(
+                            topic.name(),
+                            partition + " was restored or created again before the task had processed a record of it."
+                                    + " Records that only the old topic had were not read. The task continues at "
+                                    + logStart + (logStart == 0 ? "." : "; earlier records were deleted."));
+        } else if (position < logStart) {
+            // restored together with the state: the first fetch finds the gap
+            return position;
+        }
+        task.skipTo(topic.name(), logStart);
+        return logStart;
     }
 
     /** Whether a partition has the records that were processed. */
