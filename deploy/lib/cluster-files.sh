@@ -39,21 +39,52 @@ require_free_names() {
   [ -z "$used" ] || die "$used exists, but is not part of a cluster; choose another folder with --dir"
 }
 
-# Prints the names of the variables without which a node may be open or delete records.
+# Turns options such as -Dlog.retention.ms=1, one per line, into the names of their variables.
+variable_names() { sed -n 's/^-D\([^=]*\)=..*/\1/p' | tr '[:lower:].-' '[:upper:]__'; }
+
+set_variables() { env | sed -n 's/^\([A-Za-z0-9_]*\)=..*/\1/p'; }
+
+# Prints the settings in the environment without which a node may be open or delete records, as names of variables.
 critical_variables() {
-  env | sed -nE \
-      -e 's/^(JOFKA_(CONFIG|REST_ALLOWED_HOSTS|PEER_TLS[A-Z_]*|(SECURITY|TLS|OAUTH)_[A-Z_]*))=.+/\1/p' \
-      -e 's/^((JOFKA|LOG|OFFSETS)_[A-Z_]*RETENTION[A-Z_]*|LOG_CLEANUP_POLICY|DELETE_TOPIC_ENABLE)=.+/\1/p' \
-      -e 's/^(JOFKA_OPTS|JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS)=.*-D(jofka\.(config=|security\.|tls\.|oauth\.|peer\.tls|rest\.allowed-hosts)|[a-z.-]*retention|log\.cleanup\.|delete\.topic\.).*/\1/p'
+  {
+    set_variables
+    printf '%s\n' "${JOFKA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" |
+      tr -d "\"'" | tr '[:space:]' '\n' | variable_names
+  } | grep -Ex -e 'JOFKA_(CONFIG|REST_(ALLOWED|TRUSTED)_[A-Z_]*|PEER_TLS[A-Z_]*|(SECURITY|TLS|OAUTH)_[A-Z_]*)' \
+    -e '(JOFKA|LOG|OFFSETS)_[A-Z_]*RETENTION[A-Z_]*|LOG_CLEAN(UP|ER)_[A-Z_]*|DELETE_TOPIC_ENABLE' || true
 }
 
-# Fails if one of the given nodes was last started with such a variable, and it is missing now.
+# Prints the options of node $1: those that are stored, or their replacements among the new options $2.
+node_options() {
+  printf '%s\n' "${2:-}" | cat "$cluster/node-$1/settings" - |
+    awk -F= '{ last[$1] = $0 } END { for (key in last) print last[key] }'
+}
+
+# Prints the variables to which the options (as above) and the settings file of a node refer, as in ${NAME:default}.
+referenced_variables() {
+  file=$(node_options "$@" | sed -n 's/^-Djofka\.config=//p')
+  { node_options "$@"; cat "${file:-${JOFKA_CONFIG:-/dev/null}}" 2>/dev/null || true; } |
+    grep -o '[$][{][A-Za-z0-9_]*' | cut -c 3- || true
+}
+
+# Notes what node $1 takes from the environment. A referenced variable may be the value of any setting.
+remember_variables() {
+  {
+    critical_variables
+    for name in $(referenced_variables "$1"); do
+      if set_variables | grep -qxF "$name"; then printf '$%s\n' "$name"; fi
+    done
+  } >"$cluster/node-$1/variables"
+}
+
+# Fails if node $1 was last started with such a variable, and neither the environment nor an option has it now.
+# $2: new options.
 require_same_variables() {
-  for id in "$@"; do
-    [ -s "$cluster/node-$id/variables" ] || continue
-    while IFS= read -r name; do
-      critical_variables | grep -qxF "$name" ||
-        die "node $id was last started with the variable $name. Set it again or, to start without it, delete $cluster/node-$id/variables"
-    done <"$cluster/node-$id/variables"
-  done
+  [ -s "$cluster/node-$1/variables" ] || return 0
+  while IFS= read -r name; do
+    case $name in
+      \$*) ! referenced_variables "$@" | grep -qxF "${name#?}" || set_variables | grep -qxF "${name#?}" ;;
+      *) { critical_variables; node_options "$@" | variable_names; } | grep -qxF "$name" ;;
+    esac || die "node $1 was last started with the variable ${name#\$}, or its option in a variable such as JOFKA_OPTS. Set it again, give the setting as an argument or, to start without it, delete $cluster/node-$1/variables"
+  done <"$cluster/node-$1/variables"
 }

@@ -107,7 +107,7 @@ node_state() {
 start_node() {
   folder=$(node_folder "$1") || exit 1
   [ -z "$(node_pid "$1")" ] || die "node $1 is already running (pid $(node_pid "$1"))"
-  critical_variables >"$folder/variables"
+  remember_variables "$1"
   # redirects the whole subshell: a node that kept the launcher's output open would keep the end of a pipeline waiting
   (cd "$folder" && exec_node 'setsid nohup' "$folder/settings") >>"$folder/node.log" 2>&1 </dev/null &
   pid=$!
@@ -365,8 +365,7 @@ up_cluster() {
     have=$(node_ids | wc -l)
     want=$((nodes + controllers + brokers))
     [ "$have" -eq "$want" ] || die "the cluster in $cluster has $have nodes, not $want; remove it with $me down --wipe"
-    # shellcheck disable=SC2046
-    require_same_variables $(for id in $(node_ids); do [ -n "$(node_pid "$id")" ] || echo "$id"; done)
+    for id in $(node_ids); do [ -n "$(node_pid "$id")" ] || require_same_variables "$id" "$more"; done
     change_cluster "$more"
   else
     fresh=yes
@@ -422,7 +421,7 @@ start_again() {
   case ${JOFKA_CONFIG:-/} in /*) ;; *) JOFKA_CONFIG=$PWD/$JOFKA_CONFIG ;; esac
   [ "$how" = restart ] || [ -z "$(node_pid "$node")" ] || die "node $node is already running (pid $(node_pid "$node"))"
   more=$(for argument in "$@"; do as_option "$argument"; done)
-  require_same_variables "$node"
+  require_same_variables "$node" "$more"
   # a mistake must neither stop a node that runs nor be stored
   if [ -n "$more$(node_pid "$node")" ]; then
     problems=$(cd "$cluster/node-$node" && run_tool boot.ConfigCheckCommand "$(cat settings)$newline$more" 2>&1 >/dev/null) ||

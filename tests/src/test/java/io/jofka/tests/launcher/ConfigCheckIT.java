@@ -93,19 +93,32 @@ class ConfigCheckIT {
         assertThat(sh("LOG_RETENTON_MS=-1 ./jofka config check").err(), containsString("LOG_RETENTION_MS"));
     }
 
+    /** Each row: stored option, variables of the first start, those of the second, its new option, the missing name. */
     @ParameterizedTest
     @CsvSource({
-        "JOFKA_CONFIG, a.yaml",
-        "JOFKA_SECURITY_MODE, enforce",
-        "JOFKA_IDEMPOTENCY_RETENTION, 7d",
-        "JOFKA_GROUPS_OFFSET_RETENTION_FILE, a",
-        "DELETE_TOPIC_ENABLE, false",
-        "JOFKA_OPTS, -Djofka.security.mode=enforce",
-        "JAVA_TOOL_OPTIONS, -Dlog.retention.ms=-1"
+        "'', JOFKA_CONFIG=a.yaml, '', '', JOFKA_CONFIG",
+        "'', JOFKA_IDEMPOTENCY_RETENTION=7d, '', '', JOFKA_IDEMPOTENCY_RETENTION",
+        "'', JOFKA_GROUPS_OFFSET_RETENTION_FILE=a, '', '', JOFKA_GROUPS_OFFSET_RETENTION_FILE",
+        "'', DELETE_TOPIC_ENABLE=false, '', '', DELETE_TOPIC_ENABLE",
+        "'', JOFKA_REST_TRUSTED_PROXIES=10.0.0.1, '', '', JOFKA_REST_TRUSTED_PROXIES",
+        "'', LOG_CLEANER_MIN_COMPACTION_LAG_MS=30d, '', '', LOG_CLEANER_MIN_COMPACTION_LAG_MS",
+        "'', JAVA_TOOL_OPTIONS=-Dlog.retention.ms=-1, '', '', LOG_RETENTION_MS",
+        "'', JOFKA_OPTS=-Djofka.security.mode=enforce, JOFKA_OPTS=-Dlog.retention.ms=1, '', JOFKA_SECURITY_MODE",
+        "'', JOFKA_SECURITY_MODE=enforce, JOFKA_OPTS=-Djofka.security.mode=enforce, '', ''",
+        "'', JOFKA_SECURITY_MODE=enforce, '', -Djofka.security.mode=enforce, ''",
+        "-Dlog.retention.ms=${KEEP:7d}, KEEP=1d, '', '', KEEP",
+        "-Dlog.retention.ms=${KEEP:7d}, KEEP=1d, KEEP=2d, '', ''",
+        "-Dlog.retention.ms=${KEEP:7d}, KEEP=1d, '', -Dlog.retention.ms=1d, ''",
+        "-Djofka.config=kept.yaml, KEEP=1d, '', '', KEEP"
     })
-    void variablesThatProtectDataAreRemembered(String name, String value) {
-        String script = ". deploy/lib/cluster-files.sh; export " + name + "=" + value + "; critical_variables";
-        assertThat(sh(script).orFail().lines().toList(), hasItems(name));
+    void aNodeNeedsTheVariablesThatProtectItAgain(
+            String stored, String first, String second, String added, String missing) {
+        String script = """
+                . deploy/lib/cluster-files.sh; die() { echo "$1"; }; cluster=kept; mkdir -p kept/node-1
+                echo 'log.retention.ms: ${KEEP:7d}' >kept.yaml; echo '%s' >kept/node-1/settings
+                (export A=1 %s; remember_variables 1); export A=1 %s; require_same_variables 1 '%s'
+                """.formatted(stored, first, second, added);
+        assertThat(sh(script).orFail(), missing.isEmpty() ? is("") : containsString("variable " + missing + ","));
     }
 
     @Test
