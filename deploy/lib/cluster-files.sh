@@ -42,15 +42,23 @@ require_free_names() {
 # Turns options such as -Dlog.retention.ms=1, one per line, into the names of their variables.
 variable_names() { sed -n 's/^-D\([^=]*\)=..*/\1/p' | tr '[:lower:].-' '[:upper:]__'; }
 
-set_variables() { env | sed -n 's/^\([A-Za-z0-9_]*\)=..*/\1/p'; }
+# Prints the JVM options in the environment, one per line, also those in argument files (@FILE).
+environment_options() {
+  printf '%s\n' "${JOFKA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" | tr '[:space:]' '\n' |
+    while IFS= read -r word; do
+      case $word in @*) sed 's/^[[:space:]]*#.*//' "${word#@}" 2>/dev/null || true; echo ;; *) printf '%s\n' "$word" ;; esac
+    done | tr -d "\"'" | tr '[:space:]' '\n'
+}
+
+# Prints the names of the variables that have a value, and those that stand for these options.
+set_variables() {
+  env | sed -n 's/^\([A-Za-z0-9_]*\)=..*/\1/p'
+  environment_options | variable_names
+}
 
 # Prints the settings in the environment without which a node may be open or delete records, as names of variables.
 critical_variables() {
-  {
-    set_variables
-    printf '%s\n' "${JOFKA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" |
-      tr -d "\"'" | tr '[:space:]' '\n' | variable_names
-  } | grep -Ex -e 'JOFKA_(CONFIG|REST_(ALLOWED|TRUSTED)_[A-Z_]*|PEER_TLS[A-Z_]*|(SECURITY|TLS|OAUTH)_[A-Z_]*)' \
+  set_variables | grep -Ex -e 'JOFKA_(CONFIG|REST_(ALLOWED|TRUSTED)_[A-Z_]*|PEER_TLS[A-Z_]*|(SECURITY|TLS|OAUTH)_[A-Z_]*)' \
     -e '(JOFKA|LOG|OFFSETS)_[A-Z_]*RETENTION[A-Z_]*|LOG_CLEAN(UP|ER)_[A-Z_]*|DELETE_TOPIC_ENABLE' || true
 }
 
@@ -60,11 +68,15 @@ node_options() {
     awk -F= '{ last[$1] = $0 } END { for (key in last) print last[key] }'
 }
 
-# Prints the variables to which the options (as above) and the settings file of a node refer, as in ${NAME:default}.
+# Prints the variables to which the settings of a node refer, as in ${NAME:default}. Arguments as above.
 referenced_variables() {
-  file=$(node_options "$@" | sed -n 's/^-Djofka\.config=//p')
-  { node_options "$@"; cat "${file:-${JOFKA_CONFIG:-/dev/null}}" 2>/dev/null || true; } |
-    grep -o '[$][{][A-Za-z0-9_]*' | cut -c 3- || true
+  file=$({ environment_options; node_options "$@"; } | sed -n 's/^-Djofka\.config=//p' | tail -n 1)
+  {
+    node_options "$@"
+    environment_options
+    env | grep -E '^(JOFKA|LOG|OFFSETS|DELETE)_' || true
+    sed -E 's/(^|[[:space:]])#.*//' "${file:-${JOFKA_CONFIG:-/dev/null}}" 2>/dev/null || true
+  } | grep -o '[$][{][A-Za-z0-9_]*' | cut -c 3- || true
 }
 
 # Notes what node $1 takes from the environment. A referenced variable may be the value of any setting.
@@ -83,8 +95,12 @@ require_same_variables() {
   [ -s "$cluster/node-$1/variables" ] || return 0
   while IFS= read -r name; do
     case $name in
-      \$*) ! referenced_variables "$@" | grep -qxF "${name#?}" || set_variables | grep -qxF "${name#?}" ;;
-      *) { critical_variables; node_options "$@" | variable_names; } | grep -qxF "$name" ;;
-    esac || die "node $1 was last started with the variable ${name#\$}, or its option in a variable such as JOFKA_OPTS. Set it again, give the setting as an argument or, to start without it, delete $cluster/node-$1/variables"
+      \$*)
+        advice='to which its settings refer. Set it again'
+        ! referenced_variables "$@" | grep -qxF "${name#?}" || set_variables | grep -qxF "${name#?}" ;;
+      *)
+        advice='or its option in a variable such as JOFKA_OPTS. Set it again, give the setting as an argument'
+        { critical_variables; node_options "$@" | variable_names; } | grep -qxF "$name" ;;
+    esac || die "node $1 was last started with the variable ${name#\$}, $advice or, to start without it, delete $cluster/node-$1/variables"
   done <"$cluster/node-$1/variables"
 }

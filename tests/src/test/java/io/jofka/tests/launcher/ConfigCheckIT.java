@@ -109,13 +109,18 @@ class ConfigCheckIT {
         "-Dlog.retention.ms=${KEEP:7d}, KEEP=1d, '', '', KEEP",
         "-Dlog.retention.ms=${KEEP:7d}, KEEP=1d, KEEP=2d, '', ''",
         "-Dlog.retention.ms=${KEEP:7d}, KEEP=1d, '', -Dlog.retention.ms=1d, ''",
-        "-Djofka.config=kept.yaml, KEEP=1d, '', '', KEEP"
+        "-Dlog.retention.ms=${KEEP:7d}, JOFKA_OPTS=-DKEEP=1d, '', '', KEEP",
+        "'', KEEP=1d LOG_RETENTION_MS=\\${KEEP:1h}, LOG_RETENTION_MS=\\${KEEP:1h}, '', KEEP",
+        "'', JOFKA_OPTS=@kept.args, '', '', JOFKA_SECURITY_MODE",
+        "-Djofka.config=kept.yaml, KEEP=1d, '', '', KEEP",
+        "-Djofka.config=kept.yaml, COMMENTED=1d, '', '', ''"
     })
     void aNodeNeedsTheVariablesThatProtectItAgain(
             String stored, String first, String second, String added, String missing) {
         String script = """
                 . deploy/lib/cluster-files.sh; die() { echo "$1"; }; cluster=kept; mkdir -p kept/node-1
-                echo 'log.retention.ms: ${KEEP:7d}' >kept.yaml; echo '%s' >kept/node-1/settings
+                echo 'log.retention.ms: ${KEEP:7d} # ${COMMENTED}' >kept.yaml
+                echo '-Xss1m -Djofka.security.mode=enforce' >kept.args; echo '%s' >kept/node-1/settings
                 (export A=1 %s; remember_variables 1); export A=1 %s; require_same_variables 1 '%s'
                 """.formatted(stored, first, second, added);
         assertThat(sh(script).orFail(), missing.isEmpty() ? is("") : containsString("variable " + missing + ","));
