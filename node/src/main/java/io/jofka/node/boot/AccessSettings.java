@@ -3,6 +3,7 @@ package io.jofka.node.boot;
 import io.jofka.node.access.AddressRange;
 import io.jofka.node.security.AccessPolicy;
 import io.jofka.node.security.AccessPolicy.Enforcement;
+import io.jofka.node.settings.Settings;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -93,11 +93,11 @@ final class AotCacheTraining implements Runnable {
         }
     }
 
-    /** Makes every type of call once; the empty requests are rejected, which is enough. */
+    /** Makes a call on each port; the empty requests are rejected, which is enough. */
     private void callAsNode(PeerAddress address) {
         PeerConfig config = PeerConfig.defaults(UNKNOWN_NODE, clusterId, "127.0.0.1", 0, 0);
         try (PeerNetwork net = new PeerNetwork(config, _ -> Optional.of(address))) {
-            for (Network.Call call : Network.Call.values()) {
+            for (Network.Call call : List.of(Network.Call.COMMAND, Network.Call.FETCH)) {
                 CompletableFuture<byte[]> refused = net.call(1, call, new byte[0], CALL_MS);
                 refused.exceptionally(_ -> new byte[0]).join();
             }

@@ -7,6 +7,7 @@ import io.jofka.node.security.BadKeys;
 import io.jofka.node.security.CertificateNames;
 import io.jofka.node.security.KeyFiles;
 import io.jofka.node.security.TokenCheck;
+import io.jofka.node.settings.Settings;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URI;

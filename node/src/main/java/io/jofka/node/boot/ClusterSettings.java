@@ -1,5 +1,6 @@
 package io.jofka.node.boot;
 
+import io.jofka.node.settings.Settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

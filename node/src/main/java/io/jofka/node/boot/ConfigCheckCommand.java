@@ -1,6 +1,7 @@
 package io.jofka.node.boot;
 
 import io.jofka.api.VisibleText;
+import io.jofka.node.settings.Settings;
 import java.nio.file.Files;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,18 +3,16 @@ package io.jofka.node.boot;
 import io.jofka.node.common.Disk;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.NodeContext;
-import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.lab.FailureLab;
 import io.jofka.node.lab.LabConfig;
 import io.jofka.node.lab.LabService;
 import io.jofka.node.live.events.EventLog;
-import io.jofka.node.metadata.NodeImage;
+import io.jofka.node.server.Platform;
+import io.jofka.node.settings.Settings;
 import io.jofka.node.storage.DirectoryReplicaFiles;
 import io.jofka.node.storage.LogDirectory;
 import io.jofka.node.storage.SlowDisk;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the failure lab from the settings. */
@@ -38,12 +36,9 @@ final class FailureLabFactory {
         return lab == null ? disk : new SlowDisk(disk, lab::diskDelayMs);
     }
 
-    static Optional<LabService> service(@Nullable FailureLab lab, MetadataImages images, LogDirectory directory) {
+    static Optional<LabService> service(@Nullable FailureLab lab, Platform platform, LogDirectory directory) {
         return Optional.ofNullable(lab)
-                .map(parts -> parts.lab(members(images), images::current, new DirectoryReplicaFiles(directory)));
-    }
-
-    static Supplier<List<Integer>> members(MetadataImages images) {
-        return () -> images.current().nodes().stream().map(NodeImage::id).toList();
+                .map(parts ->
+                        parts.lab(platform::nodeIds, platform.images()::current, new DirectoryReplicaFiles(directory)));
     }
 }

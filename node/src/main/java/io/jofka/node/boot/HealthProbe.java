@@ -1,5 +1,6 @@
 package io.jofka.node.boot;
 
+import io.jofka.node.settings.Settings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

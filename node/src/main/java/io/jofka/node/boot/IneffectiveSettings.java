@@ -4,6 +4,7 @@ import io.jofka.node.metadata.ConfigKey;
 import io.jofka.node.metadata.KafkaBrokerKeys;
 import io.jofka.node.metadata.NodeConfigKeys;
 import io.jofka.node.metadata.StartKeys;
+import io.jofka.node.settings.Settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

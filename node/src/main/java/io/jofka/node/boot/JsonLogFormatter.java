@@ -3,6 +3,7 @@ package io.jofka.node.boot;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.jofka.node.security.AuditLog;
+import io.jofka.node.settings.Settings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -3,6 +3,7 @@ package io.jofka.node.boot;
 import io.jofka.node.kafka.BindAddress;
 import io.jofka.node.kafka.KafkaConfig;
 import io.jofka.node.kafka.ListenerProtocol;
+import io.jofka.node.settings.Settings;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -7,6 +7,8 @@ import io.jofka.node.metadata.ConfigKey.ValueType;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.NodeConfigKeys;
 import io.jofka.node.metadata.StartKeys;
+import io.jofka.node.settings.Setting;
+import io.jofka.node.settings.Settings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

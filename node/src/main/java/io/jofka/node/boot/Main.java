@@ -1,6 +1,7 @@
 package io.jofka.node.boot;
 
 import io.jofka.node.kafka.ProtocolClasses;
+import io.jofka.node.settings.Settings;
 import java.lang.management.ManagementFactory;
 import java.security.Security;
 

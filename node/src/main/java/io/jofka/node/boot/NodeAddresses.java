@@ -2,6 +2,7 @@ package io.jofka.node.boot;
 
 import io.jofka.node.kafka.BindAddress;
 import io.jofka.node.metadata.NodeImage.Endpoint;
+import io.jofka.node.settings.Settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,24 +1,20 @@
 package io.jofka.node.boot;
 
 import io.jofka.node.broker.BrokerConfig;
-import io.jofka.node.broker.idempotency.IdempotencyConfig;
 import io.jofka.node.consensus.RaftConfig;
 import io.jofka.node.controller.HeartbeatConfig;
 import io.jofka.node.controller.MetadataPlaneConfig;
-import io.jofka.node.coordinator.CoordinatorConfig;
-import io.jofka.node.group.GroupSettings;
 import io.jofka.node.kafka.BindAddress;
 import io.jofka.node.kafka.KafkaConfig;
 import io.jofka.node.kafka.KafkaLimits;
 import io.jofka.node.live.LiveConfig;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.MetadataLimits;
-import io.jofka.node.metadata.StartKeys;
 import io.jofka.node.rest.RestConfig;
 import io.jofka.node.rest.data.exchange.DataLimits;
 import io.jofka.node.rest.transport.TransportConfig;
+import io.jofka.node.settings.Settings;
 import io.jofka.node.storage.StorageConfig;
-import io.jofka.node.transaction.TransactionSettings;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -136,52 +132,8 @@ final class NodeConfigFactory {
                 settings.integer("jofka.replica.lag-max"));
     }
 
-    static CoordinatorConfig groups(Settings settings) {
-        CoordinatorConfig base = CoordinatorConfig.defaults();
-        GroupSettings groups = base.groups();
-        EffectiveConfigs configs = configs(settings);
-        ClusterSettings cluster = ClusterSettings.of(settings);
-        return new CoordinatorConfig(
-                settings.integer("jofka.groups.partitions"),
-                cluster.broker() ? cluster.controllers().size() : 1,
-                base.maxWaiting(),
-                base.appendMs(),
-                new GroupSettings(
-                        configs.startNumber(StartKeys.SESSION.min()),
-                        configs.startNumber(StartKeys.SESSION.max()),
-                        groups.consumerSessionTimeoutMs(),
-                        configs.startNumber(StartKeys.INITIAL_DELAY),
-                        groups.busyHeartbeatMs(),
-                        groups.quietHeartbeatMs(),
-                        settings.integer("jofka.groups.max-members"),
-                        settings.number("jofka.groups.offset-retention"),
-                        configs.startNumber(StartKeys.OFFSET_METADATA)),
-                configs);
-    }
-
     static EffectiveConfigs configs(Settings settings) {
         return new EffectiveConfigs(settings.integer("server.node-id"), settings.brokerConfigs());
-    }
-
-    static TransactionSettings transactions(Settings settings) {
-        TransactionSettings base = TransactionSettings.DEFAULTS;
-        return new TransactionSettings(
-                settings.integer("jofka.transactions.max-timeout"),
-                configs(settings).startNumber(StartKeys.TRANSACTIONAL_ID_EXPIRY),
-                base.maxIds(),
-                base.maxPartitions());
-    }
-
-    static IdempotencyConfig idempotency(Settings settings) {
-        IdempotencyConfig base = IdempotencyConfig.defaults();
-        long fitting = Runtime.getRuntime().maxMemory() / 4 / IdempotencyConfig.KEY_BYTES;
-        return new IdempotencyConfig(
-                base.shards(),
-                Math.min(settings.number("jofka.idempotency.max-keys"), fitting),
-                settings.number("jofka.idempotency.retention"),
-                Math.min(base.resumeMs(), settings.number("jofka.log.producer-expiry")),
-                base.queueLength(),
-                base.timeoutMs());
     }
 
     static KafkaConfig kafka(Settings settings, List<BindAddress> binds) {

@@ -9,7 +9,6 @@ import io.jofka.node.broker.DirectoryStore;
 import io.jofka.node.broker.OpeningTopicAdmin;
 import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.broker.forward.ClusterServices;
-import io.jofka.node.broker.idempotency.IdempotencyService;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.NoNetwork;
@@ -21,13 +20,9 @@ import io.jofka.node.consensus.KafkaRaftMetadataLog;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.MetadataPlane;
 import io.jofka.node.controller.MetadataServices;
-import io.jofka.node.coordinator.ClusterCoordinators;
-import io.jofka.node.coordinator.GroupCoordination;
-import io.jofka.node.coordinator.TransactionCoordination;
 import io.jofka.node.demo.DemoLoads;
+import io.jofka.node.groups.Groups;
 import io.jofka.node.kafka.KafkaListener;
-import io.jofka.node.kafka.handler.HandlerServices;
-import io.jofka.node.kafka.handler.Handlers;
 import io.jofka.node.lab.FailureLab;
 import io.jofka.node.live.LivePlane;
 import io.jofka.node.live.events.EventLog;
@@ -36,26 +31,33 @@ import io.jofka.node.live.metrics.ProcessGauges;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.NodeImage.Endpoint;
+import io.jofka.node.observe.Observe;
 import io.jofka.node.peer.PeerNetwork;
 import io.jofka.node.rest.ProblemWriter;
 import io.jofka.node.rest.RequestIds;
 import io.jofka.node.rest.StartingFilter;
 import io.jofka.node.rest.TransportFaults;
-import io.jofka.node.rest.admin.AdminConfig;
-import io.jofka.node.rest.admin.AdminRoutes;
-import io.jofka.node.rest.admin.AdminServices;
-import io.jofka.node.rest.applications.ClusterApplications;
-import io.jofka.node.rest.data.DataPath;
+import io.jofka.node.rest.admin.RestRoutes;
+import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.exchange.DataMetrics;
+import io.jofka.node.rest.data.exchange.GzipDecoding;
+import io.jofka.node.rest.data.exchange.ResponseSender;
 import io.jofka.node.rest.transport.ConnectionGuard;
 import io.jofka.node.rest.transport.Transport;
 import io.jofka.node.security.ReloadableKeys;
+import io.jofka.node.server.Extensions;
+import io.jofka.node.server.FeatureContext;
+import io.jofka.node.server.FeatureType;
+import io.jofka.node.server.NodeFeature;
+import io.jofka.node.server.Platform;
+import io.jofka.node.settings.Settings;
 import io.jofka.node.storage.LogDirectory;
 import io.jofka.node.storage.NioDisk;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,20 +101,16 @@ final class NodeCore implements AutoCloseable {
     private final UserAccess access;
     private final LogDirectory directory;
     private final Broker broker;
-    private final PartitionServices every;
     private final boolean alone;
     private final @Nullable PeerNetwork peers;
     private final ControllerWait controllers;
-    private final Network net;
     private final @Nullable FailureLab lab;
     private volatile @Nullable MetadataImages images;
-    private final OpeningTopicAdmin topics;
 
-    private final GroupCoordination groups;
-    private final TransactionCoordination transactions;
-    private final DataPath data;
+    private final Platform platform;
+    private final Extensions extensions;
+    private final List<NodeFeature> features = new ArrayList<>();
     private final KafkaListener kafka;
-    private final EffectiveConfigs configs;
     private volatile boolean registered;
     private final ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("jofka-ticker").daemon().factory());
@@ -144,7 +142,7 @@ final class NodeCore implements AutoCloseable {
         health.waitsFor(controllers::missing);
         Network bare = peers == null ? new NoNetwork() : peers;
         lab = FailureLabFactory.of(settings, node, bare, events);
-        net = lab == null ? bare : lab.net();
+        Network net = lab == null ? bare : lab.net();
         live.serve(net);
         KafkaRaftMetadataLog log =
                 new KafkaRaftMetadataLog(NodeConfigFactory.raft(settings), net, clock, random, events);
@@ -165,7 +163,7 @@ final class NodeCore implements AutoCloseable {
                 this::fatal);
         images = metadata.images();
         access = new UserAccess(settings, metadata, node);
-        configs = metadata.configs();
+        EffectiveConfigs configs = metadata.configs();
         broker = new Broker(
                 node,
                 NodeConfigFactory.broker(settings),
@@ -180,47 +178,10 @@ final class NodeCore implements AutoCloseable {
                 health::unhealthy);
         broker.watched(live.traffic());
         broker.scrubEvery(settings.number("jofka.log.scrub-interval"));
-        every = access.audited(
-                alone
-                        ? broker.services()
-                        : ClusterServices.of(nodeId, metadata.images(), broker.services(), net, clock));
-        topics = new OpeningTopicAdmin(metadata.topics(), broker);
-        groups =
-                new GroupCoordination(node, broker, metadata.images(), topics, net, NodeConfigFactory.groups(settings));
-        transactions = new TransactionCoordination(
-                node,
-                broker,
-                services(),
-                groups,
-                net,
-                NodeConfigFactory.groups(settings),
-                NodeConfigFactory.transactions(settings));
-        demo = new DemoLoads(nodeId, clock, events, net, FailureLabFactory.members(metadata.images()));
-        new NodeGauges(nodeId, metadata.images(), configs, metadata.quorum(), broker.replicas(), live::groupLags)
-                .register(metrics, Version.text());
-        IdempotencyService idempotency = new IdempotencyService(
-                metadata.images(),
-                topics,
-                every.produce(),
-                every.fetch(),
-                broker.producerIds(),
-                clock,
-                NodeConfigFactory.idempotency(settings));
-        data = new DataPath(
-                new DataPath.Ports(
-                        metadata.images(),
-                        configs,
-                        every.withProduce(live.counted(every.produce())),
-                        broker.producerIds(),
-                        idempotency,
-                        new ClusterCoordinators(groups, transactions.ofCluster()),
-                        new DataMetrics(metrics, live.traffic())),
-                NodeConfigFactory.data(settings),
-                clock,
-                random,
-                problems,
-                requestIds,
-                settings.flag("jofka.rest.trace-headers"));
+        platform = platform(net);
+        extensions = new Extensions(platform);
+        demo = new DemoLoads(nodeId, clock, events, net, platform::nodeIds);
+        createFeatures(cluster.broker() ? cluster.controllers().size() : 1);
         kafka = kafkaListener().limitedBy(metadata.images(), configs);
         ScheduledFuture<?> _ = ticker.scheduleWithFixedDelay(this::sweep, 1, 1, TimeUnit.SECONDS);
         tls.watch(ticker, events, metrics);
@@ -271,25 +232,67 @@ final class NodeCore implements AutoCloseable {
         Runtime.getRuntime().halt(EXIT_FAULT);
     }
 
-    private MetadataServices services() {
-        return new MetadataServices(
-                metadata.images(), configs, topics, metadata.cluster(), metadata.quorum(), metadata.access());
+    private Platform platform(Network net) {
+        PartitionServices partitions = access.audited(
+                alone
+                        ? broker.services()
+                        : ClusterServices.of(node.nodeId(), metadata.images(), broker.services(), net, node.clock()));
+        return new Platform(
+                node,
+                Version.text(),
+                new MetadataServices(
+                        metadata.images(),
+                        metadata.configs(),
+                        new OpeningTopicAdmin(metadata.topics(), broker),
+                        metadata.cluster(),
+                        metadata.quorum(),
+                        metadata.access(),
+                        metadata.tables(),
+                        metadata.history()),
+                partitions.withProduce(live.counted(partitions.produce())),
+                partitions.produce(),
+                broker.producerIds(),
+                net,
+                access.security(),
+                NodeConfigFactory.kafka(settings, addresses.binds()),
+                DataContext.of(
+                        NodeConfigFactory.data(settings),
+                        node.clock(),
+                        new ResponseSender(problems, requestIds),
+                        new DataMetrics(metrics, live.traffic()),
+                        settings.flag("jofka.rest.trace-headers")),
+                live.traffic(),
+                live.figures());
+    }
+
+    private void createFeatures(int expectedBrokers) {
+        for (FeatureType type : Features.ALL) {
+            features.add(type.create()
+                    .apply(new FeatureContext(
+                            platform, extensions, settings, broker, expectedBrokers, List.copyOf(features))));
+        }
+        Observe.serve(
+                platform,
+                extensions,
+                live,
+                demo,
+                FailureLabFactory.service(lab, platform, directory),
+                metrics.getPrometheusRegistry());
+        new NodeGauges(
+                        node.nodeId(),
+                        metadata.images(),
+                        metadata.configs(),
+                        metadata.quorum(),
+                        broker.replicas(),
+                        live::groupLags)
+                .register(metrics, Version.text());
     }
 
     private KafkaListener kafkaListener() {
-        var config = NodeConfigFactory.kafka(settings, addresses.binds());
-        HandlerServices services = new HandlerServices(
-                node,
-                services(),
-                every.withProduce(live.counted(every.produce())),
-                broker.producerIds(),
-                new HandlerServices.Coordinators(access.audited(groups, false), access.audited(transactions)),
-                new HandlerServices.Access(access.accounts(), access.audit()::changed),
-                live.traffic());
         try {
             return new KafkaListener(
-                    config,
-                    Handlers.of(config, services),
+                    platform.kafka(),
+                    extensions.apiTable(),
                     node.clock(),
                     metrics,
                     () -> tls.forClients().orElseThrow().serverEngine(),
@@ -306,45 +309,23 @@ final class NodeCore implements AutoCloseable {
                         connections,
                         new TransportFaults(problems, requestIds).handlers())
                 .harden(server);
-        server.contentEncoding(data.contentEncoding());
+        server.contentEncoding(GzipDecoding.context(platform.data().limits()));
         boolean all = AccessSettings.policy(settings).acceptsAllClients();
         tls.forClients().ifPresent(keys -> Transport.encrypt(server, all ? keys.serverForAll() : keys.server()));
     }
 
     /** Registers all routes of this node. Returns what initializes those that can wait; their first request does it too. */
     Runnable routes(HttpRouting.Builder routing) {
-        int nodeId = settings.integer("server.node-id");
         routing.addFilter(connections);
         routing.addFilter(new StartingFilter(health.started(), problems));
-        routing.register("/api/v1", data.service());
-        live.register(routing);
-        var nodes = FailureLabFactory.members(metadata.images());
-        AdminServices services = new AdminServices(
-                new AdminServices.ThisNode(nodeId, Version.text(), new SystemClock(), AdminConfig.defaults()),
-                new AdminServices.Metadata(
-                        metadata.images(),
-                        topics,
-                        metadata.cluster(),
-                        metadata.quorum(),
-                        metadata.history(),
-                        configs,
-                        access.services(metadata, net)),
-                every,
-                new ClusterCoordinators(access.audited(groups, true), access.audited(transactions.ofCluster())),
-                new AdminServices.Monitoring(
-                        live.figures(),
-                        new ClusterApplications(nodeId, node.clock(), net, nodes, metrics.getPrometheusRegistry()),
-                        broker.damage()),
-                new AdminServices.Experiments(FailureLabFactory.service(lab, metadata.images(), directory), demo),
-                problems);
-        return new AdminRoutes(
-                        services,
+        return new RestRoutes(
+                        platform,
                         NodeConfigFactory.rest(settings, addresses.clientHost()),
+                        problems,
                         requestIds,
                         health.checks(),
-                        metrics,
-                        access.control())
-                .register(routing);
+                        metrics)
+                .register(routing, extensions);
     }
 
     /**
@@ -369,19 +350,18 @@ final class NodeCore implements AutoCloseable {
             controllers.found();
             access.createFirstUsers();
             broker.start().get();
-            groups.start();
-            transactions.start();
-            data.start();
+            features.forEach(NodeFeature::start);
+            platform.data().streams().start();
             kafka.start();
             metadata.ready(() -> directory.offline().isEmpty());
             demo.open(URI.create(scheme() + "://" + NodeConfigFactory.ownHost(settings) + ":" + restPort), ownClient());
             live.start(
                     metadata.images(),
                     metadata.quorum(),
-                    every.replicas(),
-                    groups,
+                    platform.partitions().replicas(),
+                    FeatureContext.find(features, Groups.class).coordinators(),
                     () -> connections.watched() + kafka.connections(),
-                    metadata.watched(net));
+                    metadata.watched(platform.net()));
             health.opened(new SyncCheck(
                     node.nodeId(), metadata.images()::current, node.clock(), settings.number("jofka.health.sync-max")));
             Thread.ofVirtual().name("jofka-process-metrics").start(() -> ProcessGauges.register(metrics));
@@ -429,15 +409,14 @@ final class NodeCore implements AutoCloseable {
             stop.step("leadership", this::handOver);
         }
         stop.step("demo loads", demo::close);
-        stop.step("tails of records", data::endTails);
+        stop.step("tails of records", platform.data().streams()::endTails);
         stop.step("live feeds", live::endStreams);
     }
 
     @Override
     public void close() {
-        stop.step("record streams", data::close);
-        stop.step("groups", groups::close);
-        stop.step("transactions", transactions::close);
+        stop.step("record streams", platform.data().streams()::close);
+        features.reversed().forEach(feature -> stop.step(feature.getClass().getSimpleName(), feature::close));
 
         stop.step("Kafka listener", () -> kafka.stop(DRAIN_MS));
         stop.step("live", live::close);

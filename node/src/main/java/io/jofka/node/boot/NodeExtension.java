@@ -3,6 +3,7 @@ package io.jofka.node.boot;
 import io.helidon.microprofile.server.ServerBuilderAccess;
 import io.helidon.microprofile.server.ServerCdiExtension;
 import io.jofka.node.boot.NodeAddresses.Advertised;
+import io.jofka.node.settings.Settings;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;

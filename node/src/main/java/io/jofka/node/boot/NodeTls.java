@@ -2,6 +2,7 @@ package io.jofka.node.boot;
 
 import io.jofka.node.common.EventSink;
 import io.jofka.node.security.ReloadableKeys;
+import io.jofka.node.settings.Settings;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.security.cert.X509Certificate;

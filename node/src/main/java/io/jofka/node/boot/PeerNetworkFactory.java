@@ -8,6 +8,7 @@ import io.jofka.node.peer.PeerNetwork;
 import io.jofka.node.security.BadKeys;
 import io.jofka.node.security.PeerTls;
 import io.jofka.node.security.ReloadableKeys;
+import io.jofka.node.settings.Settings;
 import java.util.Optional;
 import java.util.function.Supplier;
 

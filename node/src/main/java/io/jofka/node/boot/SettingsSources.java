@@ -1,5 +1,7 @@
 package io.jofka.node.boot;
 
+import io.jofka.node.settings.Setting;
+import io.jofka.node.settings.Settings;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -145,7 +147,7 @@ public final class SettingsSources implements ConfigSourceProvider {
         names.remove(FILE_KEY);
         Settings settings;
         try {
-            settings = Settings.read(key -> value(config, key, strays), names);
+            settings = SettingsReader.read(key -> value(config, key, strays), names);
         } catch (Settings.BadSettings bad) {
             throw new Settings.BadSettings(Stream.concat(strays.faults().stream(), bad.faults().stream())
                     .toList());

@@ -1,27 +1,29 @@
 package io.jofka.node.boot;
 
-import static io.jofka.node.boot.Setting.duration;
-import static io.jofka.node.boot.Setting.flag;
-import static io.jofka.node.boot.Setting.number;
-import static io.jofka.node.boot.Setting.path;
-import static io.jofka.node.boot.Setting.size;
-import static io.jofka.node.boot.Setting.text;
+import static io.jofka.node.settings.Setting.DAY_MS;
+import static io.jofka.node.settings.Setting.duration;
+import static io.jofka.node.settings.Setting.flag;
+import static io.jofka.node.settings.Setting.number;
+import static io.jofka.node.settings.Setting.path;
+import static io.jofka.node.settings.Setting.size;
+import static io.jofka.node.settings.Setting.text;
 
+import io.jofka.node.settings.Setting;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Every configuration key of a node. docs/reference/config.md is generated from it. */
+/** Every configuration key of the platform and the features. docs/reference/config.md is generated from it. */
 final class SettingsTable {
     /** Prefix of our own keys: one that is not in the table is an error. */
     static final String PREFIX = "jofka.";
 
-    private static final long DAY_MS = 86_400_000L;
     private static final long GIB = 1L << 30;
     private static final long MIB = 1L << 20;
 
-    static final List<Setting> ALL = List.of(
+    private static final List<Setting> OF_PLATFORM = List.of(
             number("server.node-id", 1, 0, Integer.MAX_VALUE, "Id of this node. Must be unique in the cluster."),
             text(
                     "server.address",
@@ -93,7 +95,7 @@ final class SettingsTable {
             path(
                     "jofka.tls.dir",
                     "",
-                    "Folder with tls.crt and tls.key, or tls.p12 and tls.password, and optionally ca.crt. REST and"
+                    "Directory with tls.crt and tls.key, or tls.p12 and tls.password, and optionally ca.crt. REST and"
                             + " Kafka clients then use TLS; see docs/operate/security.md. Changed files are used within 10"
                             + " seconds."),
             text(
@@ -105,7 +107,7 @@ final class SettingsTable {
             path(
                     "jofka.peer.tls-dir",
                     "",
-                    "Folder like jofka.tls.dir with another certificate for the connections between nodes."),
+                    "Directory like jofka.tls.dir with another certificate for the connections between nodes."),
             text(
                     "jofka.security.mode",
                     "off",
@@ -226,8 +228,7 @@ final class SettingsTable {
                     "32MiB",
                     1024,
                     GIB,
-                    "Maximum size of an HTTP request body, before and after decompression. NDJSON streams are not"
-                            + " limited."),
+                    "Maximum size of an HTTP request body, before and after decompression. NDJSON streams are limited to 1 GiB instead."),
             size("jofka.rest.max-headers", "16KiB", 1024, MIB, "Maximum size of the headers of a request."),
             duration(
                     "jofka.rest.idle",
@@ -292,38 +293,6 @@ final class SettingsTable {
                     1000,
                     365 * DAY_MS,
                     "Time without writes after which an idempotent producer is forgotten."),
-            number(
-                    "jofka.groups.partitions",
-                    50,
-                    1,
-                    1_000,
-                    "Number of partitions of the offsets topic, which is created with the first group. Each has its own"
-                            + " group coordinator."),
-            number("jofka.groups.max-members", 10_000, 1, 100_000, "Maximum number of members in a group."),
-            duration(
-                    "jofka.groups.offset-retention",
-                    "7d",
-                    1000,
-                    3650 * DAY_MS,
-                    "How long committed offsets are kept after a group becomes empty."),
-            duration(
-                    "jofka.transactions.max-timeout",
-                    "15m",
-                    1000,
-                    7 * DAY_MS,
-                    "Longest transaction timeout that a producer can request."),
-            number(
-                    "jofka.idempotency.max-keys",
-                    10_000_000,
-                    1,
-                    1_000_000_000,
-                    "Maximum number of idempotency keys. Each takes 16 bytes on every node, in at most a quarter of the heap."),
-            duration(
-                    "jofka.idempotency.retention",
-                    "1d",
-                    60_000,
-                    365 * DAY_MS,
-                    "How long an idempotency key is remembered. Use the same value on all nodes."),
             number("jofka.log.queue", 1_024, 1, 1_000_000, "Maximum number of commands queued for one partition."),
             duration("jofka.controller.election", "300ms", 50, DAY_MS, "Raft election timeout."),
             duration("jofka.controller.fetch", "1s", 50, DAY_MS, "Raft fetch timeout."),
@@ -382,6 +351,10 @@ final class SettingsTable {
                     1,
                     200_000,
                     "Maximum number of partitions in the cluster."));
+
+    static final List<Setting> ALL = Stream.concat(
+                    OF_PLATFORM.stream(), Features.ALL.stream().flatMap(feature -> feature.settings().stream()))
+            .toList();
 
     private static final Map<String, Setting> BY_KEY =
             ALL.stream().collect(Collectors.toUnmodifiableMap(Setting::key, Function.identity()));

@@ -1,6 +1,7 @@
 package io.jofka.node.boot;
 
 import io.jofka.node.security.AccessPolicy;
+import io.jofka.node.settings.Settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -7,6 +7,7 @@ import io.jofka.node.kafka.StartConfig;
 import io.jofka.node.metadata.ConfigKey.ValueType;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.StartKeys;
+import io.jofka.node.settings.Settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,7 @@ final class StartConfigs {
 
     /** @param binds of the Kafka listeners */
     static List<StartConfig> of(Settings settings, List<BindAddress> binds, KafkaLimits limits) {
-        Map<String, String> defaults = new StartConfigs(Settings.read(_ -> Optional.empty(), List.of()), Map.of())
+        Map<String, String> defaults = new StartConfigs(SettingsReader.read(_ -> Optional.empty(), List.of()), Map.of())
                 .list(binds, limits).stream()
                         .filter(config -> !config.given())
                         .collect(Collectors.toMap(StartConfig::name, StartConfig::value));

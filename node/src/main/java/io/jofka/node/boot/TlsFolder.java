@@ -6,6 +6,7 @@ import io.jofka.node.security.BadKeys;
 import io.jofka.node.security.KeyFiles;
 import io.jofka.node.security.NodeKeys;
 import io.jofka.node.security.ReloadableKeys;
+import io.jofka.node.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

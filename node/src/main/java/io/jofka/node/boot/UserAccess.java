@@ -4,31 +4,23 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.access.ScramCredential;
 import io.jofka.node.access.UserTable;
 import io.jofka.node.broker.PartitionServices;
-import io.jofka.node.common.Clock;
-import io.jofka.node.common.Network;
 import io.jofka.node.common.NodeContext;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.MetadataPlane;
-import io.jofka.node.controller.TopicAdmin.Outcome;
-import io.jofka.node.coordinator.ClusterTransactions;
-import io.jofka.node.coordinator.ConsumerGroups;
-import io.jofka.node.coordinator.TransactionalProducers;
 import io.jofka.node.metadata.MetadataCommand.UserChange;
-import io.jofka.node.rest.admin.AdminServices;
-import io.jofka.node.rest.admin.ClusterDenials;
 import io.jofka.node.security.AccessControl;
 import io.jofka.node.security.Attestations;
 import io.jofka.node.security.AuditLog;
-import io.jofka.node.security.AuditedGroups;
-import io.jofka.node.security.AuditedMarkers;
 import io.jofka.node.security.AuditedOffsets;
-import io.jofka.node.security.AuditedTransactions;
 import io.jofka.node.security.Authenticator;
 import io.jofka.node.security.Authorizer;
 import io.jofka.node.security.ClientQuotas;
 import io.jofka.node.security.DenialLog;
 import io.jofka.node.security.Sessions;
 import io.jofka.node.security.UserAccounts;
+import io.jofka.node.server.Platform;
+import io.jofka.node.settings.Settings;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
@@ -47,9 +39,7 @@ final class UserAccess {
     private static final int CREATED_AT_ONCE = 1_000;
 
     private final Settings settings;
-    private final int node;
     private final AccessControl control;
-    private final Clock clock;
     private final MetadataImages images;
     private final AuditLog audit;
     private final DenialLog denials;
@@ -59,8 +49,7 @@ final class UserAccess {
     UserAccess(Settings settings, MetadataPlane metadata, NodeContext node) {
         Supplier<UserTable> users = () -> metadata.images().current().users();
         this.settings = settings;
-        this.node = node.nodeId();
-        this.clock = node.clock();
+
         System.Logger lines = System.getLogger(AuditLog.LOGGER);
         if (AUDIT_LOGGER.getLevel() == null) {
             // otherwise the level of the root logger would turn it off
@@ -102,30 +91,8 @@ final class UserAccess {
         return services.withOffsets(new AuditedOffsets(services.offsets(), images, audit::changed));
     }
 
-    /** @param knowsResets see {@link AuditedGroups} */
-    ConsumerGroups audited(ConsumerGroups groups, boolean knowsResets) {
-        return new AuditedGroups(groups, knowsResets, clock, audit::changed);
-    }
-
-    TransactionalProducers audited(TransactionalProducers transactions) {
-        return new AuditedMarkers(transactions, images, audit::changed);
-    }
-
-    ClusterTransactions audited(ClusterTransactions transactions) {
-        return new AuditedTransactions(transactions, audit::changed);
-    }
-
-    /** What the REST API needs to manage access. */
-    AdminServices.Access services(MetadataPlane metadata, Network net) {
-        return new AdminServices.Access(
-                accounts,
-                metadata.access(),
-                sessions,
-                new ClusterDenials(node, denials, net, FailureLabFactory.members(metadata.images())));
-    }
-
-    UserAccounts accounts() {
-        return accounts;
+    Platform.Security security() {
+        return new Platform.Security(control, accounts, sessions, denials, audit::changed);
     }
 
     /** Creates the users of the file if the cluster has none yet: otherwise nobody could log in to create them. */

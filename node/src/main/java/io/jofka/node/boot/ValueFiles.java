@@ -1,5 +1,7 @@
 package io.jofka.node.boot;
 
+import io.jofka.node.settings.Setting;
+import io.jofka.node.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

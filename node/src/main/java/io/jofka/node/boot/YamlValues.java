@@ -1,5 +1,6 @@
 package io.jofka.node.boot;
 
+import io.jofka.node.settings.Setting;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.jofka.node.broker;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.broker.OffsetService.Result;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.ProducerIdBlocks;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ public final class BlockProducerIds implements ProducerIds {
     private static final int MAX_WAITING = 10_000;
 
     private final ProducerIdBlocks blocks;
-    private final ArrayDeque<CompletableFuture<Result<Long>>> waiting = new ArrayDeque<>();
+    private final ArrayDeque<CompletableFuture<Outcome<Long>>> waiting = new ArrayDeque<>();
     private long next;
     private long end;
     private boolean asking;
@@ -28,15 +28,15 @@ public final class BlockProducerIds implements ProducerIds {
     }
 
     @Override
-    public CompletableFuture<Result<Long>> next() {
-        CompletableFuture<Result<Long>> future = new CompletableFuture<>();
+    public CompletableFuture<Outcome<Long>> next() {
+        CompletableFuture<Outcome<Long>> future = new CompletableFuture<>();
         synchronized (this) {
             if (next < end) {
-                return CompletableFuture.completedFuture(new Result.Ok<>(next++));
+                return CompletableFuture.completedFuture(new Outcome.Ok<>(next++));
             }
             if (waiting.size() >= MAX_WAITING) {
                 return CompletableFuture.completedFuture(
-                        new Result.Refused<>(Fault.OVERLOADED, "Too many requests are waiting for a producer id."));
+                        new Outcome.Refused<>(Fault.OVERLOADED, "Too many requests are waiting for a producer id."));
             }
             waiting.add(future);
             if (asking) {
@@ -56,15 +56,15 @@ public final class BlockProducerIds implements ProducerIds {
                 next = block.firstId();
                 end = block.firstId() + block.size();
                 while (next < end && !waiting.isEmpty()) {
-                    Result<Long> id = new Result.Ok<>(next++);
-                    CompletableFuture<Result<Long>> future = waiting.remove();
+                    Outcome<Long> id = new Outcome.Ok<>(next++);
+                    CompletableFuture<Outcome<Long>> future = waiting.remove();
                     answers.add(() -> future.complete(id));
                 }
             } else {
                 String detail = "No controller can currently assign producer ids"
                         + (failure == null ? "." : ": " + failure.getMessage());
-                for (CompletableFuture<Result<Long>> future : waiting) {
-                    answers.add(() -> future.complete(new Result.Refused<>(Fault.NOT_CONTROLLER, detail)));
+                for (CompletableFuture<Outcome<Long>> future : waiting) {
+                    answers.add(() -> future.complete(new Outcome.Refused<>(Fault.NOT_CONTROLLER, detail)));
                 }
                 waiting.clear();
             }

@@ -195,6 +195,11 @@ public final class Broker {
         context.admitting(coordinators);
     }
 
+    /** Adds a check before each append; call it before {@link #start}. */
+    public void checkAppends(AppendCheck check) {
+        produce.add(check);
+    }
+
     /** For the partitions that this node leads. */
     public TransactionMarkers markers() {
         return markers;

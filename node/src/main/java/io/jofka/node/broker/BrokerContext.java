@@ -143,7 +143,7 @@ final class BrokerContext implements LeaderReplica.Context {
 
     @Override
     public boolean isDoubtful() {
-        return images.touch() != MetadataImages.Touch.SURE;
+        return images.contact() != MetadataImages.ControllerContact.CURRENT;
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.jofka.node.broker;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.DamagedOffsets;
-import io.jofka.node.broker.OffsetService.Result;
 import io.jofka.node.broker.PartitionDamage.Action;
 import io.jofka.node.broker.PartitionDamage.Report;
 import io.jofka.node.broker.PartitionLookup.Found;
@@ -11,6 +10,7 @@ import io.jofka.node.broker.repair.proto.DamageRequest;
 import io.jofka.node.broker.repair.proto.DamageResponse;
 import io.jofka.node.broker.repair.proto.OffsetRange;
 import io.jofka.node.common.Network;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.storage.DamagedRange;
 import io.jofka.node.storage.LogIntegrity;
@@ -50,7 +50,7 @@ final class DamageService implements PartitionDamage {
     }
 
     @Override
-    public CompletableFuture<Result<Report>> ask(int node, TopicPartition partition, Action action) {
+    public CompletableFuture<Outcome<Report>> ask(int node, TopicPartition partition, Action action) {
         byte[] request = DamageRequest.newBuilder()
                 .setTopicHigh(partition.topicId().getMostSignificantBits())
                 .setTopicLow(partition.topicId().getLeastSignificantBits())
@@ -62,7 +62,7 @@ final class DamageService implements PartitionDamage {
         int timeoutMs = TIMEOUT_MS + (action == Action.ACCEPT_LOSS ? ACCEPT_MS : 0);
         return (node == self ? answer(request) : net.call(node, Network.Call.DAMAGE, request, timeoutMs))
                 .thenApply(bytes -> report(node, bytes))
-                .exceptionally(failure -> new Result.Refused<>(
+                .exceptionally(failure -> new Outcome.Refused<>(
                         action == Action.ACCEPT_LOSS ? Fault.OUTCOME_UNKNOWN : Fault.NODE_SILENT,
                         "Node " + node + ": "
                                 + Objects.requireNonNullElse(failure.getCause(), failure)
@@ -173,13 +173,13 @@ final class DamageService implements PartitionDamage {
                 .toList();
     }
 
-    private static Result<Report> report(int node, byte[] bytes) {
+    private static Outcome<Report> report(int node, byte[] bytes) {
         try {
             DamageResponse answer = DamageResponse.parseFrom(bytes);
             if (!answer.getOffline().isEmpty()) {
-                return new Result.Refused<>(Fault.STORAGE_OFFLINE, "Node " + node + ": " + answer.getOffline());
+                return new Outcome.Refused<>(Fault.STORAGE_OFFLINE, "Node " + node + ": " + answer.getOffline());
             }
-            return new Result.Ok<>(new Report(
+            return new Outcome.Ok<>(new Report(
                     ranges(answer.getDamagedList()),
                     ranges(answer.getGivenUpList()),
                     answer.getScrubbing(),

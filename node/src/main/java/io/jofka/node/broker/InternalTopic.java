@@ -2,11 +2,11 @@ package io.jofka.node.broker;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.controller.TopicAdmin.Answer;
 import io.jofka.node.controller.TopicAdmin.Deleted;
-import io.jofka.node.controller.TopicAdmin.Outcome;
 import io.jofka.node.controller.TopicAdmin.TopicRef;
 import io.jofka.node.controller.TopicAdmin.TopicSpec;
 import io.jofka.node.metadata.ClusterImage;

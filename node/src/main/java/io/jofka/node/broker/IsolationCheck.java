@@ -26,7 +26,7 @@ final class IsolationCheck {
     }
 
     boolean isIsolated(LeaderReplica leader) {
-        if (images.touch() != MetadataImages.Touch.LOST) {
+        if (images.contact() != MetadataImages.ControllerContact.LOST) {
             return false;
         }
         long now = clock.nanos();

@@ -3,9 +3,9 @@ package io.jofka.node.broker;
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.batch.ControlRecord;
 import io.jofka.api.fault.Fault;
-import io.jofka.node.broker.OffsetService.Result;
 import io.jofka.node.broker.ProduceService.ProduceOptions;
 import io.jofka.node.broker.ProduceService.Transaction;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.partition.FirstSequence;
 import io.jofka.node.partition.LeaderEvent;
@@ -95,7 +95,7 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
     static final class DeleteRecords extends LeaderCommand {
         final long beforeOffset;
         final long deadlineNanos;
-        final CompletableFuture<Result<Long>> future = new CompletableFuture<>();
+        final CompletableFuture<Outcome<Long>> future = new CompletableFuture<>();
 
         DeleteRecords(long beforeOffset, long deadlineNanos) {
             this.beforeOffset = beforeOffset;

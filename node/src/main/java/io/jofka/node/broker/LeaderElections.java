@@ -1,6 +1,7 @@
 package io.jofka.node.broker;
 
 import io.jofka.node.broker.ReplicaDescriptions.LogEnd;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.ClusterAdmin;
 import io.jofka.node.controller.ClusterAdmin.Ballot;
@@ -8,7 +9,6 @@ import io.jofka.node.controller.ClusterAdmin.Election;
 import io.jofka.node.controller.ClusterAdmin.Place;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.TopicAdmin.Answer;
-import io.jofka.node.controller.TopicAdmin.Outcome;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;

@@ -5,8 +5,8 @@ import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.LeaderCommand.Append;
 import io.jofka.node.broker.LeaderCommand.DeleteRecords;
-import io.jofka.node.broker.OffsetService.Result;
 import io.jofka.node.common.Invariant;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.partition.AppendAnswer;
 import io.jofka.node.partition.CommittedReplicas;
@@ -194,7 +194,7 @@ final class LeaderExecutor {
         if (command instanceof Append a) {
             a.future.complete(new ProduceOutcome.Refused(fault, detail));
         } else if (command instanceof DeleteRecords d) {
-            d.future.complete(new Result.Refused<>(fault, detail));
+            d.future.complete(new Outcome.Refused<>(fault, detail));
         } else if (command instanceof LeaderCommand.Ask<?> ask) {
             ask.future.completeExceptionally(new IllegalStateException(detail));
         }
@@ -264,9 +264,9 @@ final class LeaderExecutor {
             case LeaderEffect.ProposeIsr<LeaderCommand> e -> remote.propose(e);
             case LeaderEffect.MoveStart<LeaderCommand> e -> moveStart((DeleteRecords) e.ticket(), e.offset());
             case LeaderEffect.StartConfirmed<LeaderCommand> e ->
-                ((DeleteRecords) e.ticket()).future.complete(new Result.Ok<>(e.offset()));
+                ((DeleteRecords) e.ticket()).future.complete(new Outcome.Ok<>(e.offset()));
             case LeaderEffect.StartRefused<LeaderCommand> e ->
-                ((DeleteRecords) e.ticket()).future.complete(new Result.Refused<>(e.fault(), e.detail()));
+                ((DeleteRecords) e.ticket()).future.complete(new Outcome.Refused<>(e.fault(), e.detail()));
         }
     }
 
@@ -277,7 +277,7 @@ final class LeaderExecutor {
             if (e.scope() != StorageFailure.Scope.FULL) {
                 throw e;
             }
-            command.future.complete(new Result.Refused<>(Fault.DISK_FULL, context.full(leader.partition(), e)));
+            command.future.complete(new Outcome.Refused<>(Fault.DISK_FULL, context.full(leader.partition(), e)));
             return;
         }
         step(new LeaderEvent.StartMoved<>(offset));

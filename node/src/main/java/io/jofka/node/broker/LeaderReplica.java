@@ -2,10 +2,10 @@ package io.jofka.node.broker;
 
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.fault.Fault;
-import io.jofka.node.broker.OffsetService.Result;
 import io.jofka.node.broker.ProduceService.Acks;
 import io.jofka.node.broker.ProduceService.ProduceOptions;
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.partition.EndedTransaction;
@@ -290,12 +290,12 @@ public final class LeaderReplica {
     }
 
     /** Completes when all in-sync replicas have deleted the records. */
-    CompletableFuture<Result<Long>> deleteRecords(long beforeOffset) {
+    CompletableFuture<Outcome<Long>> deleteRecords(long beforeOffset) {
         LeaderCommand.DeleteRecords command =
                 new LeaderCommand.DeleteRecords(beforeOffset, clock.nanos() + DELETION_NANOS);
         if (!commands.submit(command)) {
             return CompletableFuture.completedFuture(
-                    new Result.Refused<>(Fault.OVERLOADED, "The queue of this partition is full."));
+                    new Outcome.Refused<>(Fault.OVERLOADED, "The queue of this partition is full."));
         }
         return command.future;
     }

@@ -2,6 +2,7 @@ package io.jofka.node.broker;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService.Isolation;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.storage.DamagedRecords;
 import io.jofka.node.storage.Log;
@@ -32,16 +33,16 @@ final class LocalOffsetService implements OffsetService {
     }
 
     @Override
-    public Result<PartitionOffsets> offsets(TopicPartition partition, int currentLeaderEpoch) {
+    public Outcome<PartitionOffsets> offsets(TopicPartition partition, int currentLeaderEpoch) {
         return with(
                 partition,
                 currentLeaderEpoch,
                 (leader, offsets) ->
-                        leader.isSettled(offsets) ? new Result.Ok<>(offsets) : UnsettledLeader.lookupRejected());
+                        leader.isSettled(offsets) ? new Outcome.Ok<>(offsets) : UnsettledLeader.lookupRejected());
     }
 
     @Override
-    public Result<TimestampedOffset> find(
+    public Outcome<TimestampedOffset> find(
             TopicPartition partition, Query query, Isolation isolation, int currentLeaderEpoch) {
         return with(partition, currentLeaderEpoch, (leader, offsets) -> {
             long end = isolation == Isolation.READ_COMMITTED ? offsets.lastStableOffset() : offsets.highWatermark();
@@ -61,7 +62,7 @@ final class LocalOffsetService implements OffsetService {
             };
             return dependsOnEnd && !leader.isSettled(offsets)
                     ? UnsettledLeader.lookupRejected()
-                    : new Result.Ok<>(found);
+                    : new Outcome.Ok<>(found);
         });
     }
 
@@ -89,24 +90,24 @@ final class LocalOffsetService implements OffsetService {
     }
 
     @Override
-    public Result<EpochEnd> endOffsetFor(TopicPartition partition, int leaderEpoch, int currentLeaderEpoch) {
+    public Outcome<EpochEnd> endOffsetFor(TopicPartition partition, int leaderEpoch, int currentLeaderEpoch) {
         return with(
                 partition,
                 currentLeaderEpoch,
                 (leader, offsets) -> leader.awaitsComparison()
                         ? UnsettledLeader.lookupRejected()
-                        : new Result.Ok<>(
+                        : new Outcome.Ok<>(
                                 leaderEpoch > offsets.leaderEpoch()
                                         ? new EpochEnd(-1, -1)
                                         : leader.log().endOffsetFor(leaderEpoch)));
     }
 
     @Override
-    public CompletableFuture<Result<Long>> deleteRecords(TopicPartition partition, long beforeOffset) {
+    public CompletableFuture<Outcome<Long>> deleteRecords(TopicPartition partition, long beforeOffset) {
         return deleteRecords(partitions.find(partition), beforeOffset);
     }
 
-    private CompletableFuture<Result<Long>> deleteRecords(PartitionLookup.Found found, long beforeOffset) {
+    private CompletableFuture<Outcome<Long>> deleteRecords(PartitionLookup.Found found, long beforeOffset) {
         return switch (found) {
             case PartitionLookup.Found.Opening o -> o.opened().thenCompose(later -> deleteRecords(later, beforeOffset));
             case PartitionLookup.Found.NotHere n -> refused(n.fault(), n.detail());
@@ -129,45 +130,47 @@ final class LocalOffsetService implements OffsetService {
         };
     }
 
-    private static CompletableFuture<Result<Long>> refused(Fault fault, String detail) {
-        return CompletableFuture.completedFuture(new Result.Refused<>(fault, detail));
+    private static CompletableFuture<Outcome<Long>> refused(Fault fault, String detail) {
+        return CompletableFuture.completedFuture(new Outcome.Refused<>(fault, detail));
     }
 
-    private <T> Result<T> with(
+    private <T> Outcome<T> with(
             TopicPartition partition,
             int currentLeaderEpoch,
-            BiFunction<LeaderReplica, PartitionOffsets, Result<T>> look) {
+            BiFunction<LeaderReplica, PartitionOffsets, Outcome<T>> look) {
         return switch (partitions.find(partition)) {
             case PartitionLookup.Found.Opening o ->
-                new Result.Refused<>(Fault.LEADER_NOT_AVAILABLE, "The partition is being opened.");
-            case PartitionLookup.Found.NotHere n -> new Result.Refused<>(n.fault(), n.detail());
+                new Outcome.Refused<>(Fault.LEADER_NOT_AVAILABLE, "The partition is being opened.");
+            case PartitionLookup.Found.NotHere n -> new Outcome.Refused<>(n.fault(), n.detail());
             case PartitionLookup.Found.Here h -> look(h.leader(), currentLeaderEpoch, look);
         };
     }
 
-    private <T> Result<T> look(
-            LeaderReplica leader, int currentLeaderEpoch, BiFunction<LeaderReplica, PartitionOffsets, Result<T>> look) {
+    private <T> Outcome<T> look(
+            LeaderReplica leader,
+            int currentLeaderEpoch,
+            BiFunction<LeaderReplica, PartitionOffsets, Outcome<T>> look) {
         LeaderReplica.@Nullable Offline why = leader.offline();
         if (why != null) {
-            return new Result.Refused<>(why.fault(), why.detail());
+            return new Outcome.Refused<>(why.fault(), why.detail());
         }
         PartitionOffsets offsets = leader.offsets();
         Optional<Fault> fence = EpochFence.check(currentLeaderEpoch, offsets.leaderEpoch());
         if (fence.isPresent()) {
-            return new Result.Refused<>(fence.get(), EpochFence.detail(currentLeaderEpoch, offsets.leaderEpoch()));
+            return new Outcome.Refused<>(fence.get(), EpochFence.detail(currentLeaderEpoch, offsets.leaderEpoch()));
         }
         try {
             return look.apply(leader, offsets);
         } catch (DamagedRecords e) {
             DamageRefusal refusal = DamageRefusal.of(e, offsets.highWatermark());
-            return new Result.Refused<>(refusal.fault(), refusal.detail());
+            return new Outcome.Refused<>(refusal.fault(), refusal.detail());
         } catch (StorageFailure e) {
             if (e.scope() == StorageFailure.Scope.FULL) {
-                return new Result.Refused<>(Fault.OVERLOADED, String.valueOf(e.getMessage()));
+                return new Outcome.Refused<>(Fault.OVERLOADED, String.valueOf(e.getMessage()));
             }
             context.storageFailed(leader.partition(), e);
             leader.fail(Fault.STORAGE_OFFLINE, "A read of the partition failed: " + e.getMessage());
-            return new Result.Refused<>(Fault.STORAGE_OFFLINE, "A read of the partition failed.");
+            return new Outcome.Refused<>(Fault.STORAGE_OFFLINE, "A read of the partition failed.");
         }
     }
 }

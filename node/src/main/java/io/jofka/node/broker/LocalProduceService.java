@@ -7,10 +7,13 @@ import io.jofka.node.common.Clock;
 import io.jofka.node.common.TopicPartition;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Produces to the partitions that this node leads. Thread-safe. */
 final class LocalProduceService implements ProduceService {
+    private static final System.Logger LOGGER = System.getLogger(LocalProduceService.class.getName());
     private static final long NANOS_PER_MS = 1_000_000L;
 
     private final PartitionLookup partitions;
@@ -18,6 +21,7 @@ final class LocalProduceService implements ProduceService {
     private final BatchValidation validation;
     private final Clock clock;
     private final BrokerMetrics metrics;
+    private final List<AppendCheck> checks = new CopyOnWriteArrayList<>();
 
     LocalProduceService(
             PartitionLookup partitions,
@@ -83,7 +87,7 @@ final class LocalProduceService implements ProduceService {
                     Fault.LEADER_NOT_AVAILABLE,
                     "The leader is isolated from the controllers and from at least one in-sync replica."));
         }
-        return switch (validation.validate(batches, options, leader.settings(), clock.wallMs())) {
+        return switch (checked(leader, validation.validate(batches, options, leader.settings(), clock.wallMs()))) {
             case Validated.Bad(ProduceOutcome.Refused why) -> {
                 notStored(leader.partition(), batches, options);
                 yield refused(new ProduceOutcome.Refused(
@@ -104,6 +108,29 @@ final class LocalProduceService implements ProduceService {
                 yield future;
             }
         };
+    }
+
+    void add(AppendCheck check) {
+        checks.add(check);
+    }
+
+    private Validated checked(LeaderReplica leader, Validated validated) {
+        if (checks.isEmpty() || !(validated instanceof Validated.Good good)) {
+            return validated;
+        }
+        try {
+            for (AppendCheck check : checks) {
+                Optional<ProduceOutcome.Refused> refusal =
+                        check.refusal(leader.partition(), good.batches().asReadOnlyBuffer());
+                if (refusal.isPresent()) {
+                    return new Validated.Bad(refusal.get());
+                }
+            }
+            return good;
+        } catch (RuntimeException bug) {
+            LOGGER.log(System.Logger.Level.ERROR, "checking records for " + leader.partition() + " failed", bug);
+            return new Validated.Bad(new ProduceOutcome.Refused(Fault.INTERNAL, "The records could not be checked."));
+        }
     }
 
     private void ended(

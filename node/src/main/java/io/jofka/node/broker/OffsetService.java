@@ -1,7 +1,7 @@
 package io.jofka.node.broker;
 
-import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService.Isolation;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.storage.Log.EpochEnd;
 import io.jofka.node.storage.Log.TimestampedOffset;
@@ -14,10 +14,10 @@ public interface OffsetService {
      * Rejected while a new leader does not know the high watermark; {@link Query.Earliest} is answered even then. {@code
      * currentLeaderEpoch} is -1 if not specified.
      */
-    Result<PartitionOffsets> offsets(TopicPartition partition, int currentLeaderEpoch);
+    Outcome<PartitionOffsets> offsets(TopicPartition partition, int currentLeaderEpoch);
 
     /** The returned offset is -1 if no record matches. */
-    Result<TimestampedOffset> find(TopicPartition partition, Query query, Isolation isolation, int currentLeaderEpoch);
+    Outcome<TimestampedOffset> find(TopicPartition partition, Query query, Isolation isolation, int currentLeaderEpoch);
 
     /**
      * Waits, for a few seconds at most, until the high watermarks cover the records that were acknowledged with {@code
@@ -26,10 +26,10 @@ public interface OffsetService {
      */
     default void awaitAcknowledged(List<TopicPartition> partitions) {}
 
-    Result<EpochEnd> endOffsetFor(TopicPartition partition, int leaderEpoch, int currentLeaderEpoch);
+    Outcome<EpochEnd> endOffsetFor(TopicPartition partition, int leaderEpoch, int currentLeaderEpoch);
 
     /** Moves the log start to {@code beforeOffset} (-1: the high watermark); returns the new log start. */
-    CompletableFuture<Result<Long>> deleteRecords(TopicPartition partition, long beforeOffset);
+    CompletableFuture<Outcome<Long>> deleteRecords(TopicPartition partition, long beforeOffset);
 
     sealed interface Query {
         record Earliest() implements Query {}
@@ -40,12 +40,5 @@ public interface OffsetService {
 
         /** The first record at or after this time, in milliseconds since 1970. */
         record AtTime(long timestampMs) implements Query {}
-    }
-
-    /** A value, or the reason why there is none. */
-    sealed interface Result<T> {
-        record Ok<T>(T value) implements Result<T> {}
-
-        record Refused<T>(Fault fault, String detail) implements Result<T> {}
     }
 }

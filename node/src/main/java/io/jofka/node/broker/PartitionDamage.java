@@ -1,7 +1,7 @@
 package io.jofka.node.broker;
 
 import io.jofka.api.model.DamagedOffsets;
-import io.jofka.node.broker.OffsetService.Result;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,5 +23,5 @@ public interface PartitionDamage {
     record Report(List<DamagedOffsets> damaged, List<DamagedOffsets> givenUp, boolean scrubbing, long scrubbedMs) {}
 
     /** Asks the replica on a node. */
-    CompletableFuture<Result<Report>> ask(int node, TopicPartition partition, Action action);
+    CompletableFuture<Outcome<Report>> ask(int node, TopicPartition partition, Action action);
 }

@@ -2,7 +2,7 @@ package io.jofka.node.broker;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService.FetchOutcome;
-import io.jofka.node.broker.OffsetService.Result;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.storage.Log;
 
 /**
@@ -21,8 +21,8 @@ final class UnsettledLeader {
 
     private UnsettledLeader() {}
 
-    static <T> Result<T> lookupRejected() {
-        return new Result.Refused<>(Fault.LEADER_NOT_AVAILABLE, NOT_YET);
+    static <T> Outcome<T> lookupRejected() {
+        return new Outcome.Refused<>(Fault.LEADER_NOT_AVAILABLE, NOT_YET);
     }
 
     /** For a fetch while the leader still waits for its followers. */

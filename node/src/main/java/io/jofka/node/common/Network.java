@@ -8,48 +8,53 @@ import java.util.concurrent.CompletableFuture;
  * Thread-safe.
  */
 public interface Network {
-    /** Type of a request; a node has one handler for each. */
-    enum Call {
+    /** Each lane has a connection and limits of its own, so that its calls never wait for those of another. */
+    enum Lane {
+        /** Small messages that are answered at once. */
+        CONTROL,
+        /** Small messages whose response may be held back for long. */
+        WAITING,
+        /** Megabytes in a request or response; see docs/internals/decisions/0013-bulk-over-netty.md. */
+        BULK
+    }
+
+    /**
+     * Type of a request; a node has one handler for each. These are the platform's; features define their own.
+     *
+     * @param name sent with each request; at most 64 characters
+     */
+    record Call(String name, Lane lane) {
         /** A message of the Raft engine. */
-        RAFT,
+        public static final Call RAFT = new Call("RAFT", Lane.CONTROL);
         /** Asks whether a voter has a history; sent by a node with an empty metadata directory. */
-        STANDING,
+        public static final Call STANDING = new Call("STANDING", Lane.CONTROL);
         /** A metadata change, for the active controller. */
-        COMMAND,
+        public static final Call COMMAND = new Call("COMMAND", Lane.CONTROL);
         /** A heartbeat to the active controller, which answers with its view of the node. */
-        HEARTBEAT,
+        public static final Call HEARTBEAT = new Call("HEARTBEAT", Lane.CONTROL);
         /** A follower fetches record batches from a leader. Responses can have megabytes. */
-        REPLICA,
+        public static final Call REPLICA = new Call("REPLICA", Lane.BULK);
         /** A replica fetches copies of its damaged batches. Responses can have megabytes. */
-        REPAIR,
+        public static final Call REPAIR = new Call("REPAIR", Lane.BULK);
         /** Asks a node for the damage in its replica of a partition, to look for more, or to give up lost records. */
-        DAMAGE,
+        public static final Call DAMAGE = new Call("DAMAGE", Lane.CONTROL);
         /** Record batches forwarded to a leader by the node that received them. Requests can have megabytes. */
-        PRODUCE,
+        public static final Call PRODUCE = new Call("PRODUCE", Lane.BULK);
         /** The same within a transaction. */
-        PRODUCE_IN_TRANSACTION,
+        public static final Call PRODUCE_IN_TRANSACTION = new Call("PRODUCE_IN_TRANSACTION", Lane.BULK);
         /** A fetch forwarded to a leader by the node that received it. Responses can have megabytes. */
-        FETCH,
+        public static final Call FETCH = new Call("FETCH", Lane.BULK);
         /** Asks the leader of the metadata quorum for the state of its voters, or to hand over leadership. */
-        QUORUM,
+        public static final Call QUORUM = new Call("QUORUM", Lane.CONTROL);
         /** Looks up offsets, deletes records and describes replicas. */
-        LOOKUP,
-        /** A request for the coordinator of a group. The response may take long. */
-        GROUP,
-        /** Asks a transaction's coordinator about a partition, or writes a marker to the leader of a partition. */
-        TRANSACTION,
-        /** Fault injection, where it is allowed. */
-        LAB,
-        /** Live events of a node, for monitoring the cluster. The response is held back until there are some. */
-        LIVE,
-        /** Lists the demo loads that run on a node, or stops one of them. */
-        DEMO,
-        /** Lists the last requests that a node denied. */
-        DENIALS,
+        public static final Call LOOKUP = new Call("LOOKUP", Lane.CONTROL);
         /** Waits until a node has applied a change of the metadata. */
-        METADATA_APPLIED,
-        /** Asks a node for the members of stream-processing applications that are connected to it, and for their rows. */
-        STREAMS
+        public static final Call METADATA_APPLIED = new Call("METADATA_APPLIED", Lane.CONTROL);
+
+        @Override
+        public String toString() {
+            return name;
+        }
     }
 
     /**

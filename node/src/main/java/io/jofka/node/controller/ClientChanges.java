@@ -1,8 +1,8 @@
 package io.jofka.node.controller;
 
+import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.QuorumAdmin.Handled;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.ItemResult;
 import io.jofka.node.metadata.MetadataCommand;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,10 +26,10 @@ final class ClientChanges {
         if (author == null) {
             return submission.get();
         }
-        List<ChangeWords.Item> items = ChangeWords.of(command, image);
+        List<AuditEntries.Item> items = AuditEntries.of(command, image);
         return submission.get().whenComplete((reply, bug) -> {
             for (int i = 0; i < items.size(); i++) {
-                ChangeWords.Item item = items.get(i);
+                AuditEntries.Item item = items.get(i);
                 String result = reply == null ? "INTERNAL" : result(reply, i);
                 listener.accept(new ClientChange(author, item.operation(), item.resource(), item.details(), result));
             }
@@ -37,7 +37,7 @@ final class ClientChanges {
     }
 
     /** Makes another change, and reports it when it is complete if the calling thread has an author. */
-    CompletableFuture<Handled> change(ChangeWords.Item item, Supplier<CompletableFuture<Handled>> change) {
+    CompletableFuture<Handled> change(AuditEntries.Item item, Supplier<CompletableFuture<Handled>> change) {
         ChangeAuthor author = ChangeAuthor.current().orElse(null);
         return author == null
                 ? change.get()
@@ -65,6 +65,6 @@ final class ClientChanges {
     }
 
     private static String result(Object answer) {
-        return answer instanceof ItemResult.Refused<?> refused ? refused.fault().name() : ClientChange.OK;
+        return answer instanceof Outcome.Refused<?> refused ? refused.fault().name() : ClientChange.OK;
     }
 }

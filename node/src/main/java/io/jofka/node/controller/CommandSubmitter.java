@@ -120,6 +120,7 @@ public final class CommandSubmitter {
                     MetadataCommand.UnregisterNode _,
                     MetadataCommand.AlterIsr _,
                     MetadataCommand.ElectLeaders _,
+                    MetadataCommand.ChangeTable _,
                     MetadataCommand.MoveReplicas _ -> false;
         };
     }

@@ -4,11 +4,11 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Network;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.proto.HeartbeatRequest;
 import io.jofka.node.controller.proto.HeartbeatResponse;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.ItemResult;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.ElectLeaders;
 import io.jofka.node.metadata.MetadataCommand.ElectLeaders.Election;
@@ -233,19 +233,21 @@ final class Heartbeats {
      * Conservative: the controller counts this node's session from when it receives a heartbeat, which is later than
      * the send time used here.
      */
-    MetadataImages.Touch touch() {
+    MetadataImages.ControllerContact contact() {
         int leader = loop.leader();
         if (!pulse.getAsBoolean()) {
             // this node sends no heartbeats, so the controller does not expect any
-            return leader >= 0 ? MetadataImages.Touch.SURE : MetadataImages.Touch.DOUBTFUL;
+            return leader >= 0 ? MetadataImages.ControllerContact.CURRENT : MetadataImages.ControllerContact.DOUBTFUL;
         }
         long silentMs = TimeUnit.NANOSECONDS.toMillis(clock.nanos() - contactNanos.get());
         if (leader == self || silentMs < config.sessionMs()) {
-            return images.current().index() >= neededIndex ? MetadataImages.Touch.SURE : MetadataImages.Touch.DOUBTFUL;
+            return images.current().index() >= neededIndex
+                    ? MetadataImages.ControllerContact.CURRENT
+                    : MetadataImages.ControllerContact.DOUBTFUL;
         }
         return silentMs < LOST_SESSIONS * config.sessionMs()
-                ? MetadataImages.Touch.DOUBTFUL
-                : MetadataImages.Touch.LOST;
+                ? MetadataImages.ControllerContact.DOUBTFUL
+                : MetadataImages.ControllerContact.LOST;
     }
 
     private void contacted(long nanos) {
@@ -374,9 +376,9 @@ final class Heartbeats {
         });
     }
 
-    private synchronized void fenced(FenceNode command, ControllerReply<ItemResult<OptionalInt>> reply) {
+    private synchronized void fenced(FenceNode command, ControllerReply<Outcome<OptionalInt>> reply) {
         fencing.remove(command.id());
-        if (reply instanceof ControllerReply.Failed<ItemResult<OptionalInt>>(Fault fault, String detail)) {
+        if (reply instanceof ControllerReply.Failed<Outcome<OptionalInt>>(Fault fault, String detail)) {
             LOGGER.log(System.Logger.Level.INFO, "{0} failed: {1} {2}", command, fault, detail);
         }
     }
@@ -387,7 +389,7 @@ final class Heartbeats {
             return;
         }
         balancing = true;
-        MetadataCommand<List<ItemResult<Integer>>> command = new ElectLeaders(Election.PREFERRED, partitions);
+        MetadataCommand<List<Outcome<Integer>>> command = new ElectLeaders(Election.PREFERRED, partitions);
         var _ = loop.call(command, false, COMMAND_MS).thenAccept(_ -> balanced());
     }
 

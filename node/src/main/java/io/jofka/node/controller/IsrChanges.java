@@ -1,8 +1,8 @@
 package io.jofka.node.controller;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.metadata.ItemResult;
 import io.jofka.node.metadata.MetadataCommand.AlterIsr;
 import io.jofka.node.metadata.MetadataCommand.IsrChange;
 import java.util.ArrayList;
@@ -84,19 +84,19 @@ public final class IsrChanges {
                 .thenAccept(reply -> answered(batch, reply));
     }
 
-    private void answered(List<Proposal> batch, ControllerReply<List<ItemResult<Integer>>> reply) {
+    private void answered(List<Proposal> batch, ControllerReply<List<Outcome<Integer>>> reply) {
         synchronized (this) {
             underWay = false;
         }
         switch (reply) {
-            case ControllerReply.Done<List<ItemResult<Integer>>> done -> {
+            case ControllerReply.Done<List<Outcome<Integer>>> done -> {
                 for (int i = 0; i < batch.size(); i++) {
-                    if (done.answer().get(i) instanceof ItemResult.Refused<Integer> no) {
+                    if (done.answer().get(i) instanceof Outcome.Refused<Integer> no) {
                         batch.get(i).refusal().refused(true, no.detail());
                     }
                 }
             }
-            case ControllerReply.Failed<List<ItemResult<Integer>>> failed ->
+            case ControllerReply.Failed<List<Outcome<Integer>>> failed ->
                 batch.forEach(proposal -> proposal.refusal().refused(false, failed.detail()));
         }
         send();

@@ -1,10 +1,9 @@
 package io.jofka.node.controller;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.TopicAdmin.Answer;
-import io.jofka.node.controller.TopicAdmin.Outcome;
-import io.jofka.node.metadata.ItemResult;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.DecommissionNode;
 import io.jofka.node.metadata.MetadataCommand.DrainNode;
@@ -78,9 +77,9 @@ final class LocalClusterAdmin implements ClusterAdmin {
         return submitter
                 .submit(new RaiseMetadataLevel(level), false, Math.clamp(timeoutMs, MIN_TIMEOUT_MS, MAX_TIMEOUT_MS))
                 .thenApply(reply -> switch (reply) {
-                    case ControllerReply.Done<ItemResult<Integer>>(long index, ItemResult<Integer> verdict) ->
+                    case ControllerReply.Done<Outcome<Integer>>(long index, Outcome<Integer> verdict) ->
                         new Answer<>(index, List.of(outcome(verdict, raised -> raised)));
-                    case ControllerReply.Failed<ItemResult<Integer>>(Fault fault, String detail) ->
+                    case ControllerReply.Failed<Outcome<Integer>>(Fault fault, String detail) ->
                         failed(1, fault, detail);
                 });
     }
@@ -94,19 +93,19 @@ final class LocalClusterAdmin implements ClusterAdmin {
     }
 
     private CompletableFuture<Answer<Integer>> one(
-            MetadataCommand<ItemResult<OptionalInt>> command, boolean validateOnly, int timeoutMs) {
+            MetadataCommand<Outcome<OptionalInt>> command, boolean validateOnly, int timeoutMs) {
         return submitter
                 .submit(command, validateOnly, Math.clamp(timeoutMs, MIN_TIMEOUT_MS, MAX_TIMEOUT_MS))
                 .thenApply(reply -> switch (reply) {
-                    case ControllerReply.Done<ItemResult<OptionalInt>>(long index, ItemResult<OptionalInt> verdict) ->
+                    case ControllerReply.Done<Outcome<OptionalInt>>(long index, Outcome<OptionalInt> verdict) ->
                         new Answer<>(index, List.of(outcome(verdict, OptionalInt::getAsInt)));
-                    case ControllerReply.Failed<ItemResult<OptionalInt>>(Fault fault, String detail) ->
+                    case ControllerReply.Failed<Outcome<OptionalInt>>(Fault fault, String detail) ->
                         failed(1, fault, detail);
                 });
     }
 
     private <V, T> CompletableFuture<Answer<T>> each(
-            MetadataCommand<List<ItemResult<V>>> command,
+            MetadataCommand<List<Outcome<V>>> command,
             List<Place> places,
             boolean validateOnly,
             int timeoutMs,
@@ -114,19 +113,19 @@ final class LocalClusterAdmin implements ClusterAdmin {
         return submitter
                 .submit(command, validateOnly, Math.clamp(timeoutMs, MIN_TIMEOUT_MS, MAX_TIMEOUT_MS))
                 .thenApply(reply -> switch (reply) {
-                    case ControllerReply.Done<List<ItemResult<V>>>(long index, List<ItemResult<V>> verdicts) ->
+                    case ControllerReply.Done<List<Outcome<V>>>(long index, List<Outcome<V>> verdicts) ->
                         new Answer<>(index, outcomes(places, verdicts, value));
-                    case ControllerReply.Failed<List<ItemResult<V>>>(Fault fault, String detail) ->
+                    case ControllerReply.Failed<List<Outcome<V>>>(Fault fault, String detail) ->
                         failed(places.size(), fault, detail);
                 });
     }
 
     private static <V, T> List<Outcome<T>> outcomes(
-            List<Place> places, List<ItemResult<V>> results, Function<V, T> value) {
+            List<Place> places, List<Outcome<V>> results, Function<V, T> value) {
         List<Outcome<T>> outcomes = new ArrayList<>(results.size());
         for (int i = 0; i < results.size(); i++) {
             outcomes.add(
-                    results.get(i) instanceof ItemResult.Refused<V> refused
+                    results.get(i) instanceof Outcome.Refused<V> refused
                                     && refused.fault() == Fault.UNKNOWN_TOPIC_OR_PARTITION
                             ? new Outcome.Refused<>(refused.fault(), absent(places.get(i)), refused.pointer())
                             : outcome(results.get(i), value));
@@ -147,10 +146,10 @@ final class LocalClusterAdmin implements ClusterAdmin {
         return new Answer<>(images.image().index(), outcomes);
     }
 
-    private static <V, T> Outcome<T> outcome(ItemResult<V> verdict, Function<V, T> value) {
+    private static <V, T> Outcome<T> outcome(Outcome<V> verdict, Function<V, T> value) {
         return switch (verdict) {
-            case ItemResult.Accepted<V>(V accepted) -> new Outcome.Ok<>(value.apply(accepted));
-            case ItemResult.Refused<V>(Fault fault, String detail, String pointer) ->
+            case Outcome.Ok<V>(V accepted) -> new Outcome.Ok<>(value.apply(accepted));
+            case Outcome.Refused<V>(Fault fault, String detail, String pointer) ->
                 new Outcome.Refused<>(fault, detail, pointer);
         };
     }

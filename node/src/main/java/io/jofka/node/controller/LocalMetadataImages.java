@@ -1,6 +1,7 @@
 package io.jofka.node.controller;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.jofka.node.controller.MetadataImages.ControllerContact;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataImage;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ final class LocalMetadataImages implements MetadataImages {
     private record Reached(long index, CompletableFuture<Void> done) {}
 
     private volatile MetadataImage current = MetadataImage.empty();
-    private volatile Supplier<Touch> watch = () -> Touch.SURE;
+    private volatile Supplier<ControllerContact> watch = () -> ControllerContact.CURRENT;
     private volatile CommittedIndexReader committed = new CommittedIndexReader(
             () -> CompletableFuture.completedFuture(current().index()));
 
@@ -95,12 +96,12 @@ final class LocalMetadataImages implements MetadataImages {
     }
 
     @Override
-    public Touch touch() {
+    public ControllerContact contact() {
         return watch.get();
     }
 
-    /** Sets the source of {@link #touch}. */
-    void watchTouch(Supplier<Touch> now) {
+    /** Sets the source of {@link #contact}. */
+    void watchContact(Supplier<ControllerContact> now) {
         watch = now;
     }
 

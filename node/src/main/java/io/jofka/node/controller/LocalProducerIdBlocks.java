@@ -1,6 +1,6 @@
 package io.jofka.node.controller;
 
-import io.jofka.node.metadata.ItemResult;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.metadata.MetadataCommand.TakeProducerIds;
 import java.util.concurrent.CompletableFuture;
 
@@ -23,12 +23,11 @@ final class LocalProducerIdBlocks implements ProducerIdBlocks {
         return submitter
                 .submit(new TakeProducerIds(nodeId, size), false, TIMEOUT_MS)
                 .thenApply(reply -> switch (reply) {
-                    case ControllerReply.Done<ItemResult<Long>>(
-                            var unusedIndex,
-                            ItemResult.Accepted<Long>(Long first)) -> new Block(first, size);
-                    case ControllerReply.Done<ItemResult<Long>>(var unusedIndex, ItemResult.Refused<Long> no) ->
+                    case ControllerReply.Done<Outcome<Long>>(var unusedIndex, Outcome.Ok<Long>(Long first)) ->
+                        new Block(first, size);
+                    case ControllerReply.Done<Outcome<Long>>(var unusedIndex, Outcome.Refused<Long> no) ->
                         throw new IllegalStateException(no.detail());
-                    case ControllerReply.Failed<ItemResult<Long>> failed ->
+                    case ControllerReply.Failed<Outcome<Long>> failed ->
                         throw new IllegalStateException(failed.detail());
                 });
     }

@@ -72,7 +72,7 @@ final class LocalQuorumAdmin implements QuorumAdmin {
     @Override
     public CompletableFuture<Handled> transfer(int node, int timeoutMs) {
         return changes.change(
-                new ChangeWords.Item("transferControllerLeadership", "node " + node, ""),
+                new AuditEntries.Item("transferControllerLeadership", "node " + node, ""),
                 () -> client.transfer(node, timeoutMs));
     }
 
@@ -81,7 +81,7 @@ final class LocalQuorumAdmin implements QuorumAdmin {
         return dryRun
                 ? client.setVoter(node, votes, true)
                 : changes.change(
-                        new ChangeWords.Item(votes ? "addVoter" : "removeVoter", "node " + node, ""),
+                        new AuditEntries.Item(votes ? "addVoter" : "removeVoter", "node " + node, ""),
                         () -> client.setVoter(node, votes, false));
     }
 

@@ -1,9 +1,9 @@
 package io.jofka.node.controller;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.RandomSource;
 import io.jofka.node.metadata.EffectiveConfigs;
-import io.jofka.node.metadata.ItemResult;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.AlterConfigs;
 import io.jofka.node.metadata.MetadataCommand.CreateTopics;
@@ -121,21 +121,21 @@ final class LocalTopicAdmin implements TopicAdmin {
     }
 
     private <I, V, T> CompletableFuture<Answer<T>> call(
-            MetadataCommand<List<ItemResult<V>>> command,
+            MetadataCommand<List<Outcome<V>>> command,
             List<I> items,
             boolean validateOnly,
             int timeoutMs,
             BiFunction<I, V, T> value) {
         int timeout = Math.clamp(timeoutMs, MIN_TIMEOUT_MS, MAX_TIMEOUT_MS);
         return submitter.submit(command, validateOnly, timeout).thenApply(reply -> switch (reply) {
-            case ControllerReply.Done<List<ItemResult<V>>>(long index, List<ItemResult<V>> verdicts) -> {
+            case ControllerReply.Done<List<Outcome<V>>>(long index, List<Outcome<V>> verdicts) -> {
                 List<Outcome<T>> outcomes = new ArrayList<>(verdicts.size());
                 for (int i = 0; i < verdicts.size(); i++) {
                     outcomes.add(outcome(items.get(i), verdicts.get(i), value));
                 }
                 yield new Answer<>(index, outcomes);
             }
-            case ControllerReply.Failed<List<ItemResult<V>>>(Fault fault, String detail) ->
+            case ControllerReply.Failed<List<Outcome<V>>>(Fault fault, String detail) ->
                 new Answer<>(
                         images.image().index(),
                         items.stream()
@@ -144,10 +144,10 @@ final class LocalTopicAdmin implements TopicAdmin {
         });
     }
 
-    private static <I, V, T> Outcome<T> outcome(I item, ItemResult<V> verdict, BiFunction<I, V, T> value) {
+    private static <I, V, T> Outcome<T> outcome(I item, Outcome<V> verdict, BiFunction<I, V, T> value) {
         return switch (verdict) {
-            case ItemResult.Accepted<V>(V accepted) -> new Outcome.Ok<>(value.apply(item, accepted));
-            case ItemResult.Refused<V>(Fault fault, String detail, String pointer) ->
+            case Outcome.Ok<V>(V accepted) -> new Outcome.Ok<>(value.apply(item, accepted));
+            case Outcome.Refused<V>(Fault fault, String detail, String pointer) ->
                 new Outcome.Refused<>(fault, detail, pointer);
         };
     }

@@ -94,6 +94,7 @@ final class MetadataEvents {
                         MetadataRecord.RemoveAcl _,
                         MetadataRecord.Quota _,
                         MetadataRecord.SessionKey _,
+                        MetadataRecord.TableChange _,
                         MetadataRecord.Feature _ -> {
                     // partitions, users, ACLs and quotas are reported below, the others are of no interest
                 }

@@ -19,8 +19,8 @@ public interface MetadataImages {
     }
 
     /** Whether the current image can be trusted. Always for a single node, which depends on no other. */
-    default Touch touch() {
-        return Touch.SURE;
+    default ControllerContact contact() {
+        return ControllerContact.CURRENT;
     }
 
     /**
@@ -36,12 +36,12 @@ public interface MetadataImages {
     }
 
     /** How current this node's metadata is, judging by its contact with the active controller. */
-    enum Touch {
+    enum ControllerContact {
         /**
          * The active controller answered within the session timeout: it cannot have fenced this node and moved its
          * partition leadership to other nodes.
          */
-        SURE,
+        CURRENT,
         /** The controller may have fenced this node. */
         DOUBTFUL,
         /**

@@ -5,10 +5,10 @@ import io.jofka.node.common.Disk;
 import io.jofka.node.common.EventSink;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.NodeContext;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.PeriodicThread;
 import io.jofka.node.consensus.MetadataLog;
 import io.jofka.node.metadata.EffectiveConfigs;
-import io.jofka.node.metadata.ItemResult;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
 import io.jofka.node.metadata.MetadataMachine;
 import io.jofka.node.metadata.NodeImage;
@@ -50,6 +50,7 @@ public final class MetadataPlane implements AutoCloseable {
     private final LocalClusterAdmin cluster;
     private final LocalUserAdmin users;
     private final LocalAccessAdmin access;
+    private final ItemCommands commands;
     private final IsrChanges isrChanges;
     private final Heartbeats heartbeats;
     private final Decommissioning decommissioning;
@@ -95,14 +96,15 @@ public final class MetadataPlane implements AutoCloseable {
         this.topics = new LocalTopicAdmin(submitter, images, node.random(), configs);
         this.cluster = new LocalClusterAdmin(submitter, images);
         MetadataPropagation propagation = new MetadataPropagation(nodeId, images, net, MetadataPlane::later);
-        this.users = new LocalUserAdmin(submitter, images, propagation, node.random());
-        this.access = new LocalAccessAdmin(submitter, images, propagation);
+        this.commands = new ItemCommands(submitter, images, propagation);
+        this.users = new LocalUserAdmin(commands, node.random());
+        this.access = new LocalAccessAdmin(commands);
         this.isrChanges = new IsrChanges(submitter, self);
         this.heartbeats =
                 new Heartbeats(self, loop, images, net, clock, config.heartbeats(), () -> pulse && config.broker());
         heartbeats.wakeBy(heartbeatThread::wake);
         if (!config.alone()) {
-            images.watchTouch(heartbeats::touch);
+            images.watchContact(heartbeats::contact);
             images.readCommittedIndexBy(heartbeats::committedIndex);
         }
         this.decommissioning = new Decommissioning(nodeId, loop, images, clock);
@@ -232,7 +234,7 @@ public final class MetadataPlane implements AutoCloseable {
         }
         return submitter
                 .submit(new FenceNode(config.raft().nodeId(), incarnation, true), false, timeoutMs)
-                .thenApply(reply -> reply instanceof ControllerReply.Done<ItemResult<OptionalInt>>);
+                .thenApply(reply -> reply instanceof ControllerReply.Done<Outcome<OptionalInt>>);
     }
 
     /** The latest records of the metadata log. */
@@ -246,6 +248,10 @@ public final class MetadataPlane implements AutoCloseable {
 
     public UserAdmin users() {
         return users;
+    }
+
+    public TableAdmin tables() {
+        return commands;
     }
 
     public AccessAdmin access() {

@@ -9,4 +9,6 @@ public record MetadataServices(
         TopicAdmin topics,
         ClusterAdmin cluster,
         QuorumAdmin quorum,
-        AccessAdmin access) {}
+        AccessAdmin access,
+        TableAdmin tables,
+        MetadataHistory history) {}

@@ -3,10 +3,10 @@ package io.jofka.node.controller;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.LeaderCall;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.SafeRetries;
 import io.jofka.node.common.SafeRetries.Proof;
 import io.jofka.node.common.Scheduler;
-import io.jofka.node.metadata.ItemResult;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
 import io.jofka.node.metadata.MetadataCommand.RegisterNode;
@@ -52,7 +52,7 @@ final class NodeRegistration {
 
     /** @param refersToImage whether the command is rejected if this node's image was behind, and then built again */
     private CompletableFuture<Long> submit(
-            Supplier<MetadataCommand<ItemResult<OptionalInt>>> command, boolean refersToImage) {
+            Supplier<MetadataCommand<Outcome<OptionalInt>>> command, boolean refersToImage) {
         long deadlineNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS);
         return new LeaderCall<>(
                         () -> submitter.submit(command.get(), false, Math.clamp(leftMs(deadlineNanos), 1, ATTEMPT_MS)),
@@ -66,23 +66,22 @@ final class NodeRegistration {
         return TimeUnit.NANOSECONDS.toMillis(deadlineNanos - clock.nanos());
     }
 
-    private static Proof proof(ControllerReply<ItemResult<OptionalInt>> reply, boolean refersToImage) {
+    private static Proof proof(ControllerReply<Outcome<OptionalInt>> reply, boolean refersToImage) {
         return switch (reply) {
-            case ControllerReply.Done<ItemResult<OptionalInt>>(var _, ItemResult.Accepted<OptionalInt> _) ->
-                Proof.EXECUTED;
-            case ControllerReply.Done<ItemResult<OptionalInt>>(var _, ItemResult.Refused<OptionalInt> refused) ->
+            case ControllerReply.Done<Outcome<OptionalInt>>(var _, Outcome.Ok<OptionalInt> _) -> Proof.EXECUTED;
+            case ControllerReply.Done<Outcome<OptionalInt>>(var _, Outcome.Refused<OptionalInt> refused) ->
                 refersToImage && refused.fault() == Fault.PRECONDITION_FAILED ? Proof.TRANSIENT : Proof.REJECTED;
-            case ControllerReply.Failed<ItemResult<OptionalInt>> _ -> Proof.TRANSIENT;
+            case ControllerReply.Failed<Outcome<OptionalInt>> _ -> Proof.TRANSIENT;
         };
     }
 
-    private static CompletableFuture<Long> index(ControllerReply<ItemResult<OptionalInt>> reply) {
+    private static CompletableFuture<Long> index(ControllerReply<Outcome<OptionalInt>> reply) {
         return switch (reply) {
-            case ControllerReply.Done<ItemResult<OptionalInt>>(long index, ItemResult.Accepted<OptionalInt> _) ->
+            case ControllerReply.Done<Outcome<OptionalInt>>(long index, Outcome.Ok<OptionalInt> _) ->
                 CompletableFuture.completedFuture(index);
-            case ControllerReply.Done<ItemResult<OptionalInt>>(var _, ItemResult.Refused<OptionalInt> refused) ->
+            case ControllerReply.Done<Outcome<OptionalInt>>(var _, Outcome.Refused<OptionalInt> refused) ->
                 failed(refused.detail());
-            case ControllerReply.Failed<ItemResult<OptionalInt>> failed -> failed(failed.detail());
+            case ControllerReply.Failed<Outcome<OptionalInt>> failed -> failed(failed.detail());
         };
     }
 
@@ -90,7 +89,7 @@ final class NodeRegistration {
         return CompletableFuture.failedFuture(new IllegalStateException("cannot register the node: " + detail));
     }
 
-    private final class Pacing implements LeaderCall.Pacing<ControllerReply<ItemResult<OptionalInt>>> {
+    private final class Pacing implements LeaderCall.Pacing<ControllerReply<Outcome<OptionalInt>>> {
         private final long deadlineNanos;
 
         Pacing(long deadlineNanos) {
@@ -98,12 +97,12 @@ final class NodeRegistration {
         }
 
         @Override
-        public boolean hasTime(ControllerReply<ItemResult<OptionalInt>> last) {
+        public boolean hasTime(ControllerReply<Outcome<OptionalInt>> last) {
             return clock.nanos() - deadlineNanos < 0;
         }
 
         @Override
-        public void pause(ControllerReply<ItemResult<OptionalInt>> last, Runnable retry) {
+        public void pause(ControllerReply<Outcome<OptionalInt>> last, Runnable retry) {
             // after a rejection, the missing registration has been applied here
             scheduler.run(last instanceof ControllerReply.Done ? 0 : PAUSE_MS, retry);
         }

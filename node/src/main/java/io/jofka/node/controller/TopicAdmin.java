@@ -1,6 +1,6 @@
 package io.jofka.node.controller;
 
-import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,13 +69,6 @@ public interface TopicAdmin {
 
     /** {@code index} is a committed metadata index that includes all successful changes. */
     record Answer<T>(long index, List<Outcome<T>> outcomes) {}
-
-    sealed interface Outcome<T> {
-        record Ok<T>(T value) implements Outcome<T> {}
-
-        /** Nothing was changed for this item. {@code pointer} names the invalid field, or is empty. */
-        record Refused<T>(Fault fault, String detail, String pointer) implements Outcome<T> {}
-    }
 
     record Created(String name, UUID id, int partitions, int replicationFactor, Map<String, String> configs) {}
 

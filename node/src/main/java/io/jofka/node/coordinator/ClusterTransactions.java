@@ -1,7 +1,7 @@
 package io.jofka.node.coordinator;
 
 import io.jofka.node.broker.TransactionAdmission;
-import io.jofka.node.shard.Outcome;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.transaction.TransactionAnswer;
 import io.jofka.node.transaction.TransactionAnswer.Listing;
 import io.jofka.node.transaction.TransactionFilter;

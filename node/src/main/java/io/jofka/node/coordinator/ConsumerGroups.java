@@ -1,11 +1,10 @@
 package io.jofka.node.coordinator;
 
-import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.group.GroupAnswer;
 import io.jofka.node.group.GroupAnswer.Listing;
 import io.jofka.node.group.GroupRequest;
 import io.jofka.node.group.GroupRequest.ListGroups;
-import io.jofka.node.shard.Outcome;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
@@ -41,12 +40,5 @@ public interface ConsumerGroups {
     OptionalInt coordinatorEpoch(String group);
 
     /** Finds the current coordinator of the group. Creates the offsets topic on first use. */
-    CompletableFuture<Coordinator> coordinator(String group, int timeoutMs);
-
-    /** Where a group is coordinated. */
-    sealed interface Coordinator {
-        record At(int node) implements Coordinator {}
-
-        record Nowhere(Fault fault, String detail) implements Coordinator {}
-    }
+    CompletableFuture<ShardLocation> coordinator(String group, int timeoutMs);
 }

@@ -9,7 +9,7 @@ import java.util.function.ToDoubleFunction;
 
 /** Metrics of the coordinators on this node. Thread-safe. */
 final class CoordinatorMetrics {
-    /** From becoming the leader of a shard until its groups are served. */
+    /** From becoming the leader of a shard until its requests are served. */
     final Timer loads;
 
     final LongAdder requests = new LongAdder();
@@ -18,10 +18,6 @@ final class CoordinatorMetrics {
     final LongAdder resignations = new LongAdder();
     private final MeterRegistry registry;
 
-    CoordinatorMetrics(MeterRegistry registry) {
-        this(registry, "jofka.groups", "offsets topic");
-    }
-
     /** @param prefix of the names of the metrics */
     CoordinatorMetrics(MeterRegistry registry, String prefix, String topic) {
         this.registry = registry;
@@ -29,7 +25,7 @@ final class CoordinatorMetrics {
                 .description("Time from becoming leader of a shard until its requests are served")
                 .register(registry);
         counter(prefix + ".requests", "Requests processed by the coordinators on this node", requests);
-        counter(prefix + ".appends", "Appends to the " + topic + ", each with all waiting records", appends);
+        counter(prefix + ".appends", "Appends to " + topic + ", each with all waiting records", appends);
         counter(prefix + ".records", "Records in these appends", records);
         counter(
                 prefix + ".resignations",

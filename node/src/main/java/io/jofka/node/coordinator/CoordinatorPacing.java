@@ -2,8 +2,8 @@ package io.jofka.node.coordinator;
 
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.LeaderCall;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.MetadataImages;
-import io.jofka.node.shard.Outcome;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;

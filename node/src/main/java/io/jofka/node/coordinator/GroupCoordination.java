@@ -1,114 +1,100 @@
 package io.jofka.node.coordinator;
 
 import io.jofka.node.broker.Broker;
-import io.jofka.node.broker.InternalTopic;
-import io.jofka.node.common.Clock;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.NodeContext;
-import io.jofka.node.controller.MetadataImages;
-import io.jofka.node.controller.TopicAdmin;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.controller.MetadataServices;
 import io.jofka.node.group.GroupAnswer;
 import io.jofka.node.group.GroupAnswer.Listing;
 import io.jofka.node.group.GroupRecord;
 import io.jofka.node.group.GroupRequest;
 import io.jofka.node.group.GroupRequest.ListGroups;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.ShardMachine;
-import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 
 /** This node's access to all groups of the cluster, and its part in coordinating them. Thread-safe. */
 public final class GroupCoordination implements ConsumerGroups, AutoCloseable {
-    private final int self;
-    private final MetadataImages images;
-    private final InternalTopic offsets;
-    private final ShardCoordinators<GroupRequest<?>, GroupRecord> shards;
-    private final CoordinatorClient client;
-    private final CoordinatorRouter coordinators;
-    private final Executor threads = Executors.newThreadPerTaskExecutor(
-            Thread.ofVirtual().name("jofka-groups-", 0).factory());
+    private final ShardedTopic<GroupRequest<?>, GroupRecord> offsets;
+    private final ShardClient<GroupRequest<?>> client;
+    private final ShardRouter<GroupRequest<?>> router;
 
+    /** @param expectedBrokers see {@link io.jofka.node.broker.InternalTopic} */
     public GroupCoordination(
             NodeContext node,
             Broker broker,
-            MetadataImages images,
-            TopicAdmin admin,
+            MetadataServices metadata,
             Network net,
-            CoordinatorConfig config) {
-        this.self = node.nodeId();
-        Clock clock = node.clock();
-        this.images = images;
-        this.offsets = CoordinatorTopic.of(CoordinatorConfig.TOPIC, Map.of(), images, admin, clock, config);
-        CoordinatorMetrics metrics = new CoordinatorMetrics(node.metrics());
-        this.shards = new ShardCoordinators<>(
-                self,
-                RebalanceNotifier.of(PartitionShardLog.of(broker, config.appendMs(), GroupKind.CODEC), node.events()),
-                images,
-                clock,
-                metrics,
-                new GroupKind(config),
-                config.configs());
+            CoordinatorConfig config,
+            int expectedBrokers) {
+        GroupKind kind = new GroupKind(config);
+        this.offsets = new ShardedTopic<>(
+                node,
+                metadata,
+                kind,
+                RebalanceNotifier.of(PartitionShardLog.of(broker, GroupKind.CODEC), node.events()),
+                config.shards(),
+                expectedBrokers);
+        CoordinatorMetrics metrics = offsets.metrics();
+        ShardCoordinators<GroupRequest<?>, GroupRecord> shards = offsets.here();
         metrics.gauge("jofka.groups.shards", "Shards that this node coordinates", shards, ShardCoordinators::count);
         metrics.gauge(
                 "jofka.groups.groups",
                 "Groups that this node coordinates",
                 shards,
-                all -> all.sum(ShardMachine.Census::entries));
+                all -> all.sum(ShardMachine.ShardStats::entries));
         metrics.gauge(
                 "jofka.groups.members",
                 "Members of the groups that this node coordinates",
                 shards,
-                all -> all.sum(ShardMachine.Census::active));
-        this.client = new CoordinatorClient(net);
-        this.coordinators = new CoordinatorRouter(self, offsets, shards, images, client, clock, threads);
-        client.serve(shards);
+                all -> all.sum(ShardMachine.ShardStats::active));
+        this.client = new ShardClient<>(
+                node.nodeId(),
+                net,
+                kind,
+                (shard, request, timeoutMs) -> request instanceof ListGroups list
+                        ? listHere(list, timeoutMs).thenApply(listing -> listing)
+                        : shards.ask(shard, request, timeoutMs));
+        this.router = offsets.router(client);
     }
 
     /** Starts to coordinate the shards that this node leads. */
     public void start() {
-        images.onChange(shards);
-        images.onChange(coordinators);
+        router.start();
     }
 
     @Override
     @SuppressWarnings("unchecked") // a machine returns the answer type of the request
     public <A extends GroupAnswer> CompletableFuture<Outcome<A>> ask(GroupRequest<A> request, int timeoutMs) {
-        return coordinators.ask(request, timeoutMs).thenApply(outcome -> (Outcome<A>) outcome);
+        return router.ask(request, timeoutMs).thenApply(outcome -> (Outcome<A>) outcome);
     }
 
     @Override
     public CompletableFuture<Outcome<Listing>> list(ListGroups request, int timeoutMs) {
-        return offsets.current()
-                .map(topic -> GroupListings.ofCluster(self, topic, shards, client, request, timeoutMs))
-                .orElseGet(() -> CompletableFuture.completedFuture(new Outcome.Done<>(new Listing(List.of()))));
+        return GroupListings.merged(
+                offsets.askCoordinators((leader, shard) -> client.send(leader, shard, request, timeoutMs)));
     }
 
     @Override
     public CompletableFuture<Outcome<Listing>> listHere(ListGroups request, int timeoutMs) {
-        return GroupListings.ofNode(shards, request, timeoutMs);
+        return GroupListings.merged(offsets.here().askAll(request, timeoutMs));
     }
 
     @Override
     public OptionalInt coordinatorEpoch(String group) {
-        return offsets.current().stream()
-                .mapToInt(topic -> topic.partitions()
-                        .get(ShardCoordinators.of(group, topic.partitions().size()))
-                        .leaderEpoch())
+        return offsets.shard(group).stream()
+                .mapToInt(shard -> shard.state().leaderEpoch())
                 .findFirst();
     }
 
     @Override
-    public CompletableFuture<Coordinator> coordinator(String group, int timeoutMs) {
-        return CompletableFuture.supplyAsync(() -> CoordinatorTopic.find(offsets, group, "group", timeoutMs), threads);
+    public CompletableFuture<ShardLocation> coordinator(String group, int timeoutMs) {
+        return offsets.locate(group, timeoutMs);
     }
 
     @Override
     public void close() {
-        coordinators.close();
-        shards.close();
+        offsets.close();
     }
 }

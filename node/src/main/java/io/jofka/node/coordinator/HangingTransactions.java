@@ -6,8 +6,8 @@ import io.jofka.node.broker.OpenTransactions.OpenTransaction;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.TransactionMarkers.Marker;
 import io.jofka.node.common.EventSink;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.transaction.Participant;
 import io.jofka.node.transaction.TransactionAnswer.Found;
 import java.util.HashSet;
@@ -101,7 +101,7 @@ final class HangingTransactions {
         return search.find(idle.stream().map(HangingTransactions::participant).toList(), TIMEOUT_MS)
                 .thenApply(outcome -> switch (outcome) {
                     case Outcome.Refused<Found> _ -> reported;
-                    case Outcome.Done<Found>(Found found) ->
+                    case Outcome.Ok<Found>(Found found) ->
                         idle.stream()
                                 .filter(one -> !found.known().contains(participant(one)))
                                 .map(HangingTransactions::key)
@@ -145,8 +145,8 @@ final class HangingTransactions {
             return mistake.isPresent()
                     ? CompletableFuture.completedFuture(mistake.get())
                     : search.find(List.of(participant(seen)), timeoutMs).thenCompose(outcome -> switch (outcome) {
-                        case Outcome.Refused<Found>(Fault fault, String detail) -> refused(fault, detail);
-                        case Outcome.Done<Found>(Found known) ->
+                        case Outcome.Refused<Found>(Fault fault, String detail, String _) -> refused(fault, detail);
+                        case Outcome.Ok<Found>(Found known) ->
                             known.known().isEmpty()
                                     ? open.end(seen, sameCoordinator(seen, marker), timeoutMs)
                                     : refused(

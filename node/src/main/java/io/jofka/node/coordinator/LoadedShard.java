@@ -6,7 +6,7 @@ import io.jofka.node.common.Clock;
 import io.jofka.node.shard.ClockReading;
 import io.jofka.node.shard.Effects;
 import io.jofka.node.shard.Effects.Reply;
-import io.jofka.node.shard.Order;
+import io.jofka.node.shard.ShardAction;
 import io.jofka.node.shard.ShardMachine;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ final class LoadedShard<Q, R> {
     private long lastReadNanos;
     private final Deque<Append<Q>> appending = new ArrayDeque<>();
     private List<Reply<PendingRequest<Q>>> replies = new ArrayList<>();
-    private List<Order> orders = new ArrayList<>();
+    private List<ShardAction> actions = new ArrayList<>();
     private List<List<R>> decisions = new ArrayList<>();
     private ClusterTopics topics;
     private boolean failed;
@@ -49,15 +49,15 @@ final class LoadedShard<Q, R> {
     /** Why an append was rejected, if the callers can do something about it. */
     private Optional<String> obstacle = Optional.empty();
 
-    /** An append in progress, and the replies and orders that wait for it. */
+    /** An append in progress, and the replies and actions that wait for it. */
     private static final class Append<Q> {
         private final List<Reply<PendingRequest<Q>>> replies;
-        private final List<Order> orders;
+        private final List<ShardAction> actions;
         private boolean committed;
 
-        Append(List<Reply<PendingRequest<Q>>> replies, List<Order> orders) {
+        Append(List<Reply<PendingRequest<Q>>> replies, List<ShardAction> actions) {
             this.replies = replies;
-            this.orders = orders;
+            this.actions = actions;
         }
     }
 
@@ -98,8 +98,8 @@ final class LoadedShard<Q, R> {
         return proven;
     }
 
-    ShardMachine.Census census() {
-        return machine.census();
+    ShardMachine.ShardStats stats() {
+        return machine.stats();
     }
 
     /** Time until {@link #elapsed} has something to do. */
@@ -133,7 +133,7 @@ final class LoadedShard<Q, R> {
             decisions.add(effects.records());
         }
         replies.addAll(effects.replies());
-        orders.addAll(effects.orders());
+        actions.addAll(effects.actions());
     }
 
     /** Appends the pending records, or sends replies that wait for no append. */
@@ -141,19 +141,19 @@ final class LoadedShard<Q, R> {
         if (decisions.isEmpty()) {
             if (appending.isEmpty()) {
                 sendReplies(replies);
-                carryOut(orders);
+                carryOut(actions);
             } else {
                 appending.getLast().replies.addAll(replies);
-                appending.getLast().orders.addAll(orders);
+                appending.getLast().actions.addAll(actions);
             }
             replies.clear();
-            orders.clear();
+            actions.clear();
         } else if (appending.size() < MAX_APPENDING) {
             boolean first = appending.isEmpty();
-            Append<Q> append = new Append<>(replies, orders);
+            Append<Q> append = new Append<>(replies, actions);
             appending.add(append);
             replies = new ArrayList<>();
-            orders = new ArrayList<>();
+            actions = new ArrayList<>();
             metrics.appends.increment();
             metrics.records.add(decisions.stream().mapToInt(List::size).sum());
             var outcome = log.append(decisions, clock.wallMs());
@@ -177,7 +177,7 @@ final class LoadedShard<Q, R> {
             while (!appending.isEmpty() && appending.getFirst().committed) {
                 Append<Q> done = appending.remove();
                 sendReplies(done.replies);
-                carryOut(done.orders);
+                carryOut(done.actions);
             }
         } else {
             failed = true;
@@ -191,9 +191,9 @@ final class LoadedShard<Q, R> {
         replies.forEach(reply -> reply.ticket().answer().complete(reply.outcome()));
     }
 
-    private void carryOut(List<Order> committed) {
-        committed.forEach(order -> kind.carryOut(
-                order,
+    private void carryOut(List<ShardAction> committed) {
+        committed.forEach(action -> kind.carryOut(
+                action,
                 log,
                 result -> onOwnerThread.accept(() -> decide(new PendingRequest<>(result, new CompletableFuture<>())))));
     }

@@ -5,8 +5,8 @@ import io.jofka.node.broker.OpenTransactions.OpenTransaction;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.TransactionMarkers.Marker;
 import io.jofka.node.common.EventSink;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.transaction.TransactionAnswer.Completed;
 import io.jofka.node.transaction.TransactionAnswer.Found;
 import java.util.List;
@@ -68,7 +68,7 @@ final class LostMarkers {
                                             .map(HangingTransactions::participant)
                                             .toList(),
                                     TIMEOUT_MS)
-                            .thenCompose(outcome -> outcome instanceof Outcome.Done<Found>(Found found)
+                            .thenCompose(outcome -> outcome instanceof Outcome.Ok<Found>(Found found)
                                     ? CompletableFuture.allOf(asked.stream()
                                             .map(one -> end(one, found))
                                             .toArray(CompletableFuture[]::new))

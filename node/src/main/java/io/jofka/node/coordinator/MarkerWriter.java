@@ -3,12 +3,12 @@ package io.jofka.node.coordinator;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.TransactionMarkers;
 import io.jofka.node.broker.TransactionMarkers.Marker;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.group.GroupRequest.EndTransaction;
 import io.jofka.node.metadata.PartitionImage;
-import io.jofka.node.shard.Outcome;
-import io.jofka.node.transaction.TransactionOrder.WriteMarkers;
+import io.jofka.node.transaction.TransactionAction.WriteMarkers;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -99,7 +99,7 @@ final class MarkerWriter {
         EndTransaction end = new EndTransaction(group, decided.producer().id(), decided.number(), decided.commit());
         // an answer that cannot be read also means: again
         var _ = groups.ask(end, TIMEOUT_MS).whenComplete((outcome, _) -> {
-            if (outcome instanceof Outcome.Done<?>) {
+            if (outcome instanceof Outcome.Ok<?>) {
                 ending.written();
             } else {
                 later(attempt, () -> end(ending, group, attempt + 1));
@@ -113,7 +113,7 @@ final class MarkerWriter {
         }
         Optional<PartitionImage> target = images.current().partition(partition);
         if (target.isEmpty()) {
-            if (attempt >= ATTEMPTS_WITHOUT_PARTITION && images.touch() == MetadataImages.Touch.SURE) {
+            if (attempt >= ATTEMPTS_WITHOUT_PARTITION && images.contact() == MetadataImages.ControllerContact.CURRENT) {
                 ending.written();
             } else {
                 repeat(ending, partition, attempt);

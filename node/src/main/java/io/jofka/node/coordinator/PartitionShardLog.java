@@ -14,37 +14,36 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 
 /** A shard's log, stored by the broker. */
-final class PartitionShardLog<R> implements ShardLog<R> {
+public final class PartitionShardLog<R> implements ShardLog<R> {
     private static final System.Logger LOGGER = System.getLogger(PartitionShardLog.class.getName());
     private static final int WAIT_MS = 200;
+
+    /** After this, the coordinator loads its shard again. */
+    private static final int APPEND_MS = 30_000;
 
     private final TopicPartition partition;
     private final PartitionLeadership leadership;
     private final RecordReplay reader;
-    private final int appendMs;
     private final ShardCodec<R> codec;
 
     PartitionShardLog(
-            TopicPartition partition,
-            PartitionLeadership leadership,
-            RecordReplay reader,
-            int appendMs,
-            ShardCodec<R> codec) {
+            TopicPartition partition, PartitionLeadership leadership, RecordReplay reader, ShardCodec<R> codec) {
+
         this.partition = partition;
         this.leadership = leadership;
         this.reader = reader;
-        this.appendMs = appendMs;
+
         this.codec = codec;
     }
 
     /** The logs of the broker's partitions. */
-    static <R> ShardCoordinators.LogSources<R> of(Broker broker, int appendMs, ShardCodec<R> codec) {
+    public static <R> ShardCoordinators.LogSources<R> of(Broker broker, ShardCodec<R> codec) {
         RecordReplay reader = new RecordReplay(broker.fetch());
         return shard -> {
             try {
                 return broker.leadership(shard)
                         .get()
-                        .map(leadership -> new PartitionShardLog<>(shard, leadership, reader, appendMs, codec));
+                        .map(leadership -> new PartitionShardLog<>(shard, leadership, reader, codec));
             } catch (ExecutionException bug) {
                 throw new IllegalStateException("looking up a leadership must not fail", bug.getCause());
             }
@@ -100,7 +99,7 @@ final class PartitionShardLog<R> implements ShardLog<R> {
     public CompletableFuture<ProduceOutcome> append(List<List<R>> decisions, long nowMs) {
         // one by one: together, the decisions of many waiting requests can exceed a segment
         List<CompletableFuture<ProduceOutcome>> outcomes = DecisionBatches.of(codec, decisions, nowMs).stream()
-                .map(batch -> leadership.append(batch, appendMs))
+                .map(batch -> leadership.append(batch, APPEND_MS))
                 .toList();
         return outcomes.size() == 1
                 ? outcomes.getFirst()

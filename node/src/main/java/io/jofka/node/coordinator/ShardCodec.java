@@ -3,7 +3,7 @@ package io.jofka.node.coordinator;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes records of a shard as keys and values of log records. */
-interface ShardCodec<R> {
+public interface ShardCodec<R> {
     byte[] key(R stored);
 
     /** Returns null for a tombstone. */

@@ -43,7 +43,7 @@ final class ShardCoordinator<Q, R> implements AutoCloseable {
         Optional<ShardLog<R>> open() throws InterruptedException;
     }
 
-    private static final ShardMachine.Census NOBODY = ShardMachine.Census.NONE;
+    private static final ShardMachine.ShardStats NOBODY = ShardMachine.ShardStats.NONE;
 
     private sealed interface Command<Q> {
         record Submitted<Q>(PendingRequest<Q> pending) implements Command<Q> {}
@@ -68,7 +68,7 @@ final class ShardCoordinator<Q, R> implements AutoCloseable {
 
     private final AtomicInteger waiting = new AtomicInteger();
     private final Thread thread;
-    private volatile ShardMachine.Census census = NOBODY;
+    private volatile ShardMachine.ShardStats stats = NOBODY;
     private final CountDownLatch closed = new CountDownLatch(1);
     /** The loop has ended and takes no more commands. */
     private volatile boolean ended;
@@ -122,8 +122,8 @@ final class ShardCoordinator<Q, R> implements AutoCloseable {
     }
 
     /** What the shard holds, as of about a second ago. */
-    ShardMachine.Census census() {
-        return census;
+    ShardMachine.ShardStats stats() {
+        return stats;
     }
 
     private boolean isClosed() {
@@ -229,7 +229,7 @@ final class ShardCoordinator<Q, R> implements AutoCloseable {
                 loaded.flush();
                 if (clock.nanos() - countedNanos >= CHECK_NANOS) {
                     countedNanos = clock.nanos();
-                    census = loaded.census();
+                    stats = loaded.stats();
                 }
                 Command<Q> first = next(batch.isEmpty() ? Math.min(loaded.idleMs(), CHECK_MS) : 0);
                 if (first != null) {
@@ -253,7 +253,7 @@ final class ShardCoordinator<Q, R> implements AutoCloseable {
         } catch (Throwable bug) {
             LOGGER.log(System.Logger.Level.ERROR, "The coordinator of " + name + " restarts after an error", bug);
         } finally {
-            census = NOBODY;
+            stats = NOBODY;
             resign(loaded);
             batch.forEach(command -> refuse(command, Fault.OUTCOME_UNKNOWN, loaded.whyResigned()));
         }

@@ -3,6 +3,7 @@ package io.jofka.node.coordinator;
 import io.jofka.api.batch.Murmur2;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.Timeouts;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
@@ -11,7 +12,6 @@ import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.shard.ClockReading;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.ShardMachine;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -29,10 +29,10 @@ import java.util.stream.Stream;
  * The shards that this node coordinates: those that it leads according to the latest image. {@link #changed} is called
  * by one thread in the order of the images; everything else is thread-safe.
  */
-final class ShardCoordinators<Q, R> implements MetadataImages.Listener, AutoCloseable {
+public final class ShardCoordinators<Q, R> implements MetadataImages.Listener, AutoCloseable {
     /** Provides the logs of the shards. */
     @FunctionalInterface
-    interface LogSources<R> {
+    public interface LogSources<R> {
         /** Returns the shard's log once it is open; empty if this node does not lead it. */
         Optional<ShardLog<R>> open(TopicPartition shard) throws InterruptedException;
     }
@@ -43,6 +43,7 @@ final class ShardCoordinators<Q, R> implements MetadataImages.Listener, AutoClos
     private final Clock clock;
     private final CoordinatorMetrics metrics;
     private final ShardKind<Q, R> kind;
+    private final EffectiveConfigs configs;
     private final Map<TopicPartition, ShardCoordinator<Q, R>> coordinators = new ConcurrentHashMap<>();
     private volatile ClusterTopics topics;
     private boolean closed;
@@ -60,7 +61,8 @@ final class ShardCoordinators<Q, R> implements MetadataImages.Listener, AutoClos
         this.images = images;
         this.clock = clock;
         this.kind = kind;
-        this.topics = new ClusterTopics(images.current(), configs);
+        this.configs = configs;
+        this.topics = kind.topics(images.current(), configs);
         this.metrics = metrics;
     }
 
@@ -68,12 +70,12 @@ final class ShardCoordinators<Q, R> implements MetadataImages.Listener, AutoClos
         return coordinators.size();
     }
 
-    Stream<ShardMachine.Census> census() {
-        return coordinators.values().stream().map(ShardCoordinator::census);
+    Stream<ShardMachine.ShardStats> stats() {
+        return coordinators.values().stream().map(ShardCoordinator::stats);
     }
 
-    int sum(ToIntFunction<ShardMachine.Census> part) {
-        return census().mapToInt(part).sum();
+    int sum(ToIntFunction<ShardMachine.ShardStats> part) {
+        return stats().mapToInt(part).sum();
     }
 
     /** The shard that a group or transactional id belongs to. */
@@ -82,12 +84,12 @@ final class ShardCoordinators<Q, R> implements MetadataImages.Listener, AutoClos
     }
 
     /** Sends the request to the coordinator of the shard, if it is on this node. */
-    CompletableFuture<Outcome<?>> ask(TopicPartition shard, Q request, int timeoutMs) {
+    public CompletableFuture<Outcome<?>> ask(TopicPartition shard, Q request, int timeoutMs) {
         ShardCoordinator<Q, R> coordinator = coordinators.get(shard);
         if (coordinator == null) {
             return refused(Fault.NOT_COORDINATOR, "This node does not coordinate the " + kind.subject() + ".");
         }
-        return kind.mustBeCurrent(request) && images.touch() != MetadataImages.Touch.SURE
+        return kind.mustBeCurrent(request) && images.contact() != MetadataImages.ControllerContact.CURRENT
                 ? refused(
                         Fault.COORDINATOR_NOT_AVAILABLE, "Another node may coordinate the " + kind.subject() + " now.")
                 : ask(coordinator, request, timeoutMs);
@@ -133,9 +135,8 @@ final class ShardCoordinators<Q, R> implements MetadataImages.Listener, AutoClos
         if (closed) {
             return;
         }
-        ClusterTopics newest = topics.next(before, after);
-        if (!newest.equals(topics)) {
-            topics = newest;
+        if (!topics.holdsFor(before, after)) {
+            topics = kind.topics(after, configs);
             coordinators.values().forEach(ShardCoordinator::wake);
         }
         Optional<TopicImage> now = after.topic(kind.topic());

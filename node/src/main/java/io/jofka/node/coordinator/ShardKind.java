@@ -1,7 +1,14 @@
 package io.jofka.node.coordinator;
 
-import io.jofka.node.shard.Order;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.RetryRule;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.shard.ShardAction;
 import io.jofka.node.shard.ShardMachine;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -10,9 +17,43 @@ import java.util.function.Consumer;
  * @param <Q> requests
  * @param <R> stored records
  */
-interface ShardKind<Q, R> {
-    /** The topic whose partitions are the shards. */
+public interface ShardKind<Q, R> {
+    /** The topic whose partitions are the shards. A name that begins with {@code __jofka.} makes it internal. */
     String topic();
+
+    /** Configurations of the topic besides those that every sharded topic has. */
+    default Map<String, String> topicConfigs() {
+        return Map.of();
+    }
+
+    /** What all nodes must support before the topic is used. Its first use raises the level. */
+    default int metadataLevel() {
+        return 1;
+    }
+
+    /** Prefix of the names of the coordinators' metrics. */
+    String metrics();
+
+    /** Selects the shard of a request. */
+    String key(Q request);
+
+    /** Whether the request can create an entry. Other requests are answered without creating the topic. */
+    boolean creates(Q request);
+
+    /** The answer to such a request while there is no topic; empty: that of a machine without entries. */
+    default Optional<Outcome<?>> withoutTopic(Q request) {
+        return Optional.empty();
+    }
+
+    /** Decides when the request is sent again; by default, only if nothing was done. */
+    default RetryRule<Outcome<?>> retries(Q request) {
+        return new ShardRetries(Set.of());
+    }
+
+    /** Longest wait for one attempt. */
+    default int attemptMs() {
+        return Integer.MAX_VALUE;
+    }
 
     /** What a request is about, for messages: "group". */
     String subject();
@@ -23,6 +64,11 @@ interface ShardKind<Q, R> {
     ShardCodec<R> codec();
 
     ShardMachine<PendingRequest<Q>, Q, R, ? super ClusterTopics> machine();
+
+    /** The view that the machine gets; a subclass can add to it. */
+    default ClusterTopics topics(ClusterImage image, EffectiveConfigs configs) {
+        return new ClusterTopics(image);
+    }
 
     /** Whether the request changes nothing, so that committed state can answer it while the log accepts no records. */
     boolean isRead(Q request);
@@ -39,12 +85,12 @@ interface ShardKind<Q, R> {
     }
 
     /**
-     * Carries out an order of the machine. Never blocks.
+     * Carries out an action of the machine. Never blocks.
      *
      * @param log of the shard, which shows whether this node still coordinates it
      * @param result takes the request that reports the result
      */
-    default void carryOut(Order order, ShardLog<R> log, Consumer<Q> result) {
-        throw new IllegalStateException("unexpected order " + order);
+    default void carryOut(ShardAction action, ShardLog<R> log, Consumer<Q> result) {
+        throw new IllegalStateException("unexpected action " + action);
     }
 }

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** The log of a shard during one leadership of this node; accepts nothing once that is over. */
-interface ShardLog<R> {
+public interface ShardLog<R> {
     boolean isOver();
 
     /** Grows with each leadership, so that others can tell a former coordinator from its successor. */

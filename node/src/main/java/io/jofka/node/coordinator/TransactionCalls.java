@@ -9,10 +9,10 @@ import io.jofka.node.broker.TransactionMarkers;
 import io.jofka.node.broker.TransactionMarkers.Marker;
 import io.jofka.node.common.CallFailure;
 import io.jofka.node.common.Network;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.shard.BytesIn;
 import io.jofka.node.shard.BytesOut;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.UnreadableData;
 import io.jofka.node.transaction.Participant;
 import io.jofka.node.transaction.TransactionAnswer.Completed;
@@ -31,6 +31,9 @@ import java.util.function.Function;
  * fields. Newer versions of Jofka may append fields, which older ones ignore. Thread-safe.
  */
 final class TransactionCalls {
+    /** Asks a transaction's coordinator about a partition, or writes a marker to the leader of a partition. */
+    private static final Network.Call CALL = new Network.Call("TRANSACTION", Network.Lane.CONTROL);
+
     private static final int VERSION = 1;
     private static final int ADMIT = 1;
     private static final int MARK = 2;
@@ -68,7 +71,7 @@ final class TransactionCalls {
             TransactionMarkers leaders,
             TransactionalProducers producers,
             Search search) {
-        net.serve(Network.Call.TRANSACTION, (from, bytes) -> {
+        net.serve(CALL, (from, bytes) -> {
             try {
                 BytesIn in = new BytesIn(bytes);
                 int version = in.raw();
@@ -127,19 +130,18 @@ final class TransactionCalls {
     }
 
     private <O> CompletableFuture<O> outcome(int node, byte[] request, int timeoutMs, Function<byte[], O> reader) {
-        return net.call(node, Network.Call.TRANSACTION, request, timeoutMs + GRACE_MS)
-                .handle((bytes, failure) -> {
-                    if (failure == null) {
-                        return read(
-                                coordinator(node),
-                                bytes,
-                                reader,
-                                detail -> reader.apply(refused(Fault.OUTCOME_UNKNOWN, detail)));
-                    }
-                    CallFailure why = CallFailure.of(coordinator(node), failure);
-                    return reader.apply(refused(
-                            why.nothingDone() ? Fault.COORDINATOR_NOT_AVAILABLE : Fault.OUTCOME_UNKNOWN, why.detail()));
-                });
+        return net.call(node, CALL, request, timeoutMs + GRACE_MS).handle((bytes, failure) -> {
+            if (failure == null) {
+                return read(
+                        coordinator(node),
+                        bytes,
+                        reader,
+                        detail -> reader.apply(refused(Fault.OUTCOME_UNKNOWN, detail)));
+            }
+            CallFailure why = CallFailure.of(coordinator(node), failure);
+            return reader.apply(
+                    refused(why.nothingDone() ? Fault.COORDINATOR_NOT_AVAILABLE : Fault.OUTCOME_UNKNOWN, why.detail()));
+        });
     }
 
     private static String coordinator(int node) {
@@ -178,7 +180,7 @@ final class TransactionCalls {
 
     private CompletableFuture<Answer> admit(int coordinator, byte[] request) {
         Function<String, Answer> unavailable = detail -> new Answer.Refused(Fault.COORDINATOR_NOT_AVAILABLE, detail);
-        return net.call(coordinator, Network.Call.TRANSACTION, request, ADMIT_MS)
+        return net.call(coordinator, CALL, request, ADMIT_MS)
                 .handle((bytes, failure) -> failure == null
                         ? read(coordinator(coordinator), bytes, TransactionCalls::answer, unavailable)
                         : unavailable.apply(CallFailure.of(coordinator(coordinator), failure)
@@ -224,7 +226,7 @@ final class TransactionCalls {
                 .toArray();
         Function<String, ProduceOutcome> unknown = detail -> new ProduceOutcome.Unknown(Fault.OUTCOME_UNKNOWN, detail);
         String node = "The leader, node " + leader + ",";
-        return net.call(leader, Network.Call.TRANSACTION, request, timeoutMs)
+        return net.call(leader, CALL, request, timeoutMs)
                 .handle((bytes, failure) -> failure == null
                         ? read(node, bytes, TransactionCalls::marked, unknown)
                         : unknown.apply(CallFailure.of(node, failure).detail()));
@@ -278,7 +280,7 @@ final class TransactionCalls {
         Function<String, Outcome<Found>> unavailable =
                 detail -> new Outcome.Refused<>(Fault.COORDINATOR_NOT_AVAILABLE, detail);
         String node = "Node " + coordinator;
-        return net.call(coordinator, Network.Call.TRANSACTION, bytes, timeoutMs)
+        return net.call(coordinator, CALL, bytes, timeoutMs)
                 .handle((answer, failure) -> failure == null
                         ? read(node, answer, TransactionCalls::found, unavailable)
                         : unavailable.apply(CallFailure.of(node, failure).detail()));
@@ -287,7 +289,7 @@ final class TransactionCalls {
     private static Outcome<Found> found(byte[] answer) {
         BytesIn in = new BytesIn(answer);
         return in.flag()
-                ? new Outcome.Done<>(new Found(
+                ? new Outcome.Ok<>(new Found(
                         in.list(TransactionCalls::participant),
                         in.hasMore() ? in.list(TransactionCalls::completed) : List.of()))
                 : new Outcome.Refused<>(fault(in, Fault.COORDINATOR_NOT_AVAILABLE), in.text());
@@ -295,13 +297,13 @@ final class TransactionCalls {
 
     private static byte[] bytes(Outcome<Found> outcome) {
         return switch (outcome) {
-            case Outcome.Done<Found>(Found found) ->
+            case Outcome.Ok<Found>(Found found) ->
                 new BytesOut()
                         .flag(true)
                         .list(found.known(), TransactionCalls::write)
                         .list(found.completed(), TransactionCalls::writeCompleted)
                         .toArray();
-            case Outcome.Refused<Found>(Fault fault, String detail) -> refused(fault, detail);
+            case Outcome.Refused<Found>(Fault fault, String detail, String _) -> refused(fault, detail);
         };
     }
 }

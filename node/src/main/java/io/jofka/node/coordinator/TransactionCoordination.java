@@ -2,23 +2,18 @@ package io.jofka.node.coordinator;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.Broker;
-import io.jofka.node.broker.InternalTopic;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.TransactionAdmission;
 import io.jofka.node.broker.TransactionMarkers;
 import io.jofka.node.broker.TransactionMarkers.Marker;
-import io.jofka.node.common.Network;
 import io.jofka.node.common.NodeContext;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.controller.ClusterAdmin;
 import io.jofka.node.controller.MetadataImages;
-import io.jofka.node.controller.MetadataServices;
-import io.jofka.node.controller.TopicAdmin;
-import io.jofka.node.coordinator.ConsumerGroups.Coordinator;
-import io.jofka.node.metadata.MetadataLevel;
+import io.jofka.node.groups.Groups;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
-import io.jofka.node.shard.Outcome;
+import io.jofka.node.server.FeatureContext;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.transaction.ProducerEpoch;
 import io.jofka.node.transaction.TransactionAnswer;
@@ -35,7 +30,6 @@ import io.jofka.node.transaction.TransactionRequest.Verify;
 import io.jofka.node.transaction.TransactionSettings;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -59,31 +53,21 @@ public final class TransactionCoordination implements TransactionalProducers, Au
 
     private final int self;
     private final MetadataImages images;
-    private final ClusterAdmin cluster;
-    private final InternalTopic topic;
     private final TransactionCalls calls;
-    private final ShardCoordinators<TransactionRequest<?>, TransactionRecord> shards;
-    private final TransactionRouter router;
+    private final ShardedTopic<TransactionRequest<?>, TransactionRecord> shards;
+    private final ShardRouter<TransactionRequest<?>> router;
     private final TransactionMetrics metrics;
     private final HangingTransactions hanging;
     private final LostMarkers lostMarkers;
     private final Executor threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("jofka-transactions-", 0).factory());
 
-    public TransactionCoordination(
-            NodeContext node,
-            Broker broker,
-            MetadataServices metadata,
-            ConsumerGroups groups,
-            Network net,
-            CoordinatorConfig config,
-            TransactionSettings settings) {
+    public TransactionCoordination(FeatureContext context, Groups groups, TransactionSettings settings) {
+        NodeContext node = context.platform().node();
+        Broker broker = context.broker();
         this.self = node.nodeId();
-        this.images = metadata.images();
-        this.cluster = metadata.cluster();
-        this.topic = CoordinatorTopic.of(
-                TransactionKind.TOPIC, Map.of("durability", "forced"), images, metadata.topics(), node.clock(), config);
-        this.calls = new TransactionCalls(net);
+        this.images = context.platform().images();
+        this.calls = new TransactionCalls(context.platform().net());
         this.metrics = new TransactionMetrics(node.metrics(), node.clock());
         TransactionMarkers leaders = broker.markers();
         MarkerWriter markers = new MarkerWriter(
@@ -96,20 +80,17 @@ public final class TransactionCoordination implements TransactionalProducers, Au
                             ? leaders.write(partition, leaderEpoch, marker, timeoutMs)
                             : calls.mark(leader, partition, leaderEpoch, marker, timeoutMs);
                 },
-                groups,
+                groups.coordinators(),
                 images,
                 metrics,
                 MarkerWriter.Pause.on(threads));
-        this.shards = new ShardCoordinators<>(
-                self,
-                PartitionShardLog.of(broker, config.appendMs(), TransactionKind.CODEC),
-                images,
-                node.clock(),
-                new CoordinatorMetrics(node.metrics(), "jofka.transactions", "transaction topic"),
-                new TransactionKind(settings, config.maxWaiting(), markers, broker.producerIds(), node.clock()),
-                config.configs());
-        this.router = new TransactionRouter(self, topic, this, images, calls, node.clock(), threads);
-        TransactionSearch search = new TransactionSearch(self, topic, images, calls, this::findHere);
+        TransactionKind kind = new TransactionKind(
+                settings, groups.config().maxWaiting(), markers, broker.producerIds(), node.clock());
+        this.shards = context.shardedTopic(kind, groups.config().shards());
+        this.router = shards.router((leader, _, request, timeoutMs) -> leader == self
+                ? ask(request, timeoutMs).thenApply(outcome -> outcome)
+                : calls.ask(leader, request, timeoutMs));
+        TransactionSearch search = new TransactionSearch(self, shards.topic(), images, calls, this::findHere);
         this.hanging = new HangingTransactions(
                 broker.openTransactions(),
                 search::find,
@@ -117,14 +98,14 @@ public final class TransactionCoordination implements TransactionalProducers, Au
                 node.events(),
                 settings.maxTimeoutMs() + TimeUnit.MINUTES.toMillis(1));
         this.lostMarkers = new LostMarkers(broker.openTransactions(), search::find, node.events());
-        metrics.watch(shards::census, hanging::count);
+        metrics.watch(shards.here()::stats, hanging::count);
         calls.serve(this::admitHere, this::admitHere, leaders, this, search::findHere);
         broker.admitting((partition, producer) -> metrics.timed(metrics.admission, admit(partition, producer)));
     }
 
     /** Starts to coordinate the shards that this node leads. */
     public void start() {
-        images.onChange(shards);
+        router.start();
         hanging.start(threads);
         lostMarkers.start(threads);
     }
@@ -133,14 +114,14 @@ public final class TransactionCoordination implements TransactionalProducers, Au
     @SuppressWarnings("unchecked") // a machine returns the answer type of the request
     public <A extends TransactionAnswer> CompletableFuture<Outcome<A>> ask(
             TransactionRequest<A> request, int timeoutMs) {
-        Optional<TopicImage> state = topic.current();
-        if (state.isEmpty()) {
+        Optional<ShardedTopic.Shard> shard = shards.shard(request.transactionalId());
+        if (shard.isEmpty()) {
             return CompletableFuture.completedFuture(
                     new Outcome.Refused<>(Fault.NOT_COORDINATOR, "This node does not coordinate the transaction."));
         }
-        CompletableFuture<Outcome<A>> answer = shards.ask(
-                        shard(state.get(), request.transactionalId()), request, timeoutMs)
-                .thenApply(outcome -> certain((Outcome<A>) outcome, images.touch()));
+        CompletableFuture<Outcome<A>> answer = shards.here()
+                .ask(shard.get().id(), request, timeoutMs)
+                .thenApply(outcome -> certain((Outcome<A>) outcome, images.contact()));
         return request instanceof TransactionRequest.End ? metrics.timed(metrics.decision, answer) : answer;
     }
 
@@ -148,8 +129,8 @@ public final class TransactionCoordination implements TransactionalProducers, Au
      * Nothing is appended for a rejection, so a former coordinator that is cut off could still give one: to the newest
      * owner, whom it does not know, and who would stop for good.
      */
-    static <A> Outcome<A> certain(Outcome<A> outcome, MetadataImages.Touch touch) {
-        return touch != MetadataImages.Touch.SURE
+    static <A> Outcome<A> certain(Outcome<A> outcome, MetadataImages.ControllerContact contact) {
+        return contact != MetadataImages.ControllerContact.CURRENT
                         && outcome instanceof Outcome.Refused<A> refused
                         && FINAL.contains(refused.fault())
                 ? new Outcome.Refused<>(
@@ -159,17 +140,17 @@ public final class TransactionCoordination implements TransactionalProducers, Au
 
     @Override
     public CompletableFuture<Outcome<Listing>> listHere(TransactionFilter filter, int timeoutMs) {
-        return TransactionListings.merged(shards.askAll(new ListIds(), timeoutMs), filter);
+        return TransactionListings.merged(shards.here().askAll(new ListIds(), timeoutMs), filter);
     }
 
     /** All transactional ids of the cluster, for edges whose clients connect to any node. */
     public ClusterTransactions ofCluster() {
-        return router;
+        return new RoutedTransactions(self, shards, router, this, calls);
     }
 
     @SuppressWarnings("unchecked") // a machine returns the answer type of the request
     private CompletableFuture<Outcome<Found>> findHere(TopicPartition shard, FindOpen request, int timeoutMs) {
-        return shards.ask(shard, request, timeoutMs).thenApply(outcome -> (Outcome<Found>) outcome);
+        return shards.here().ask(shard, request, timeoutMs).thenApply(outcome -> (Outcome<Found>) outcome);
     }
 
     @Override
@@ -177,41 +158,9 @@ public final class TransactionCoordination implements TransactionalProducers, Au
         return hanging.end(partition, marker, timeoutMs);
     }
 
-    private static TopicPartition shard(TopicImage state, String transactionalId) {
-        return new TopicPartition(
-                state.id(),
-                ShardCoordinators.of(transactionalId, state.partitions().size()));
-    }
-
     @Override
-    public CompletableFuture<Coordinator> coordinator(String transactionalId, int timeoutMs) {
-        return CompletableFuture.supplyAsync(() -> find(transactionalId, timeoutMs), threads);
-    }
-
-    /**
-     * Transactions begin when all nodes know them. From then on, earlier versions must not join: they could not read the
-     * groups.
-     */
-    private Coordinator find(String transactionalId, int timeoutMs) {
-        int level = MetadataLevel.TRANSACTIONS;
-        Optional<String> obstacle = MetadataLevel.obstacle(images.current(), level);
-        if (obstacle.isPresent()) {
-            return new Coordinator.Nowhere(Fault.NOT_IMPLEMENTED, obstacle.get());
-        }
-        if (images.current().metadataLevel() < level
-                && cluster.raiseLevel(level, timeoutMs).join().outcomes().getFirst()
-                        instanceof TopicAdmin.Outcome.Refused<Integer> refused) {
-            return new Coordinator.Nowhere(Fault.COORDINATOR_NOT_AVAILABLE, refused.detail());
-        }
-        return CoordinatorTopic.find(topic, transactionalId, "transaction", timeoutMs);
-    }
-
-    private int leader(String transactionalId) {
-        return topic.current()
-                .map(state -> state.partitions()
-                        .get(shard(state, transactionalId).partition())
-                        .leader())
-                .orElse(-1);
+    public CompletableFuture<ShardLocation> coordinator(String transactionalId, int timeoutMs) {
+        return shards.locate(transactionalId, timeoutMs);
     }
 
     private static CompletableFuture<TransactionAdmission.Answer> unknown() {
@@ -221,7 +170,7 @@ public final class TransactionCoordination implements TransactionalProducers, Au
 
     @Override
     public CompletableFuture<TransactionAdmission.Answer> admit(String group, TransactionAdmission.Producer producer) {
-        int coordinator = leader(producer.transactionalId());
+        int coordinator = shards.coordinator(producer.transactionalId());
         return coordinator < 0
                 ? unknown()
                 : coordinator == self ? admitHere(group, producer) : calls.admitGroup(coordinator, group, producer);
@@ -230,7 +179,7 @@ public final class TransactionCoordination implements TransactionalProducers, Au
     /** Asks the coordinator, wherever it is, for a partition that this node leads. */
     private CompletableFuture<TransactionAdmission.Answer> admit(
             TopicPartition partition, TransactionAdmission.Producer producer) {
-        int coordinator = leader(producer.transactionalId());
+        int coordinator = shards.coordinator(producer.transactionalId());
         return coordinator < 0
                 ? unknown()
                 : coordinator == self ? admitHere(partition, producer) : calls.admit(coordinator, partition, producer);
@@ -253,8 +202,8 @@ public final class TransactionCoordination implements TransactionalProducers, Au
                 ? new Add(producer.transactionalId(), owner, partitions, groups)
                 : new Verify(producer.transactionalId(), owner, partitions, groups);
         return ask(request, ADMIT_MS).thenApply(outcome -> switch (outcome) {
-            case Outcome.Done<Open>(Open(long number)) -> new TransactionAdmission.Answer.Admitted(number);
-            case Outcome.Refused<Open>(Fault fault, String detail) ->
+            case Outcome.Ok<Open>(Open(long number)) -> new TransactionAdmission.Answer.Admitted(number);
+            case Outcome.Refused<Open>(Fault fault, String detail, String _) ->
                 // whatever happened, the request can be repeated
                 new TransactionAdmission.Answer.Refused(
                         fault == Fault.OUTCOME_UNKNOWN ? Fault.COORDINATOR_NOT_AVAILABLE : fault, detail);
@@ -263,7 +212,7 @@ public final class TransactionCoordination implements TransactionalProducers, Au
 
     @Override
     public void close() {
-        router.close();
+
         shards.close();
     }
 }

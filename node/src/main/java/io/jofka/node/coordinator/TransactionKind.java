@@ -1,14 +1,17 @@
 package io.jofka.node.coordinator;
 
-import io.jofka.node.broker.OffsetService.Result;
+import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProducerIds;
 import io.jofka.node.broker.TransactionMarkers;
 import io.jofka.node.common.Clock;
-import io.jofka.node.shard.Order;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.RetryRule;
+import io.jofka.node.metadata.MetadataLevel;
+import io.jofka.node.shard.ShardAction;
 import io.jofka.node.shard.ShardMachine;
+import io.jofka.node.transaction.TransactionAction.ObtainProducerIds;
+import io.jofka.node.transaction.TransactionAction.WriteMarkers;
 import io.jofka.node.transaction.TransactionMachine;
-import io.jofka.node.transaction.TransactionOrder.ObtainProducerIds;
-import io.jofka.node.transaction.TransactionOrder.WriteMarkers;
 import io.jofka.node.transaction.TransactionRecord;
 import io.jofka.node.transaction.TransactionRecordCodec;
 import io.jofka.node.transaction.TransactionRequest;
@@ -17,6 +20,9 @@ import io.jofka.node.transaction.TransactionRequest.Verify;
 import io.jofka.node.transaction.TransactionSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -29,6 +35,7 @@ record TransactionKind(
     static final String TOPIC = TransactionMarkers.COORDINATOR_TOPIC;
 
     private static final int PAUSE_MS = 500;
+    private static final int ATTEMPT_MS = 6_000;
 
     static final ShardCodec<TransactionRecord> CODEC = new ShardCodec<>() {
         @Override
@@ -84,27 +91,27 @@ record TransactionKind(
     }
 
     @Override
-    public void carryOut(Order order, ShardLog<TransactionRecord> log, Consumer<TransactionRequest<?>> result) {
-        switch (order) {
+    public void carryOut(ShardAction action, ShardLog<TransactionRecord> log, Consumer<TransactionRequest<?>> result) {
+        switch (action) {
             case WriteMarkers write ->
                 markers.write(
                         write, log, () -> result.accept(new MarkersWritten(write.transactionalId(), write.number())));
             case ObtainProducerIds(int count) -> obtain(count, log, result);
-            case Order other -> throw new IllegalStateException("unexpected order " + other);
+            case ShardAction other -> throw new IllegalStateException("unexpected action " + other);
         }
     }
 
     /** Repeats the request while no controller assigns producer ids. */
     private void obtain(int count, ShardLog<TransactionRecord> log, Consumer<TransactionRequest<?>> result) {
-        List<CompletableFuture<Result<Long>>> asked = new ArrayList<>();
+        List<CompletableFuture<Outcome<Long>>> asked = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             asked.add(producerIds.next());
         }
         var _ = CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)).thenRun(() -> {
             List<Long> ids = asked.stream()
                     .map(CompletableFuture::resultNow)
-                    .filter(Result.Ok.class::isInstance)
-                    .map(id -> ((Result.Ok<Long>) id).value())
+                    .filter(Outcome.Ok.class::isInstance)
+                    .map(id -> ((Outcome.Ok<Long>) id).value())
                     .toList();
             if (!ids.isEmpty()) {
                 result.accept(new TransactionRequest.ProducerIds(ids));
@@ -113,5 +120,50 @@ record TransactionKind(
                         .execute(() -> obtain(count, log, result));
             }
         });
+    }
+
+    @Override
+    public Map<String, String> topicConfigs() {
+        return Map.of("durability", "forced");
+    }
+
+    /** Earlier versions could not read the groups once they have transactions. */
+    @Override
+    public int metadataLevel() {
+        return MetadataLevel.TRANSACTIONS;
+    }
+
+    @Override
+    public String metrics() {
+        return "jofka.transactions";
+    }
+
+    @Override
+    public String key(TransactionRequest<?> request) {
+        return request.transactionalId();
+    }
+
+    @Override
+    public boolean creates(TransactionRequest<?> request) {
+        return request instanceof TransactionRequest.Init;
+    }
+
+    @Override
+    public Optional<Outcome<?>> withoutTopic(TransactionRequest<?> request) {
+        return Optional.of(Outcome.refused(
+                Fault.TRANSACTIONAL_ID_NOT_FOUND,
+                "The transactional id \"" + request.transactionalId() + "\" does not exist."));
+    }
+
+    /** A repeat does no harm. */
+    @Override
+    public RetryRule<Outcome<?>> retries(TransactionRequest<?> request) {
+        return new ShardRetries(Set.of(Fault.CONCURRENT_TRANSACTIONS, Fault.OUTCOME_UNKNOWN));
+    }
+
+    /** A coordinator may be cut off while another one takes over. */
+    @Override
+    public int attemptMs() {
+        return ATTEMPT_MS;
     }
 }

@@ -1,7 +1,7 @@
 package io.jofka.node.coordinator;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.shard.Outcome;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.transaction.TransactionAnswer.Listing;
 import io.jofka.node.transaction.TransactionFilter;
 import io.jofka.node.transaction.TransactionRecord.Head;
@@ -21,14 +21,14 @@ final class TransactionListings {
                     List<Head> all = new ArrayList<>();
                     for (CompletableFuture<? extends Outcome<?>> answer : answers) {
                         Outcome<?> outcome = answer.resultNow();
-                        if (outcome instanceof Outcome.Refused<?>(Fault fault, String detail)) {
+                        if (outcome instanceof Outcome.Refused<?>(Fault fault, String detail, String _)) {
                             return new Outcome.Refused<>(fault, detail);
                         }
-                        if (outcome instanceof Outcome.Done<?>(Listing(List<Head> heads))) {
+                        if (outcome instanceof Outcome.Ok<?>(Listing(List<Head> heads))) {
                             heads.stream().filter(filter::matches).forEach(all::add);
                         }
                     }
-                    return new Outcome.Done<>(new Listing(all));
+                    return new Outcome.Ok<>(new Listing(all));
                 });
     }
 }

@@ -1,8 +1,8 @@
 package io.jofka.node.coordinator;
 
 import io.jofka.node.common.Clock;
-import io.jofka.node.shard.ShardMachine.Census;
-import io.jofka.node.transaction.TransactionOrder.WriteMarkers;
+import io.jofka.node.shard.ShardMachine.ShardStats;
+import io.jofka.node.transaction.TransactionAction.WriteMarkers;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -63,19 +63,19 @@ final class TransactionMetrics {
      * @param shards what the coordinators on this node hold
      * @param hanging number of open transactions that no coordinator knows
      */
-    void watch(Supplier<Stream<Census>> shards, IntSupplier hanging) {
+    void watch(Supplier<Stream<ShardStats>> shards, IntSupplier hanging) {
         gauge(
                 "ids",
                 "Transactional ids that this node coordinates",
-                () -> shards.get().mapToInt(Census::entries).sum());
+                () -> shards.get().mapToInt(ShardStats::entries).sum());
         gauge(
                 "ongoing",
                 "Their open transactions",
-                () -> shards.get().mapToInt(Census::active).sum());
+                () -> shards.get().mapToInt(ShardStats::active).sum());
         gauge(
                 "oldest",
                 "Age of the oldest of them, in seconds",
-                () -> shards.get().filter(census -> census.active() > 0).mapToLong(Census::oldestMs).min().stream()
+                () -> shards.get().filter(stats -> stats.active() > 0).mapToLong(ShardStats::oldestMs).min().stream()
                         .mapToDouble(began -> Math.max(0, clock.wallMs() - began) / MS)
                         .findFirst()
                         .orElse(0));

@@ -2,11 +2,11 @@ package io.jofka.node.coordinator;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.InternalTopic;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.transaction.Participant;
 import io.jofka.node.transaction.TransactionAnswer.Completed;
 import io.jofka.node.transaction.TransactionAnswer.Found;
@@ -44,7 +44,7 @@ final class TransactionSearch {
 
     /** Finds those that belong to a transaction which is open or being ended. */
     CompletableFuture<Outcome<Found>> find(List<Participant> participants, int timeoutMs) {
-        if (images.touch() != MetadataImages.Touch.SURE) {
+        if (images.contact() != MetadataImages.ControllerContact.CURRENT) {
             return refused("This node has no contact to the active controller.");
         }
         FindOpen request = new FindOpen(participants);
@@ -83,16 +83,16 @@ final class TransactionSearch {
                     List<Completed> completed = new ArrayList<>();
                     for (CompletableFuture<Outcome<Found>> answer : answers) {
                         switch (answer.resultNow()) {
-                            case Outcome.Done<Found>(Found found) -> {
+                            case Outcome.Ok<Found>(Found found) -> {
                                 known.addAll(found.known());
                                 completed.addAll(found.completed());
                             }
-                            case Outcome.Refused<Found>(Fault _, String detail) -> {
+                            case Outcome.Refused<Found>(Fault _, String detail, String _) -> {
                                 return new Outcome.Refused<>(Fault.COORDINATOR_NOT_AVAILABLE, detail);
                             }
                         }
                     }
-                    return new Outcome.Done<>(new Found(known, completed));
+                    return new Outcome.Ok<>(new Found(known, completed));
                 });
     }
 }

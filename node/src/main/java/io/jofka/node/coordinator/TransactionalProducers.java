@@ -3,9 +3,8 @@ package io.jofka.node.coordinator;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.TransactionAdmission;
 import io.jofka.node.broker.TransactionMarkers.Marker;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.coordinator.ConsumerGroups.Coordinator;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.transaction.TransactionAnswer;
 import io.jofka.node.transaction.TransactionAnswer.Listing;
 import io.jofka.node.transaction.TransactionFilter;
@@ -37,5 +36,5 @@ public interface TransactionalProducers {
     CompletableFuture<ProduceOutcome> endHanging(TopicPartition partition, Marker marker, int timeoutMs);
 
     /** Finds the current coordinator of the transactional id. Creates its topic on first use. */
-    CompletableFuture<Coordinator> coordinator(String transactionalId, int timeoutMs);
+    CompletableFuture<ShardLocation> coordinator(String transactionalId, int timeoutMs);
 }

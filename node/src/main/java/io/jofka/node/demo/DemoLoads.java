@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * nodes for theirs. Thread-safe; blocks.
  */
 public final class DemoLoads implements AutoCloseable {
+    /** Lists the demo loads that run on a node, or stops one of them. */
+    private static final Network.Call CALL = new Network.Call("DEMO", Network.Lane.CONTROL);
+
     /** Maximum number of concurrent loads on a node. */
     public static final int MAX_RUNNING = 5;
 
@@ -71,7 +74,7 @@ public final class DemoLoads implements AutoCloseable {
         this.events = events;
         this.net = net;
         this.members = members;
-        net.serve(Network.Call.DEMO, (_, request) -> CompletableFuture.completedFuture(answer(request)));
+        net.serve(CALL, (_, request) -> CompletableFuture.completedFuture(answer(request)));
     }
 
     /**
@@ -174,7 +177,7 @@ public final class DemoLoads implements AutoCloseable {
     }
 
     private CompletableFuture<byte[]> ask(int node, String question) {
-        return net.call(node, Network.Call.DEMO, question.getBytes(StandardCharsets.UTF_8), ASK_MS)
+        return net.call(node, CALL, question.getBytes(StandardCharsets.UTF_8), ASK_MS)
                 .exceptionally(_ -> new byte[0]);
     }
 

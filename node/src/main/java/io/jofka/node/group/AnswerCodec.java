@@ -1,6 +1,7 @@
 package io.jofka.node.group;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.group.GroupAnswer.Beat;
 import io.jofka.node.group.GroupAnswer.Committed;
 import io.jofka.node.group.GroupAnswer.CommittedOffset;
@@ -35,7 +36,6 @@ import io.jofka.node.group.GroupRequest.StreamsHeartbeat;
 import io.jofka.node.group.GroupRequest.SyncGroup;
 import io.jofka.node.shard.BytesIn;
 import io.jofka.node.shard.BytesOut;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.shard.UnreadableData;
 import java.util.List;
@@ -50,9 +50,9 @@ public final class AnswerCodec {
     public static byte[] bytes(Outcome<?> outcome) {
         BytesOut out = new BytesOut().raw(VERSION);
         switch (outcome) {
-            case Outcome.Refused<?>(Fault fault, String detail) ->
+            case Outcome.Refused<?>(Fault fault, String detail, String _) ->
                 out.flag(false).text(fault.name()).text(detail);
-            case Outcome.Done<?> done -> write(out.flag(true), (GroupAnswer) done.answer());
+            case Outcome.Ok<?> done -> write(out.flag(true), (GroupAnswer) done.value());
         }
         return out.toArray();
     }
@@ -148,7 +148,7 @@ public final class AnswerCodec {
                         new Listed(from.text(), SharedFields.type(from), SharedFields.state(from), from.text())));
             case DeleteGroup _ -> new DeletedGroup();
         };
-        return new Outcome.Done<>((A) answer);
+        return new Outcome.Ok<>((A) answer);
     }
 
     private static Joined joined(BytesIn in) {

@@ -20,6 +20,7 @@ import io.jofka.node.shard.ClockReading;
 import io.jofka.node.shard.Effects;
 import io.jofka.node.shard.Effects.Reply;
 import io.jofka.node.shard.ShardMachine;
+import io.jofka.node.shard.ShardMachine.ShardStats;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -157,8 +158,8 @@ public final class GroupMachine<T> implements ShardMachine<T, GroupRequest<?>, G
 
     /** The number of groups, and of the members of all groups. */
     @Override
-    public Census census() {
-        return shard.census();
+    public ShardStats stats() {
+        return shard.stats();
     }
 
     /** The records that reproduce the current state, in no particular order. */

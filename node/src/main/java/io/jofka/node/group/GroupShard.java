@@ -42,8 +42,8 @@ final class GroupShard {
         return Optional.ofNullable(groups.get(id));
     }
 
-    ShardMachine.Census census() {
-        return new ShardMachine.Census(groups.size(), members, Long.MAX_VALUE);
+    ShardMachine.ShardStats stats() {
+        return new ShardMachine.ShardStats(groups.size(), members, Long.MAX_VALUE);
     }
 
     /** Members of all groups. */

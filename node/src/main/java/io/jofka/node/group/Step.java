@@ -1,8 +1,8 @@
 package io.jofka.node.group;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.shard.ClockReading;
-import io.jofka.node.shard.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -52,7 +52,7 @@ final class Step {
     }
 
     void done(long ticket, GroupAnswer answer) {
-        given.add(new Given(ticket, new Outcome.Done<>(answer)));
+        given.add(new Given(ticket, new Outcome.Ok<>(answer)));
     }
 
     void refuse(long ticket, Fault fault, String detail) {

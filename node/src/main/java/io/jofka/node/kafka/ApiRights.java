@@ -1,20 +1,5 @@
 package io.jofka.node.kafka;
 
-import static io.jofka.node.access.AclOperation.ALTER;
-import static io.jofka.node.access.AclOperation.ALTER_CONFIGS;
-import static io.jofka.node.access.AclOperation.CLUSTER_ACTION;
-import static io.jofka.node.access.AclOperation.CREATE;
-import static io.jofka.node.access.AclOperation.DELETE;
-import static io.jofka.node.access.AclOperation.DESCRIBE;
-import static io.jofka.node.access.AclOperation.DESCRIBE_CONFIGS;
-import static io.jofka.node.access.AclOperation.IDEMPOTENT_WRITE;
-import static io.jofka.node.access.AclOperation.READ;
-import static io.jofka.node.access.AclOperation.WRITE;
-import static io.jofka.node.access.ResourceType.CLUSTER;
-import static io.jofka.node.access.ResourceType.GROUP;
-import static io.jofka.node.access.ResourceType.TOPIC;
-import static io.jofka.node.access.ResourceType.TRANSACTIONAL_ID;
-
 import io.jofka.node.access.AccessRules;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.Resource;
@@ -25,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,107 +29,26 @@ public record ApiRights(Map<ResourceType, Right> byType) {
      */
     public record Right(AclOperation operation, @Nullable AclOperation onCluster) {}
 
-    private static final ApiRights NOTHING = new ApiRights(Map.of());
-
-    private static final Map<ApiKeys, ApiRights> TABLE = Map.ofEntries(
-            Map.entry(ApiKeys.PRODUCE, needs(TOPIC, WRITE).and(TRANSACTIONAL_ID, WRITE)),
-            Map.entry(ApiKeys.FETCH, needs(TOPIC, READ)),
-            Map.entry(ApiKeys.LIST_OFFSETS, needs(TOPIC, DESCRIBE)),
-            Map.entry(ApiKeys.METADATA, needs(TOPIC, DESCRIBE)),
-            Map.entry(ApiKeys.OFFSET_COMMIT, needs(GROUP, READ).and(TOPIC, READ)),
-            Map.entry(ApiKeys.OFFSET_FETCH, needs(GROUP, DESCRIBE).and(TOPIC, DESCRIBE)),
-            Map.entry(ApiKeys.FIND_COORDINATOR, needs(GROUP, DESCRIBE).and(TRANSACTIONAL_ID, DESCRIBE)),
-            Map.entry(ApiKeys.JOIN_GROUP, needs(GROUP, READ)),
-            Map.entry(ApiKeys.HEARTBEAT, needs(GROUP, READ)),
-            Map.entry(ApiKeys.LEAVE_GROUP, needs(GROUP, READ)),
-            Map.entry(ApiKeys.SYNC_GROUP, needs(GROUP, READ)),
-            Map.entry(ApiKeys.DESCRIBE_GROUPS, needs(GROUP, DESCRIBE)),
-            Map.entry(ApiKeys.LIST_GROUPS, needs(GROUP, DESCRIBE, DESCRIBE)),
-            Map.entry(ApiKeys.SASL_HANDSHAKE, NOTHING),
-            Map.entry(ApiKeys.API_VERSIONS, NOTHING),
-            Map.entry(ApiKeys.CREATE_TOPICS, needs(TOPIC, CREATE, CREATE)),
-            Map.entry(ApiKeys.DELETE_TOPICS, needs(TOPIC, DELETE, DELETE)),
-            Map.entry(ApiKeys.DELETE_RECORDS, needs(TOPIC, DELETE)),
-            Map.entry(
-                    ApiKeys.INIT_PRODUCER_ID,
-                    needs(TOPIC, WRITE, IDEMPOTENT_WRITE).and(TRANSACTIONAL_ID, WRITE)),
-            Map.entry(
-                    ApiKeys.ADD_PARTITIONS_TO_TXN,
-                    needs(TRANSACTIONAL_ID, WRITE).and(TOPIC, WRITE)),
-            Map.entry(ApiKeys.ADD_OFFSETS_TO_TXN, needs(TRANSACTIONAL_ID, WRITE).and(GROUP, READ)),
-            Map.entry(
-                    ApiKeys.TXN_OFFSET_COMMIT,
-                    needs(TRANSACTIONAL_ID, WRITE).and(GROUP, READ).and(TOPIC, READ)),
-            Map.entry(ApiKeys.END_TXN, needs(TRANSACTIONAL_ID, WRITE)),
-            Map.entry(ApiKeys.WRITE_TXN_MARKERS, needs(CLUSTER, CLUSTER_ACTION, ALTER)),
-            Map.entry(ApiKeys.OFFSET_FOR_LEADER_EPOCH, needs(TOPIC, DESCRIBE, CLUSTER_ACTION)),
-            Map.entry(ApiKeys.DESCRIBE_ACLS, needs(CLUSTER, DESCRIBE)),
-            Map.entry(ApiKeys.CREATE_ACLS, needs(CLUSTER, ALTER)),
-            Map.entry(ApiKeys.DELETE_ACLS, needs(CLUSTER, ALTER)),
-            Map.entry(
-                    ApiKeys.DESCRIBE_CONFIGS,
-                    needs(CLUSTER, DESCRIBE_CONFIGS)
-                            .and(TOPIC, DESCRIBE_CONFIGS)
-                            .and(GROUP, DESCRIBE_CONFIGS)),
-            Map.entry(
-                    ApiKeys.ALTER_CONFIGS,
-                    needs(CLUSTER, ALTER_CONFIGS).and(TOPIC, ALTER_CONFIGS).and(GROUP, ALTER_CONFIGS)),
-            Map.entry(ApiKeys.ALTER_REPLICA_LOG_DIRS, needs(CLUSTER, ALTER)),
-            Map.entry(ApiKeys.DESCRIBE_LOG_DIRS, needs(CLUSTER, DESCRIBE)),
-            Map.entry(ApiKeys.SASL_AUTHENTICATE, NOTHING),
-            Map.entry(ApiKeys.CREATE_PARTITIONS, needs(TOPIC, ALTER)),
-            Map.entry(ApiKeys.DELETE_GROUPS, needs(GROUP, DELETE)),
-            Map.entry(ApiKeys.ELECT_LEADERS, needs(CLUSTER, ALTER)),
-            Map.entry(
-                    ApiKeys.INCREMENTAL_ALTER_CONFIGS,
-                    needs(CLUSTER, ALTER_CONFIGS).and(TOPIC, ALTER_CONFIGS).and(GROUP, ALTER_CONFIGS)),
-            Map.entry(ApiKeys.ALTER_PARTITION_REASSIGNMENTS, needs(CLUSTER, ALTER)),
-            Map.entry(ApiKeys.LIST_PARTITION_REASSIGNMENTS, needs(CLUSTER, DESCRIBE)),
-            Map.entry(ApiKeys.OFFSET_DELETE, needs(GROUP, DELETE).and(TOPIC, READ)),
-            Map.entry(ApiKeys.DESCRIBE_CLIENT_QUOTAS, needs(CLUSTER, DESCRIBE_CONFIGS)),
-            Map.entry(ApiKeys.ALTER_CLIENT_QUOTAS, needs(CLUSTER, ALTER_CONFIGS)),
-            Map.entry(ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS, needs(CLUSTER, DESCRIBE)),
-            Map.entry(ApiKeys.ALTER_USER_SCRAM_CREDENTIALS, needs(CLUSTER, ALTER)),
-            Map.entry(ApiKeys.DESCRIBE_QUORUM, needs(CLUSTER, DESCRIBE)),
-            Map.entry(ApiKeys.UPDATE_FEATURES, needs(CLUSTER, ALTER)),
-            Map.entry(ApiKeys.DESCRIBE_CLUSTER, NOTHING),
-            Map.entry(ApiKeys.DESCRIBE_PRODUCERS, needs(TOPIC, READ)),
-            Map.entry(ApiKeys.UNREGISTER_BROKER, needs(CLUSTER, ALTER)),
-            Map.entry(
-                    ApiKeys.DESCRIBE_TRANSACTIONS,
-                    needs(TRANSACTIONAL_ID, DESCRIBE).and(TOPIC, DESCRIBE)),
-            Map.entry(ApiKeys.LIST_TRANSACTIONS, needs(TRANSACTIONAL_ID, DESCRIBE)),
-            Map.entry(ApiKeys.CONSUMER_GROUP_HEARTBEAT, needs(GROUP, READ).and(TOPIC, DESCRIBE)),
-            Map.entry(ApiKeys.CONSUMER_GROUP_DESCRIBE, needs(GROUP, DESCRIBE).and(TOPIC, DESCRIBE)),
-            Map.entry(ApiKeys.STREAMS_GROUP_HEARTBEAT, needs(GROUP, READ).and(TOPIC, DESCRIBE)),
-            Map.entry(ApiKeys.STREAMS_GROUP_DESCRIBE, needs(GROUP, DESCRIBE).and(TOPIC, DESCRIBE)),
-            Map.entry(ApiKeys.LIST_CONFIG_RESOURCES, needs(CLUSTER, DESCRIBE_CONFIGS)),
-            Map.entry(ApiKeys.DESCRIBE_TOPIC_PARTITIONS, needs(TOPIC, DESCRIBE)),
-            Map.entry(ApiKeys.ADD_RAFT_VOTER, needs(CLUSTER, ALTER)),
-            Map.entry(ApiKeys.REMOVE_RAFT_VOTER, needs(CLUSTER, ALTER)));
+    public static final ApiRights NOTHING = new ApiRights(Map.of());
 
     public ApiRights {
         byType = Map.copyOf(byType);
     }
 
-    private static ApiRights needs(ResourceType type, AclOperation operation) {
+    public static ApiRights needs(ResourceType type, AclOperation operation) {
         return NOTHING.and(type, operation);
     }
 
-    private static ApiRights needs(ResourceType type, AclOperation operation, AclOperation onCluster) {
+    /** @param onCluster permission for this operation on the cluster is enough too */
+    public static ApiRights needs(ResourceType type, AclOperation operation, AclOperation onCluster) {
         return new ApiRights(Map.of(type, new Right(operation, onCluster)));
     }
 
-    private ApiRights and(ResourceType type, AclOperation operation) {
+    public ApiRights and(ResourceType type, AclOperation operation) {
         Map<ResourceType, Right> all = new EnumMap<>(ResourceType.class);
         all.putAll(byType);
         all.put(type, new Right(operation, null));
         return new ApiRights(all);
-    }
-
-    /** Returns the rights for a supported API. */
-    public static ApiRights of(ApiKeys api) {
-        return Objects.requireNonNull(TABLE.get(api), () -> "no rights are defined for " + api);
     }
 
     /** Decides whether a request may use a resource. */

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
 /** All supported APIs by key. Immutable. */
@@ -30,5 +32,11 @@ public final class ApiTable {
     @Nullable
     ServedApi<?> find(short key) {
         return key >= 0 && key < byKey.length ? byKey[key] : null;
+    }
+
+    /** Returns the rights for a supported API. */
+    public ApiRights rights(ApiKeys api) {
+        return Objects.requireNonNull(find(api.id), () -> api + " is not supported")
+                .rights();
     }
 }

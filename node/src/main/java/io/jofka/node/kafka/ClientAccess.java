@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiKeys;
 
@@ -25,6 +26,7 @@ public final class ClientAccess {
 
     private final Authorizer authorizer;
     private final Supplier<Caller> caller;
+    private final Function<ApiKeys, ApiRights> apis;
     private volatile Remembered remembered;
 
     private record Permission(ApiKeys api, Resource resource) {}
@@ -40,7 +42,8 @@ public final class ClientAccess {
     }
 
     /** @param caller may change: a client can log in later, and again with a token that names other groups */
-    ClientAccess(Authorizer authorizer, Supplier<Caller> caller) {
+    ClientAccess(Authorizer authorizer, Supplier<Caller> caller, Function<ApiKeys, ApiRights> apis) {
+        this.apis = apis;
         this.authorizer = authorizer;
         this.caller = caller;
         this.remembered = Remembered.nothing(authorizer.rules(), List.of());
@@ -62,7 +65,7 @@ public final class ClientAccess {
         if (known.permitted().contains(asked)) {
             return true;
         }
-        ApiRights rights = ApiRights.of(api);
+        ApiRights rights = apis.apply(api);
         Verdict verdict = rights.decide(rules, who.principals(), who.address(), asked.resource());
         if (verdict.allowed() && known.bytes().addAndGet(ENTRY_BYTES + 2L * name.length()) <= MAX_REMEMBERED_BYTES) {
             known.permitted().add(asked);
@@ -76,7 +79,7 @@ public final class ClientAccess {
             return true;
         }
         Caller who = caller.get();
-        ApiRights rights = ApiRights.of(api);
+        ApiRights rights = apis.apply(api);
         Verdict verdict = rights.decideAny(authorizer.rules(), who.principals(), who.address(), type);
         return authorizer.permits(who, api.name, rights.operation(type), Resource.all(type), verdict);
     }
@@ -87,7 +90,7 @@ public final class ClientAccess {
             return true;
         }
         Caller who = caller.get();
-        return ApiRights.of(api)
+        return apis.apply(api)
                 .decide(authorizer.rules(), who.principals(), who.address(), new Resource(type, name))
                 .allowed();
     }

@@ -38,7 +38,7 @@ final class Connection implements Runnable, ClientConnection {
     private static final long MAX_REFUSAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final SocketChannel channel;
-    private final Line line;
+    private final TransportLayer transport;
     private final String address;
     private final BindAddress bind;
     private final ListenerContext shared;
@@ -55,10 +55,11 @@ final class Connection implements Runnable, ClientConnection {
     private volatile long openingSinceNanos = FrameReader.NEVER;
     private volatile long openSinceNanos = FrameReader.NEVER;
 
-    /** @param line the line over the channel */
-    Connection(SocketChannel channel, Line line, String address, BindAddress bind, ListenerContext shared) {
+    /** @param transport the transport over the channel */
+    Connection(
+            SocketChannel channel, TransportLayer transport, String address, BindAddress bind, ListenerContext shared) {
         this.channel = channel;
-        this.line = line;
+        this.transport = transport;
         this.address = address;
         this.bind = bind;
         this.shared = shared;
@@ -66,19 +67,19 @@ final class Connection implements Runnable, ClientConnection {
                 shared.access(),
                 bind.protocol(),
                 address.substring(0, Math.max(0, address.lastIndexOf(':'))),
-                line::isEncrypted);
-        this.access = new ClientAccess(shared.access().authorizer(), sasl::caller);
+                transport::isEncrypted);
+        this.access = new ClientAccess(shared.access().authorizer(), sasl::caller, shared.apis()::rights);
         this.throttle = new ClientThrottle(
                 shared.access().quotas(),
                 shared.clock(),
                 () -> sasl.caller().login().principal().name());
-        this.inbound = new FrameReader(line, shared.memory().requests(), shared.limits(), shared.clock());
+        this.inbound = new FrameReader(transport, shared.memory().requests(), shared.limits(), shared.clock());
         this.mustLogIn = sasl.login() == null;
         if (mustLogIn) {
             inbound.expectLogin();
         }
-        this.outbox =
-                new ResponseWriter(line, shared.memory().responses(), shared.limits(), shared.clock(), this::failed);
+        this.outbox = new ResponseWriter(
+                transport, shared.memory().responses(), shared.limits(), shared.clock(), this::failed);
     }
 
     @Override
@@ -112,14 +113,14 @@ final class Connection implements Runnable, ClientConnection {
 
     private void open() throws IOException, InterruptedException {
         openingSinceNanos = shared.clock().nanos();
-        line.open();
+        transport.open();
         identify();
         openingSinceNanos = FrameReader.NEVER;
         openSinceNanos = shared.clock().nanos();
     }
 
     private void identify() {
-        Optional<X509Certificate> certificate = line.certificate();
+        Optional<X509Certificate> certificate = transport.certificate();
         if (certificate.isPresent()) {
             try {
                 sasl.identified(certificate.get());
@@ -139,7 +140,7 @@ final class Connection implements Runnable, ClientConnection {
             }
         } while (!draining && inbound.fill());
         outbox.awaitDrained();
-        line.end();
+        transport.end();
     }
 
     private void serveReceived() throws IOException, InterruptedException {
@@ -178,7 +179,7 @@ final class Connection implements Runnable, ClientConnection {
                     .put(answer)
                     .flip();
             while (bytes.hasRemaining()) {
-                line.write(bytes);
+                transport.write(bytes);
             }
         } catch (AuthenticationFailure failure) {
             endAfterResponses("the login failed: " + failure.getMessage());
@@ -265,7 +266,7 @@ final class Connection implements Runnable, ClientConnection {
 
     private HandlerReply answer(ServedApi<?> api, ServedApi.Decoded decoded, RequestContext call, Frame frame) {
         try {
-            if (ApiRights.of(api.key()).isOfClusterOnly()) {
+            if (api.rights().isOfClusterOnly()) {
                 call.require(ResourceType.CLUSTER, Resource.CLUSTER.name());
             }
             Errors exceeded = throttle.admit(api.key(), call.version());

@@ -27,7 +27,7 @@ final class FrameReader {
     private static final int QUIET_READS = 64;
     private static final long BYTES_PER_SECOND = 64 << 10;
 
-    private final Line line;
+    private final TransportLayer transport;
     private final ChunkPool pool;
     private final KafkaLimits limits;
     private final Clock clock;
@@ -45,8 +45,8 @@ final class FrameReader {
     private volatile long deadlineNanos = NEVER;
     private volatile long idleSinceNanos;
 
-    FrameReader(Line line, ChunkPool pool, KafkaLimits limits, Clock clock) {
-        this.line = line;
+    FrameReader(TransportLayer transport, ChunkPool pool, KafkaLimits limits, Clock clock) {
+        this.transport = transport;
         this.pool = pool;
         this.limits = limits;
         this.firstFrameBytes = limits.maxFirstFrameBytes();
@@ -126,7 +126,7 @@ final class FrameReader {
             int room = bytes.isDirect() ? bytes.capacity() : Math.min(bytes.capacity(), end + HEAP_READ_STEP);
             bytes.limit(room).position(end);
             noteWait();
-            count = line.read(bytes);
+            count = transport.read(bytes);
             filled = end + count == bytes.capacity();
         } finally {
             endIdle();

@@ -2,6 +2,7 @@ package io.jofka.node.kafka;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiMessage;
 
@@ -33,4 +34,11 @@ public sealed interface HandlerReply {
     record None() implements HandlerReply {}
 
     HandlerReply NONE = new None();
+
+    /** Combines the parts, in order, into one response once all are complete. */
+    static <R> HandlerReply together(List<CompletableFuture<R>> parts, Function<List<R>, ? extends ApiMessage> all) {
+        return new Later(CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
+                .thenApply(_ -> new Now(all.apply(
+                        parts.stream().map(CompletableFuture::resultNow).toList()))));
+    }
 }

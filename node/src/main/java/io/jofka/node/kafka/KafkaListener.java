@@ -207,7 +207,11 @@ public final class KafkaListener {
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
             channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
             connection = new Connection(
-                    channel, line(channel, port.address()), name(channel.getRemoteAddress()), port.address(), shared);
+                    channel,
+                    transport(channel, port.address()),
+                    name(channel.getRemoteAddress()),
+                    port.address(),
+                    shared);
         } catch (IOException goneAlready) {
             open.decrementAndGet();
             close(channel);
@@ -222,14 +226,14 @@ public final class KafkaListener {
         }
     }
 
-    private Line line(SocketChannel channel, BindAddress bind) {
+    private TransportLayer transport(SocketChannel channel, BindAddress bind) {
         if (!bind.protocol().encrypted()) {
-            return new PlainLine(channel);
+            return new PlaintextLayer(channel);
         }
         ChunkPool pool = shared.memory().responses();
         return shared.access().authorizer().policy().acceptsAllClients()
-                ? new EitherLine(channel, first -> new TlsLine(channel, engines.get(), handshakes, pool, first))
-                : new TlsLine(channel, engines.get(), handshakes, pool);
+                ? new OptionalTlsLayer(channel, first -> new TlsLayer(channel, engines.get(), handshakes, pool, first))
+                : new TlsLayer(channel, engines.get(), handshakes, pool);
     }
 
     private static String name(SocketAddress address) {

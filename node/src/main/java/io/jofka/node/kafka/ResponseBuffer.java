@@ -156,19 +156,19 @@ final class ResponseBuffer {
     }
 
     /** Writes everything, blocking, and leaves the buffer empty. */
-    void write(Line line, Progress progress) throws IOException, InterruptedException {
+    void write(TransportLayer transport, Progress progress) throws IOException, InterruptedException {
         bytes.flip();
         int end = bytes.limit();
         for (int i = 0; i < splices.size(); i++) {
             Splice splice = splices.get(i);
             bytes.limit(splice.position());
-            writeFully(line, bytes, progress);
+            writeFully(transport, bytes, progress);
             bytes.limit(end);
-            transfer(splice.records(), line, progress);
+            transfer(splice.records(), transport, progress);
             splice.records().close();
         }
         splices.clear();
-        writeFully(line, bytes, progress);
+        writeFully(transport, bytes, progress);
         bytes.clear();
         responses = 0;
     }
@@ -179,48 +179,49 @@ final class ResponseBuffer {
         void moved();
     }
 
-    private static void writeFully(Line line, ByteBuffer source, Progress progress)
+    private static void writeFully(TransportLayer transport, ByteBuffer source, Progress progress)
             throws IOException, InterruptedException {
         if (source.isDirect()) {
-            line.write(source);
+            transport.write(source);
             while (source.hasRemaining()) {
                 progress.moved();
-                line.write(source);
+                transport.write(source);
             }
             return;
         }
         int end = source.limit();
         while (source.position() < end) {
             source.limit(Math.min(end, source.position() + COPY_STEP));
-            line.write(source);
+            transport.write(source);
             progress.moved();
         }
         source.limit(end);
     }
 
-    /** Sends from the file where the line can, and copies where it cannot. */
-    private void transfer(SliceRecords records, Line line, Progress progress) throws IOException, InterruptedException {
+    /** Sends from the file where the transport can, and copies where it cannot. */
+    private void transfer(SliceRecords records, TransportLayer transport, Progress progress)
+            throws IOException, InterruptedException {
         LogSlice slice = records.slice();
         int size = records.sizeInBytes();
         int done = 0;
         while (done < size) {
-            long moved = line.send(slice, done, size - done);
+            long moved = transport.send(slice, done, size - done);
             if (moved <= 0) {
-                moved = copyStep(slice, done, Math.min(COPY_STEP, size - done), line, progress);
+                moved = copyStep(slice, done, Math.min(COPY_STEP, size - done), transport, progress);
             }
             done += (int) moved;
             progress.moved();
         }
     }
 
-    private long copyStep(LogSlice slice, int from, int count, Line line, Progress progress)
+    private long copyStep(LogSlice slice, int from, int count, TransportLayer transport, Progress progress)
             throws IOException, InterruptedException {
         ResponseBuffer step = withRoom(pool, count);
         try {
             ByteBuffer target = step.bytes;
             copy(slice, from, count, target);
             target.flip();
-            writeFully(line, target, progress);
+            writeFully(transport, target, progress);
             return count;
         } finally {
             step.discard();

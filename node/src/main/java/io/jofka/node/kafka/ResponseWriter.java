@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class ResponseWriter {
     private static final int BURST_BYTES = 4 << 10;
 
-    private final Line line;
+    private final TransportLayer transport;
     private final ChunkPool pool;
     private final KafkaLimits limits;
     private final Clock clock;
@@ -58,8 +58,8 @@ final class ResponseWriter {
     /** A queued response. */
     record Due(PendingResponse exchange, CompletableFuture<HandlerReply> reply) {}
 
-    ResponseWriter(Line line, ChunkPool pool, KafkaLimits limits, Clock clock, Failure failure) {
-        this.line = line;
+    ResponseWriter(TransportLayer transport, ChunkPool pool, KafkaLimits limits, Clock clock, Failure failure) {
+        this.transport = transport;
         this.pool = pool;
         this.limits = limits;
         this.clock = clock;
@@ -178,7 +178,7 @@ final class ResponseWriter {
     private void write(ResponseBuffer buffer) throws IOException, InterruptedException {
         writingSinceNanos = clock.nanos();
         try {
-            buffer.write(line, progress);
+            buffer.write(transport, progress);
         } finally {
             writingSinceNanos = FrameReader.NEVER;
         }

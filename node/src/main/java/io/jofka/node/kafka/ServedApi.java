@@ -1,5 +1,6 @@
 package io.jofka.node.kafka;
 
+import java.util.Optional;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Readable;
@@ -12,7 +13,16 @@ import org.apache.kafka.common.protocol.Readable;
  * @param notes special behavior, for the documentation
  */
 public record ServedApi<T extends ApiMessage>(
-        ApiKeys key, Decoder<T> decoder, Handler<T> handler, boolean mayWait, String notes) {
+        ApiKeys key,
+        ApiRights rights,
+        Decoder<T> decoder,
+        Handler<T> handler,
+        boolean mayWait,
+        String notes,
+        Optional<KafkaFeature> feature) {
+    /** A feature of Kafka, such as streams.version, that is announced when all nodes support a metadata level. */
+    public record KafkaFeature(String name, int metadataLevel) {}
+
     /** Decodes a request body. */
     @FunctionalInterface
     public interface Decoder<T> {
@@ -25,8 +35,18 @@ public record ServedApi<T extends ApiMessage>(
         HandlerReply handle(T request, RequestContext call);
     }
 
-    public ServedApi(ApiKeys key, Decoder<T> decoder, Handler<T> handler, String notes) {
-        this(key, decoder, handler, false, notes);
+    public ServedApi(
+            ApiKeys key, ApiRights rights, Decoder<T> decoder, Handler<T> handler, boolean mayWait, String notes) {
+        this(key, rights, decoder, handler, mayWait, notes, Optional.empty());
+    }
+
+    public ServedApi(ApiKeys key, ApiRights rights, Decoder<T> decoder, Handler<T> handler, String notes) {
+        this(key, rights, decoder, handler, false, notes);
+    }
+
+    /** The same API, announced only together with a feature. */
+    public ServedApi<T> partOf(KafkaFeature needed) {
+        return new ServedApi<>(key, rights, decoder, handler, mayWait, notes, Optional.of(needed));
     }
 
     public short oldestVersion() {

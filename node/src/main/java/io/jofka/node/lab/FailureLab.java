@@ -33,7 +33,7 @@ public final class FailureLab implements AutoCloseable {
         this.faults = new ActiveFaults(node.clock(), node.random(), config.maxFaults());
         this.net = new FaultyNetwork(self, net, faults);
         this.local = new LocalLab(self, config, faults, process, events, here, this.net::healed);
-        this.net.serve(Network.Call.LAB, local::handle);
+        this.net.serve(FaultyNetwork.LAB, local::handle);
     }
 
     /** The network that everything else must use. */

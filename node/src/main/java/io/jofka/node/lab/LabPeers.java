@@ -3,6 +3,7 @@ package io.jofka.node.lab;
 import io.jofka.node.common.Network;
 import io.jofka.node.lab.proto.LabRequest;
 import io.jofka.node.lab.proto.LabResponse;
+import io.jofka.node.peer.FaultyNetwork;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +74,7 @@ final class LabPeers {
         if (node == self) {
             return CompletableFuture.completedFuture(new Reply.Answered(local.execute(request)));
         }
-        return net.call(node, Network.Call.LAB, request.toByteArray(), timeoutMs)
+        return net.call(node, FaultyNetwork.LAB, request.toByteArray(), timeoutMs)
                 .handle((bytes, failure) -> {
                     if (failure != null) {
                         return silent(failure);

@@ -1,7 +1,7 @@
 package io.jofka.node.live;
 
 import io.helidon.http.HeaderNames;
-import io.helidon.webserver.http.HttpRouting;
+import io.helidon.webserver.http.HttpService;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.fault.Fault;
@@ -38,6 +38,7 @@ import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.MediaTypes;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -107,7 +108,7 @@ public final class LivePlane implements AutoCloseable {
 
     /** Answers other nodes from now on; to be called before the network opens. */
     public void serve(Network net) {
-        net.serve(Network.Call.LIVE, (_, request) -> reports.answer(request));
+        net.serve(ClusterMonitor.CALL, (_, request) -> reports.answer(request));
     }
 
     /** Starts to monitor the cluster. */
@@ -139,15 +140,21 @@ public final class LivePlane implements AutoCloseable {
         collecting.start();
     }
 
-    /** Registers all live endpoints below {@code /api/v1}. Call once. */
-    public void register(HttpRouting.Builder routing) {
+    /** Starts the live endpoints, and returns them by path. Call once. */
+    public Map<String, HttpService> endpoints() {
         streams.start();
-        routing.register("/api/v1/events", FeedService.events(eventFeed, streams));
-        routing.register("/api/v1/metrics/live", FeedService.samples(metricFeed, streams));
-        routing.register("/api/v1/flow", FeedService.samples(flowFeed, streams));
-        routing.register("/api/v1/incidents", rules -> rules.get("/", this::incidents));
         List<String> names = List.of("events", "metrics", "flow");
-        routing.register("/api/v1/live", new LiveService(List.of(eventFeed, metricFeed, flowFeed), names, streams));
+        return Map.of(
+                "/api/v1/events",
+                FeedService.events(eventFeed, streams),
+                "/api/v1/metrics/live",
+                FeedService.samples(metricFeed, streams),
+                "/api/v1/flow",
+                FeedService.samples(flowFeed, streams),
+                "/api/v1/incidents",
+                rules -> rules.get("/", this::incidents),
+                "/api/v1/live",
+                new LiveService(List.of(eventFeed, metricFeed, flowFeed), names, streams));
     }
 
     private void incidents(ServerRequest request, ServerResponse response) {

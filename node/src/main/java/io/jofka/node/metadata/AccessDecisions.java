@@ -7,7 +7,8 @@ import io.jofka.node.access.AclRule;
 import io.jofka.node.access.QuotaEntity;
 import io.jofka.node.access.QuotaKey;
 import io.jofka.node.access.QuotaTable;
-import io.jofka.node.metadata.ItemResult.Accepted;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.Outcome.Ok;
 import io.jofka.node.metadata.MetadataCommand.AddSessionKey;
 import io.jofka.node.metadata.MetadataCommand.AlterQuotas;
 import io.jofka.node.metadata.MetadataCommand.CreateAcls;
@@ -30,7 +31,7 @@ final class AccessDecisions {
     private static final int MAX_QUOTAS = 100_000;
     private static final int MAX_NAME = 1_000;
 
-    Decision<List<ItemResult<Integer>>> create(MetadataImage image, CreateAcls command) {
+    Decision<List<Outcome<Integer>>> create(MetadataImage image, CreateAcls command) {
         int level = command.acls().stream()
                         .anyMatch(acl -> acl.hasRange() && acl.problem().isEmpty())
                 ? Feature.ADDRESS_RANGES_LEVEL
@@ -40,29 +41,29 @@ final class AccessDecisions {
             return unsupported(command.acls().size(), obstacle.get());
         }
         List<MetadataRecord> records = new ArrayList<>();
-        List<ItemResult<Integer>> results = new ArrayList<>();
+        List<Outcome<Integer>> results = new ArrayList<>();
         AclIndex acls = image.access().acls();
         for (AclRule acl : command.acls()) {
             Optional<String> problem = acl.problem();
             if (problem.isPresent()) {
-                results.add(ItemResult.refused(Fault.INVALID_PARAMETER, problem.get()));
+                results.add(Outcome.refused(Fault.INVALID_PARAMETER, problem.get()));
             } else if (acls.contains(acl)) {
-                results.add(new Accepted<>(0));
+                results.add(new Ok<>(0));
             } else if (acls.size() >= MAX_ACLS) {
-                results.add(ItemResult.refused(
-                        Fault.POLICY_VIOLATION, "The cluster has " + MAX_ACLS + " ACLs, the maximum"));
+                results.add(
+                        Outcome.refused(Fault.POLICY_VIOLATION, "The cluster has " + MAX_ACLS + " ACLs, the maximum"));
             } else {
                 acls = acls.plus(acl);
                 records.add(new MetadataRecord.Acl(acl));
-                results.add(new Accepted<>(1));
+                results.add(new Ok<>(1));
             }
         }
         return decision(image, level, records, results);
     }
 
-    Decision<List<ItemResult<DeletedAcls>>> delete(MetadataImage image, DeleteAcls command) {
+    Decision<List<Outcome<DeletedAcls>>> delete(MetadataImage image, DeleteAcls command) {
         List<MetadataRecord> records = new ArrayList<>();
-        List<ItemResult<DeletedAcls>> results = new ArrayList<>();
+        List<Outcome<DeletedAcls>> results = new ArrayList<>();
         AclIndex acls = image.access().acls();
         for (AclFilter filter : command.filters()) {
             List<AclRule> found = acls.find(filter);
@@ -70,28 +71,28 @@ final class AccessDecisions {
                 acls = acls.minus(acl);
                 records.add(new MetadataRecord.RemoveAcl(acl));
             }
-            results.add(new Accepted<>(new DeletedAcls(found)));
+            results.add(new Ok<>(new DeletedAcls(found)));
         }
         return decision(image, records, results);
     }
 
-    Decision<List<ItemResult<Integer>>> alter(MetadataImage image, AlterQuotas command) {
+    Decision<List<Outcome<Integer>>> alter(MetadataImage image, AlterQuotas command) {
         Optional<String> obstacle = MetadataLevel.obstacle(image, Feature.ACCESS_LEVEL);
         if (obstacle.isPresent()) {
             return unsupported(command.changes().size(), obstacle.get());
         }
         List<MetadataRecord> records = new ArrayList<>();
-        List<ItemResult<Integer>> results = new ArrayList<>();
+        List<Outcome<Integer>> results = new ArrayList<>();
         QuotaTable quotas = image.access().quotas();
         for (QuotaChange change : command.changes()) {
             Optional<String> problem = problem(change);
             if (problem.isPresent()) {
-                results.add(ItemResult.refused(Fault.INVALID_PARAMETER, problem.get()));
+                results.add(Outcome.refused(Fault.INVALID_PARAMETER, problem.get()));
                 continue;
             }
             QuotaEntity entity = change.entity();
             if (quotas.entities().size() >= MAX_QUOTAS && quotas.of(entity).isEmpty()) {
-                results.add(ItemResult.refused(
+                results.add(Outcome.refused(
                         Fault.POLICY_VIOLATION, "The cluster has quotas of " + MAX_QUOTAS + " entities, the maximum"));
                 continue;
             }
@@ -104,21 +105,21 @@ final class AccessDecisions {
                 }
                 quotas = next;
             }
-            results.add(new Accepted<>(quotas.of(entity).size()));
+            results.add(new Ok<>(quotas.of(entity).size()));
         }
         return decision(image, records, results);
     }
 
-    Decision<ItemResult<Integer>> add(MetadataImage image, AddSessionKey command) {
+    Decision<Outcome<Integer>> add(MetadataImage image, AddSessionKey command) {
         Optional<String> obstacle = MetadataLevel.obstacle(image, Feature.ACCESS_LEVEL);
         if (obstacle.isPresent()) {
-            return new Decision<>(List.of(), ItemResult.refused(Fault.FEATURE_OFF, obstacle.get()));
+            return new Decision<>(List.of(), Outcome.refused(Fault.FEATURE_OFF, obstacle.get()));
         }
         boolean known = image.access().sessionKeys().of(command.node()).contains(command.key());
         return decision(
                 image,
                 known ? List.of() : List.of(new MetadataRecord.SessionKey(command.node(), command.key())),
-                new Accepted<>(command.node()));
+                new Ok<>(command.node()));
     }
 
     private static Optional<String> problem(QuotaChange change) {
@@ -166,7 +167,7 @@ final class AccessDecisions {
         return new Decision<>(all, answer);
     }
 
-    private static <T> Decision<List<ItemResult<T>>> unsupported(int count, String obstacle) {
-        return new Decision<>(List.of(), Collections.nCopies(count, ItemResult.refused(Fault.FEATURE_OFF, obstacle)));
+    private static <T> Decision<List<Outcome<T>>> unsupported(int count, String obstacle) {
+        return new Decision<>(List.of(), Collections.nCopies(count, Outcome.refused(Fault.FEATURE_OFF, obstacle)));
     }
 }

@@ -69,4 +69,7 @@ public interface ClusterImage {
 
     /** All configurations of {@link #nodeConfigs}, sorted by key; the same object as long as no setting changes. */
     Map<String, Map<String, String>> allNodeConfigs();
+
+    /** The table of a feature; the same object until it changes. */
+    FeatureTable table(String name);
 }

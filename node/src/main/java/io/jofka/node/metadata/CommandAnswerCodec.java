@@ -2,8 +2,9 @@ package io.jofka.node.metadata;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.Outcome.Ok;
 import io.jofka.node.common.ProtoIds;
-import io.jofka.node.metadata.ItemResult.Accepted;
 import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import io.jofka.node.metadata.MetadataCommand.RemovedTopic;
 import io.jofka.node.metadata.proto.CreatedTopicMessage;
@@ -28,13 +29,13 @@ public final class CommandAnswerCodec {
         record Failed<A>(Fault fault, String detail) implements Received<A> {}
     }
 
-    /** @param answer to the command: an {@link ItemResult} or a list of them */
+    /** @param answer to the command: an {@link Outcome} or a list of them */
     public static byte[] done(long index, Object answer) {
         SubmitResponse.Builder message = SubmitResponse.newBuilder().setIndex(index);
         if (answer instanceof List<?> verdicts) {
-            verdicts.forEach(verdict -> message.addVerdicts(verdict((ItemResult<?>) verdict)));
+            verdicts.forEach(verdict -> message.addVerdicts(verdict((Outcome<?>) verdict)));
         } else {
-            message.addVerdicts(verdict((ItemResult<?>) answer));
+            message.addVerdicts(verdict((Outcome<?>) answer));
         }
         return message.build().toByteArray();
     }
@@ -47,13 +48,13 @@ public final class CommandAnswerCodec {
                 .toByteArray();
     }
 
-    private static VerdictMessage verdict(ItemResult<?> verdict) {
+    private static VerdictMessage verdict(Outcome<?> verdict) {
         return switch (verdict) {
-            case ItemResult.Refused<?> no ->
+            case Outcome.Refused<?> no ->
                 VerdictMessage.newBuilder()
                         .setRefused(refused(no.fault(), no.detail(), no.pointer()))
                         .build();
-            case Accepted<?>(Object value) -> value(value);
+            case Ok<?>(Object value) -> value(value);
         };
     }
 
@@ -128,13 +129,14 @@ public final class CommandAnswerCodec {
                     MetadataCommand.UnregisterNode _ -> only(message, v -> OptionalInt.of(integer(v)));
             case MetadataCommand.RaiseMetadataLevel _, MetadataCommand.AddSessionKey _ ->
                 only(message, CommandAnswerCodec::integer);
-            case MetadataCommand.TakeProducerIds _ -> only(message, VerdictMessage::getNumber);
+            case MetadataCommand.TakeProducerIds _, MetadataCommand.ChangeTable _ ->
+                only(message, VerdictMessage::getNumber);
             case MetadataCommand.NameCluster _ -> only(message, VerdictMessage::getText);
         };
         return new Received.Done<>(message.getIndex(), (A) answer);
     }
 
-    private static <V> List<ItemResult<V>> each(SubmitResponse message, int count, Function<VerdictMessage, V> value) {
+    private static <V> List<Outcome<V>> each(SubmitResponse message, int count, Function<VerdictMessage, V> value) {
         if (message.getVerdictsCount() != count) {
             throw new UnreadableMetadata(message.getVerdictsCount() + " verdicts for " + count + " items");
         }
@@ -143,16 +145,16 @@ public final class CommandAnswerCodec {
                 .toList();
     }
 
-    private static <V> ItemResult<V> only(SubmitResponse message, Function<VerdictMessage, V> value) {
+    private static <V> Outcome<V> only(SubmitResponse message, Function<VerdictMessage, V> value) {
         return each(message, 1, value).getFirst();
     }
 
-    private static <V> ItemResult<V> verdict(VerdictMessage message, Function<VerdictMessage, V> value) {
+    private static <V> Outcome<V> verdict(VerdictMessage message, Function<VerdictMessage, V> value) {
         if (message.hasRefused()) {
             RefusedMessage no = message.getRefused();
-            return ItemResult.refused(fault(no), no.getDetail(), no.getPointer());
+            return Outcome.refused(fault(no), no.getDetail(), no.getPointer());
         }
-        return new Accepted<>(value.apply(message));
+        return new Ok<>(value.apply(message));
     }
 
     private static Fault fault(RefusedMessage refused) {

@@ -114,6 +114,8 @@ final class CommandCodec {
             case DeleteAcls c -> message.setDeleteAcls(AccessRecordCodec.message(c));
             case AlterQuotas c -> message.setAlterQuotas(AccessRecordCodec.message(c));
             case AddSessionKey c -> message.setAddSessionKey(AccessRecordCodec.sessionKey(c.node(), c.key()));
+            case MetadataCommand.ChangeTable c ->
+                message.setChangeTable(TableCodec.message(c.table(), c.revision(), c.rows()));
             case NameCluster c -> message.setNameCluster(c.clusterId());
         }
         return message.build();
@@ -249,6 +251,7 @@ final class CommandCodec {
             case DELETE_ACLS -> AccessRecordCodec.deletion(message.getDeleteAcls());
             case ALTER_QUOTAS -> AccessRecordCodec.quotas(message.getAlterQuotas());
             case ADD_SESSION_KEY -> AccessRecordCodec.sessionKey(message.getAddSessionKey());
+            case CHANGE_TABLE -> TableCodec.command(message.getChangeTable());
             case NAME_CLUSTER -> new NameCluster(message.getNameCluster());
             case REPAIR_NODE, COMMAND_NOT_SET ->
                 throw new UnreadableMetadata("A command has a kind that this version does not support");

@@ -1,8 +1,9 @@
 package io.jofka.node.metadata;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.Outcome.Ok;
 import io.jofka.node.metadata.ConfigKey.ValueType;
-import io.jofka.node.metadata.ItemResult.Accepted;
 import io.jofka.node.metadata.MetadataCommand.AlterConfigs;
 import io.jofka.node.metadata.MetadataCommand.ConfigChange;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
@@ -30,16 +31,16 @@ final class ConfigDecisions {
         this.defaults = defaults;
     }
 
-    Decision<List<ItemResult<String>>> alter(MetadataImage image, AlterConfigs command) {
+    Decision<List<Outcome<String>>> alter(MetadataImage image, AlterConfigs command) {
         Map<String, Integer> seen = new HashMap<>();
         command.changes().forEach(change -> seen.merge(change.topic() + change.resource(), 1, Integer::sum));
         List<MetadataRecord> records = new ArrayList<>();
-        List<ItemResult<String>> verdicts = new ArrayList<>();
+        List<Outcome<String>> verdicts = new ArrayList<>();
         long bytes = 0;
         for (ConfigChange change : command.changes()) {
             int from = records.size();
             if (Objects.requireNonNullElse(seen.get(change.topic() + change.resource()), 0) > 1) {
-                verdicts.add(ItemResult.refused(
+                verdicts.add(Outcome.refused(
                         Fault.INVALID_PARAMETER, "'" + QuotedText.of(change.resource()) + "' is listed twice"));
             } else if (change.topic()) {
                 verdicts.add(alterTopic(image, change, records));
@@ -53,7 +54,7 @@ final class ConfigDecisions {
                 if (bytes + more > limits.maxCommandBytes()) {
                     records.removeLast();
                     verdicts.removeLast();
-                    verdicts.add(ItemResult.refused(
+                    verdicts.add(Outcome.refused(
                             Fault.POLICY_VIOLATION, "The request exceeds the size of one metadata batch: split it"));
                 } else {
                     bytes += more;
@@ -68,8 +69,8 @@ final class ConfigDecisions {
      * records: they lose their eligibility together with the change of the setting. If that is too much for one
      * decision, the last part contains the settings.
      */
-    private Decision<List<ItemResult<String>>> withEligible(
-            MetadataImage image, List<MetadataRecord> records, List<ItemResult<String>> verdicts) {
+    private Decision<List<Outcome<String>>> withEligible(
+            MetadataImage image, List<MetadataRecord> records, List<Outcome<String>> verdicts) {
         if (records.stream().noneMatch(ConfigDecisions::setsMinIsr)) {
             return new Decision<>(records, verdicts);
         }
@@ -96,70 +97,70 @@ final class ConfigDecisions {
     }
 
     /** Why the settings of a new topic are invalid; empty if they are valid. */
-    Optional<ItemResult.Refused<?>> problem(Map<String, String> configs) {
+    Optional<Outcome.Refused<?>> problem(Map<String, String> configs) {
         for (Map.Entry<String, String> entry : new TreeMap<>(configs).entrySet()) {
             Optional<String> wrong = problem(TopicConfigKeys.table(), entry.getKey(), entry.getValue());
             if (wrong.isPresent()) {
-                return Optional.of(new ItemResult.Refused<>(
+                return Optional.of(new Outcome.Refused<>(
                         Fault.INVALID_CONFIG, wrong.get(), "/configs/" + QuotedText.of(entry.getKey())));
             }
         }
         return TopicConfigKeys.conflict(configs)
-                .map(wrong -> new ItemResult.Refused<>(Fault.INVALID_CONFIG, wrong, "/configs"));
+                .map(wrong -> new Outcome.Refused<>(Fault.INVALID_CONFIG, wrong, "/configs"));
     }
 
-    private ItemResult<String> alterTopic(MetadataImage image, ConfigChange change, List<MetadataRecord> records) {
+    private Outcome<String> alterTopic(MetadataImage image, ConfigChange change, List<MetadataRecord> records) {
         Optional<TopicImage> topic = image.topic(change.resource());
         if (topic.isEmpty()) {
-            return ItemResult.refused(
+            return Outcome.refused(
                     Fault.UNKNOWN_TOPIC_OR_PARTITION,
                     "Topic '" + QuotedText.of(change.resource()) + "' does not exist");
         }
         Optional<Long> expected = change.expectedChangedIndex();
         if (expected.isPresent() && expected.get() != topic.get().changedIndex()) {
-            return ItemResult.refused(
+            return Outcome.refused(
                     Fault.PRECONDITION_FAILED, "Topic '" + change.resource() + "' has changed since it was read");
         }
         Map<String, String> before = topic.get().configs();
         return switch (apply(image, TopicConfigKeys.table()::key, before, change)) {
-            case Result.Wrong wrong -> ItemResult.refused(wrong.fault(), wrong.detail(), wrong.pointer());
+            case Result.Wrong wrong -> Outcome.refused(wrong.fault(), wrong.detail(), wrong.pointer());
             case Result.Configs after -> {
                 Optional<String> conflict = TopicConfigKeys.conflict(after.values());
                 if (conflict.isPresent()) {
-                    yield ItemResult.refused(Fault.INVALID_CONFIG, conflict.get(), "/configs");
+                    yield Outcome.refused(Fault.INVALID_CONFIG, conflict.get(), "/configs");
                 }
                 Map<String, Optional<String>> entries = difference(before, after.values());
                 if (!entries.isEmpty()) {
                     records.add(new MetadataRecord.TopicConfig(topic.get().id(), entries));
                 }
-                yield new Accepted<>(change.resource());
+                yield new Ok<>(change.resource());
             }
         };
     }
 
-    private ItemResult<String> alterNode(MetadataImage image, ConfigChange change, List<MetadataRecord> records) {
+    private Outcome<String> alterNode(MetadataImage image, ConfigChange change, List<MetadataRecord> records) {
         String node = change.resource();
         if (!node.isEmpty() && image.nodes().stream().noneMatch(known -> node.equals(Integer.toString(known.id())))) {
-            return ItemResult.refused(Fault.UNKNOWN_NODE, "Node '" + QuotedText.of(node) + "' does not exist");
+            return Outcome.refused(Fault.UNKNOWN_NODE, "Node '" + QuotedText.of(node) + "' does not exist");
         }
         Map<String, String> before = image.nodeConfigs(node);
         return switch (apply(image, ConfigDecisions::nodeKey, before, change)) {
-            case Result.Wrong wrong -> ItemResult.refused(wrong.fault(), wrong.detail(), wrong.pointer());
+            case Result.Wrong wrong -> Outcome.refused(wrong.fault(), wrong.detail(), wrong.pointer());
             case Result.Configs after -> {
                 Optional<String> tooMany = tooManyPartitions(after.values());
                 if (tooMany.isPresent()) {
-                    yield ItemResult.refused(
+                    yield Outcome.refused(
                             Fault.INVALID_CONFIG, tooMany.get(), "/configs/" + NodeConfigKeys.NUM_PARTITIONS);
                 }
                 Map<String, String> configs = after.values();
                 if (configs.size() > OtherBrokerKeys.MAX_KEYS) {
-                    yield ItemResult.refused(
+                    yield Outcome.refused(
                             Fault.POLICY_VIOLATION,
                             "A node can have at most " + OtherBrokerKeys.MAX_KEYS + " settings");
                 }
                 String mode = configs.getOrDefault(NodeConfigKeys.SECURITY_MODE, "off");
                 if (!node.isEmpty() && !mode.equals("off") && !mode.equals(before.get(NodeConfigKeys.SECURITY_MODE))) {
-                    yield ItemResult.refused(
+                    yield Outcome.refused(
                             Fault.INVALID_CONFIG,
                             NodeConfigKeys.SECURITY_MODE
                                     + " has no effect on one node: set it as the cluster-wide default",
@@ -167,7 +168,7 @@ final class ConfigDecisions {
                 }
                 if (!node.isEmpty() && !Objects.equals(configs.get(MIN_ISR), before.get(MIN_ISR))) {
                     if (!isForAll(image, configs.get(MIN_ISR))) {
-                        yield ItemResult.refused(
+                        yield Outcome.refused(
                                 Fault.INVALID_CONFIG,
                                 MIN_ISR
                                         + " must be the same on all nodes: set it for the topic or as the"
@@ -179,7 +180,7 @@ final class ConfigDecisions {
                 if (!entries.isEmpty()) {
                     records.add(new MetadataRecord.NodeConfig(node, entries));
                 }
-                yield new Accepted<>(node);
+                yield new Ok<>(node);
             }
         };
     }
@@ -189,30 +190,30 @@ final class ConfigDecisions {
     }
 
     /** The named resource need not exist: groups can be configured before their first member joins. */
-    private ItemResult<String> alterNamed(MetadataImage image, ConfigChange change, List<MetadataRecord> records) {
+    private Outcome<String> alterNamed(MetadataImage image, ConfigChange change, List<MetadataRecord> records) {
         NamedConfigs kind = NamedConfigs.of(change.resource()).orElseThrow();
         String name = kind.name(change.resource());
         if (name.isEmpty() || name.length() > NamedConfigs.MAX_NAME_LENGTH) {
-            return ItemResult.refused(
+            return Outcome.refused(
                     Fault.INVALID_PARAMETER,
                     "The name of the resource must have 1 to " + NamedConfigs.MAX_NAME_LENGTH + " characters");
         }
         Map<String, String> before = image.nodeConfigs(change.resource());
         return switch (apply(image, kind.table()::key, before, change)) {
-            case Result.Wrong wrong -> ItemResult.refused(wrong.fault(), wrong.detail(), wrong.pointer());
+            case Result.Wrong wrong -> Outcome.refused(wrong.fault(), wrong.detail(), wrong.pointer());
             case Result.Configs after -> {
                 Map<String, Optional<String>> entries = difference(before, after.values());
                 if (before.isEmpty()
                         && !entries.isEmpty()
                         && image.allNodeConfigs().size() + records.size() >= NamedConfigs.MAX_NAMES) {
-                    yield ItemResult.refused(
+                    yield Outcome.refused(
                             Fault.POLICY_VIOLATION,
                             "At most " + NamedConfigs.MAX_NAMES + " groups, subscriptions and nodes can have settings");
                 }
                 if (!entries.isEmpty()) {
                     records.add(new MetadataRecord.NodeConfig(change.resource(), entries));
                 }
-                yield new Accepted<>(name);
+                yield new Ok<>(name);
             }
         };
     }

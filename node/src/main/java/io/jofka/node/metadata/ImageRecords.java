@@ -44,6 +44,12 @@ public final class ImageRecords {
         }
         writeUsers(image.users(), target);
         writeAccess(image.access(), target);
+        image.tables().forEach((name, table) -> {
+            target.accept(new MetadataRecord.TableChange(name, table.revision(), Map.of()));
+            table.rows()
+                    .forEach((key, value) -> target.accept(
+                            new MetadataRecord.TableChange(name, table.revision(), Map.of(key, Optional.of(value)))));
+        });
         for (TopicImage topic : image.topics()) {
             target.accept(new MetadataRecord.Topic(
                     topic.name(), topic.id(), topic.internal(), topic.createdIndex(), topic.changedIndex()));

@@ -38,6 +38,7 @@ public final class ImageReplay {
     private TreePMap<String, Integer> features;
     private long nextProducerId;
     private AccessTables access;
+    private TreePMap<String, FeatureTable> tables;
     private long index;
     private int term;
 
@@ -55,6 +56,7 @@ public final class ImageReplay {
         this.features = parts.features();
         this.nextProducerId = parts.nextProducerId();
         this.access = parts.access();
+        this.tables = parts.tables();
         this.index = base.index();
         this.term = base.term();
     }
@@ -101,6 +103,7 @@ public final class ImageReplay {
                                                 record.key(),
                                                 record.rate().getAsDouble())
                                 : access.quotas().without(record.entity(), record.key()));
+            case MetadataRecord.TableChange record -> changeTable(record);
             case MetadataRecord.SessionKey record ->
                 access = access.with(access.sessionKeys().with(record.node(), record.key()));
         }
@@ -138,7 +141,8 @@ public final class ImageReplay {
                 nodeConfigs,
                 features,
                 nextProducerId,
-                access);
+                access,
+                tables);
         return new MetadataImage(index, term, parts, base.index(), base.index() < 0 ? null : Set.copyOf(changed));
     }
 
@@ -245,6 +249,18 @@ public final class ImageReplay {
                 block.next(),
                 nextProducerId);
         nextProducerId = block.next();
+    }
+
+    /** A snapshot has one record for each row, all with the same revision. */
+    private void changeTable(MetadataRecord.TableChange change) {
+        FeatureTable before = tables.getOrDefault(change.table(), FeatureTable.EMPTY);
+        Invariant.check(
+                change.revision() >= before.revision(),
+                "revision %d of table %s after %d",
+                change.revision(),
+                change.table(),
+                before.revision());
+        tables = tables.plus(change.table(), before.with(change.revision(), change.rows()));
     }
 
     private void setFeature(Feature feature) {

@@ -1,5 +1,6 @@
 package io.jofka.node.metadata;
 
+import com.google.protobuf.ByteString;
 import io.jofka.node.access.AclFilter;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.AclRule;
@@ -24,6 +25,7 @@ import io.jofka.node.storage.snapshot.ImageTable.Column;
 import io.jofka.node.storage.snapshot.ImageTable.ColumnType;
 import io.jofka.node.storage.snapshot.ImageTable.Rows;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -102,6 +104,12 @@ public final class ImageTables {
     private static final Layout TOPIC_CONFIG =
             new Layout("topic_config", 2, id("topic_id"), text("config_key"), text("config_value"));
 
+    /** These two exist from the metadata level of tables on, so that earlier images keep their schema. Values are in Base64. */
+    private static final Layout FEATURE_TABLE = new Layout("feature_table", 1, text("name"), big("revision"));
+
+    private static final Layout FEATURE_ROW =
+            new Layout("feature_row", 2, text("table_name"), text("row_key"), text("row_value"));
+
     private ImageTables() {}
 
     private record Layout(String name, int keyColumns, List<Column> columns) {
@@ -139,6 +147,20 @@ public final class ImageTables {
     }
 
     public static List<ImageTable> tables(MetadataImage image) {
+        List<ImageTable> tables = new ArrayList<>(ofPlatform(image));
+        if (image.metadataLevel() >= Feature.TABLES_LEVEL) {
+            tables.add(FEATURE_TABLE.with(target ->
+                    image.tables().forEach((name, table) -> target.accept(new Object[] {name, table.revision()}))));
+            tables.add(FEATURE_ROW.with(target -> image.tables()
+                    .forEach((name, table) -> table.rows()
+                            .forEach((key, value) -> target.accept(
+                                    new Object[] {name, key, Base64.getEncoder().encodeToString(value.toByteArray())
+                                    })))));
+        }
+        return tables;
+    }
+
+    private static List<ImageTable> ofPlatform(MetadataImage image) {
         return List.of(
                 FEATURE.with(target ->
                         image.features().forEach((name, level) -> target.accept(new Object[] {name, level}))),
@@ -279,6 +301,7 @@ public final class ImageTables {
             readUsers(database, records);
             readAccess(database, records);
             readTopics(database, records);
+            readFeatureTables(database, records);
             return ImageRecords.image(records, header.index(), header.term());
         } catch (RuntimeException e) {
             throw new DamagedImage("the rows of the image contradict each other: " + e.getMessage(), e);
@@ -362,6 +385,27 @@ public final class ImageTables {
                 database,
                 SESSION_KEY,
                 row -> records.add(new MetadataRecord.SessionKey((Integer) row[0], (String) row[2])));
+    }
+
+    private static void readFeatureTables(ImageDatabase database, List<MetadataRecord> records) throws DamagedImage {
+        if (records.stream()
+                .noneMatch(record -> record instanceof Feature(String _, int level) && level >= Feature.TABLES_LEVEL)) {
+            return;
+        }
+        Map<Object, Map<String, Optional<ByteString>>> rows = new HashMap<>();
+        each(
+                database,
+                FEATURE_ROW,
+                row -> rows.computeIfAbsent(row[0], _ -> new HashMap<>())
+                        .put(
+                                (String) row[1],
+                                Optional.of(
+                                        ByteString.copyFrom(Base64.getDecoder().decode((String) row[2])))));
+        each(
+                database,
+                FEATURE_TABLE,
+                row -> records.add(new MetadataRecord.TableChange(
+                        (String) row[0], (Long) row[1], rows.getOrDefault(row[0], Map.of()))));
     }
 
     private static void readTopics(ImageDatabase database, List<MetadataRecord> records) throws DamagedImage {

@@ -1,11 +1,13 @@
 package io.jofka.node.metadata;
 
+import com.google.protobuf.ByteString;
 import io.jofka.node.access.AclFilter;
 import io.jofka.node.access.AclRule;
 import io.jofka.node.access.QuotaEntity;
 import io.jofka.node.access.QuotaKey;
 import io.jofka.node.access.ScramCredential;
 import io.jofka.node.access.ScramMechanism;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +25,7 @@ import java.util.UUID;
  */
 public sealed interface MetadataCommand<A> {
     /** Creates topics; one result each, in order. */
-    record CreateTopics(List<NewTopic> topics) implements MetadataCommand<List<ItemResult<CreatedTopic>>> {}
+    record CreateTopics(List<NewTopic> topics) implements MetadataCommand<List<Outcome<CreatedTopic>>> {}
 
     /**
      * @param id a new random id
@@ -42,7 +44,7 @@ public sealed interface MetadataCommand<A> {
     record CreatedTopic(String name, UUID id, int partitions, int replicationFactor, Map<String, String> configs) {}
 
     /** Deletes topics; one result each, in order. */
-    record DeleteTopics(List<TopicKey> topics) implements MetadataCommand<List<ItemResult<RemovedTopic>>> {}
+    record DeleteTopics(List<TopicKey> topics) implements MetadataCommand<List<Outcome<RemovedTopic>>> {}
 
     /** Identifies a topic either by name or by id. */
     record TopicKey(Optional<String> name, Optional<UUID> id, Optional<Long> expectedChangedIndex) {}
@@ -50,13 +52,13 @@ public sealed interface MetadataCommand<A> {
     record RemovedTopic(String name, UUID id) {}
 
     /** Adds partitions to topics; one result each, in order: the new number of partitions. */
-    record GrowTopics(List<Growth> growths) implements MetadataCommand<List<ItemResult<Integer>>> {}
+    record GrowTopics(List<Growth> growths) implements MetadataCommand<List<Outcome<Integer>>> {}
 
     /** @param assignment node ids of the new partitions, in order; empty: the machine places them */
     record Growth(String topic, int totalPartitions, List<List<Integer>> assignment) {}
 
     /** Changes configurations; one result each, in order: the name of the resource. */
-    record AlterConfigs(List<ConfigChange> changes) implements MetadataCommand<List<ItemResult<String>>> {}
+    record AlterConfigs(List<ConfigChange> changes) implements MetadataCommand<List<Outcome<String>>> {}
 
     /** @param resource a topic name, a node id, a key of {@link NamedConfigs}, or empty for the default of all nodes */
     record ConfigChange(boolean topic, String resource, List<ConfigOp> ops, Optional<Long> expectedChangedIndex) {}
@@ -79,7 +81,7 @@ public sealed interface MetadataCommand<A> {
      *
      * @param follows the incarnation that the node knew as registered; rejected if another one is registered by now
      */
-    record RegisterNode(NodeImage node, Optional<UUID> follows) implements MetadataCommand<ItemResult<OptionalInt>> {
+    record RegisterNode(NodeImage node, Optional<UUID> follows) implements MetadataCommand<Outcome<OptionalInt>> {
         /** For a node that knows this image. */
         public static RegisterNode of(ClusterImage image, NodeImage node) {
             return new RegisterNode(node, image.node(node.id()).map(NodeImage::incarnation));
@@ -87,23 +89,23 @@ public sealed interface MetadataCommand<A> {
     }
 
     /** Fences a node or brings it online; leaders and in-sync sets change accordingly. */
-    record FenceNode(int id, UUID incarnation, boolean fenced) implements MetadataCommand<ItemResult<OptionalInt>> {}
+    record FenceNode(int id, UUID incarnation, boolean fenced) implements MetadataCommand<Outcome<OptionalInt>> {}
 
     /** Drains a node, which hands over its leaderships and gets no new replicas, or stops draining it. */
-    record DrainNode(int id, boolean draining) implements MetadataCommand<ItemResult<OptionalInt>> {}
+    record DrainNode(int id, boolean draining) implements MetadataCommand<Outcome<OptionalInt>> {}
 
     /** Drains a node to remove it: its replicas are moved to other nodes, step by step, by {@link MoveReplicas}. */
-    record DecommissionNode(int id) implements MetadataCommand<ItemResult<OptionalInt>> {}
+    record DecommissionNode(int id) implements MetadataCommand<Outcome<OptionalInt>> {}
 
     /** Removes a node that is fenced and has no replicas. */
-    record UnregisterNode(int id) implements MetadataCommand<ItemResult<OptionalInt>> {}
+    record UnregisterNode(int id) implements MetadataCommand<Outcome<OptionalInt>> {}
 
     /**
      * A leader proposes in-sync sets (KIP-497); one result each, in order: the new partition epoch. Any replica can
      * propose the current set without itself: it has failed, and gives up its place and its leadership.
      */
     record AlterIsr(int node, UUID incarnation, List<IsrChange> changes)
-            implements MetadataCommand<List<ItemResult<Integer>>> {}
+            implements MetadataCommand<List<Outcome<Integer>>> {}
 
     /**
      * An in-sync set, as its leader sees it.
@@ -125,7 +127,7 @@ public sealed interface MetadataCommand<A> {
      * @param chosen a node for each partition, or -1 to let the machine choose; empty: it chooses for all
      */
     record ElectLeaders(Election kind, List<TopicPartition> partitions, List<Integer> chosen)
-            implements MetadataCommand<List<ItemResult<Integer>>> {
+            implements MetadataCommand<List<Outcome<Integer>>> {
         public ElectLeaders(Election kind, List<TopicPartition> partitions) {
             this(kind, partitions, List.of());
         }
@@ -147,20 +149,20 @@ public sealed interface MetadataCommand<A> {
     }
 
     /** Moves replicas, or cancels a move (KIP-455); one result each, in order: the future replicas. */
-    record MoveReplicas(List<Move> moves) implements MetadataCommand<List<ItemResult<List<Integer>>>> {}
+    record MoveReplicas(List<Move> moves) implements MetadataCommand<List<Outcome<List<Integer>>>> {}
 
     /** @param target node ids in order of preference; empty: cancel the move */
     record Move(TopicPartition partition, Optional<List<Integer>> target) {}
 
     /** Assigns the next {@code size} producer ids to a node; the result is the first of them. */
-    record TakeProducerIds(int node, int size) implements MetadataCommand<ItemResult<Long>> {}
+    record TakeProducerIds(int node, int size) implements MetadataCommand<Outcome<Long>> {}
 
     /**
      * Changes users; one result each, in order: the name of the user.
      *
      * @param seed random; used if the cluster has none yet (see {@link io.jofka.node.access.UserTable#seed})
      */
-    record AlterUsers(List<UserChange> changes, String seed) implements MetadataCommand<List<ItemResult<String>>> {
+    record AlterUsers(List<UserChange> changes, String seed) implements MetadataCommand<List<Outcome<String>>> {
         @Override
         public String toString() {
             return "AlterUsers" + changes;
@@ -178,15 +180,15 @@ public sealed interface MetadataCommand<A> {
     }
 
     /** Creates ACLs; one result each, in order: 1, or 0 if the ACL existed. */
-    record CreateAcls(List<AclRule> acls) implements MetadataCommand<List<ItemResult<Integer>>> {}
+    record CreateAcls(List<AclRule> acls) implements MetadataCommand<List<Outcome<Integer>>> {}
 
     /** Deletes the ACLs that filters select; one result each, in order. */
-    record DeleteAcls(List<AclFilter> filters) implements MetadataCommand<List<ItemResult<DeletedAcls>>> {}
+    record DeleteAcls(List<AclFilter> filters) implements MetadataCommand<List<Outcome<DeletedAcls>>> {}
 
     record DeletedAcls(List<AclRule> acls) {}
 
     /** Changes quotas; one result each, in order: the number of quotas that the entity has. */
-    record AlterQuotas(List<QuotaChange> changes) implements MetadataCommand<List<ItemResult<Integer>>> {}
+    record AlterQuotas(List<QuotaChange> changes) implements MetadataCommand<List<Outcome<Integer>>> {}
 
     /** @param rates new quotas of an entity; without a rate, the quota is removed */
     record QuotaChange(QuotaEntity entity, SortedMap<QuotaKey, OptionalDouble> rates) {
@@ -202,11 +204,15 @@ public sealed interface MetadataCommand<A> {
     }
 
     /** Adds a public key with which a node signs sessions; the result is the node. */
-    record AddSessionKey(int node, String key) implements MetadataCommand<ItemResult<Integer>> {}
+    record AddSessionKey(int node, String key) implements MetadataCommand<Outcome<Integer>> {}
+
+    /** Changes a {@link FeatureTable} if it still has this revision; the result is the new one. An empty value removes its row. */
+    record ChangeTable(String table, long revision, Map<String, Optional<ByteString>> rows)
+            implements MetadataCommand<Outcome<Long>> {}
 
     /** Raises the level of the metadata, after which nodes of earlier versions cannot join; the result is the level. */
-    record RaiseMetadataLevel(int level) implements MetadataCommand<ItemResult<Integer>> {}
+    record RaiseMetadataLevel(int level) implements MetadataCommand<Outcome<Integer>> {}
 
     /** Names a new cluster and sets its feature level; the result is the cluster's name. */
-    record NameCluster(String clusterId) implements MetadataCommand<ItemResult<String>> {}
+    record NameCluster(String clusterId) implements MetadataCommand<Outcome<String>> {}
 }

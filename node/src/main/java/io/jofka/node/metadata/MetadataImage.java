@@ -29,7 +29,8 @@ public final class MetadataImage implements ClusterImage {
             TreePMap<String, Map<String, String>> nodeConfigs,
             TreePMap<String, Integer> features,
             long nextProducerId,
-            AccessTables access) {}
+            AccessTables access,
+            TreePMap<String, FeatureTable> tables) {}
 
     private static final MetadataImage EMPTY = new MetadataImage(
             -1,
@@ -45,7 +46,8 @@ public final class MetadataImage implements ClusterImage {
                     TreePMap.empty(),
                     TreePMap.empty(),
                     0,
-                    AccessTables.EMPTY),
+                    AccessTables.EMPTY,
+                    TreePMap.empty()),
             -1,
             null);
 
@@ -157,6 +159,16 @@ public final class MetadataImage implements ClusterImage {
     @Override
     public Map<String, Map<String, String>> allNodeConfigs() {
         return parts.nodeConfigs();
+    }
+
+    @Override
+    public FeatureTable table(String name) {
+        return parts.tables().getOrDefault(name, FeatureTable.EMPTY);
+    }
+
+    /** The tables that were ever changed, sorted by name. */
+    Map<String, FeatureTable> tables() {
+        return parts.tables();
     }
 
     NodeLoad load(int node) {

@@ -1,7 +1,8 @@
 package io.jofka.node.metadata;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.metadata.ItemResult.Accepted;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.Outcome.Ok;
 import io.jofka.node.metadata.MetadataCommand.RaiseMetadataLevel;
 import io.jofka.node.metadata.MetadataRecord.Feature;
 import java.util.List;
@@ -45,18 +46,17 @@ public final class MetadataLevel {
         return image.metadataLevel() >= level ? List.of() : List.of(new Feature(Feature.METADATA, level));
     }
 
-    static Decision<ItemResult<Integer>> raise(MetadataImage image, RaiseMetadataLevel command) {
+    static Decision<Outcome<Integer>> raise(MetadataImage image, RaiseMetadataLevel command) {
         if (command.level() > Feature.METADATA_LEVEL) {
             return refused("The highest metadata level that the controller supports is " + Feature.METADATA_LEVEL);
         }
         return obstacle(image, command.level())
                 .map(MetadataLevel::refused)
                 .orElseGet(() -> new Decision<>(
-                        raised(image, command.level()),
-                        new Accepted<>(Math.max(command.level(), image.metadataLevel()))));
+                        raised(image, command.level()), new Ok<>(Math.max(command.level(), image.metadataLevel()))));
     }
 
-    private static Decision<ItemResult<Integer>> refused(String reason) {
-        return new Decision<>(List.of(), ItemResult.refused(Fault.FEATURE_OFF, reason));
+    private static Decision<Outcome<Integer>> refused(String reason) {
+        return new Decision<>(List.of(), Outcome.refused(Fault.FEATURE_OFF, reason));
     }
 }

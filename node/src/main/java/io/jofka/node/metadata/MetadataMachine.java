@@ -65,6 +65,7 @@ public final class MetadataMachine {
             case AlterQuotas alter -> access.alter(image, alter);
             case AddSessionKey add -> access.add(image, add);
             case RaiseMetadataLevel raise -> MetadataLevel.raise(image, raise);
+            case MetadataCommand.ChangeTable change -> TableDecisions.change(image, change);
             case NameCluster name -> nodes.nameCluster(image, name);
         };
         return (Decision<A>) decision;

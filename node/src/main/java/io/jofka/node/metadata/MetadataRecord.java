@@ -1,5 +1,6 @@
 package io.jofka.node.metadata;
 
+import com.google.protobuf.ByteString;
 import io.jofka.node.access.AclRule;
 import io.jofka.node.access.QuotaEntity;
 import io.jofka.node.access.QuotaKey;
@@ -95,8 +96,10 @@ public sealed interface MetadataRecord {
         static final int KEY_EPOCHS_LEVEL = 5;
         /** From this level on, ACLs may have address ranges. Earlier versions would ignore such a deny. */
         static final int ADDRESS_RANGES_LEVEL = 6;
+        /** From this level on, there may be tables of features. */
+        static final int TABLES_LEVEL = 7;
         /** The highest level that this version supports. */
-        static final int METADATA_LEVEL = ADDRESS_RANGES_LEVEL;
+        static final int METADATA_LEVEL = TABLES_LEVEL;
     }
 
     /** Sets a credential of a user; the first one creates the user. */
@@ -124,4 +127,11 @@ public sealed interface MetadataRecord {
 
     /** Adds a public key with which a node signs sessions, in Base64. */
     record SessionKey(int node, String key) implements MetadataRecord {}
+
+    /**
+     * Changes the rows of a {@link FeatureTable}; an empty value removes its row.
+     *
+     * @param revision of the table afterwards
+     */
+    record TableChange(String table, long revision, Map<String, Optional<ByteString>> rows) implements MetadataRecord {}
 }

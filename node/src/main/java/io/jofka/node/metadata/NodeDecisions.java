@@ -1,7 +1,8 @@
 package io.jofka.node.metadata;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.metadata.ItemResult.Accepted;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.Outcome.Ok;
 import io.jofka.node.metadata.MetadataCommand.DecommissionNode;
 import io.jofka.node.metadata.MetadataCommand.DrainNode;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
@@ -28,21 +29,21 @@ final class NodeDecisions {
         this.limits = limits;
     }
 
-    Decision<ItemResult<OptionalInt>> register(MetadataImage image, RegisterNode command) {
+    Decision<Outcome<OptionalInt>> register(MetadataImage image, RegisterNode command) {
         NodeImage node = command.node();
         if (node.id() < 0) {
-            return refused(ItemResult.refused(Fault.INVALID_PARAMETER, "A node id must not be negative"));
+            return refused(Outcome.refused(Fault.INVALID_PARAMETER, "A node id must not be negative"));
         }
         Optional<NodeImage> known = image.node(node.id());
         NodeImage kept = known.map(k -> node.with(node.fenced(), k.draining(), k.decommissioning()))
                 .orElseGet(() -> node.with(node.fenced(), false, false));
         if (known.isPresent() && known.get().equals(kept)) {
-            return new Decision<>(List.of(), new Accepted<>(OptionalInt.of(node.id())));
+            return new Decision<>(List.of(), new Ok<>(OptionalInt.of(node.id())));
         }
         boolean restarted = known.isPresent() && !known.get().incarnation().equals(node.incarnation());
         if (restarted && !command.follows().equals(known.map(NodeImage::incarnation))) {
             // a delayed registration of an earlier incarnation would make the running one look dead
-            return refused(ItemResult.refused(
+            return refused(Outcome.refused(
                     Fault.PRECONDITION_FAILED, "A newer incarnation of node " + node.id() + " is registered"));
         }
         List<MetadataRecord> changes =
@@ -61,7 +62,7 @@ final class NodeDecisions {
             records.add(new MetadataRecord.NodeRegistered(kept));
             records.addAll(changes);
         }
-        return new Decision<>(records, new Accepted<>(OptionalInt.of(node.id())), inParts);
+        return new Decision<>(records, new Ok<>(OptionalInt.of(node.id())), inParts);
     }
 
     /** Changes to the replicas of a restarted node, up to {@code max}. */
@@ -131,20 +132,19 @@ final class NodeDecisions {
         }
     }
 
-    Decision<ItemResult<OptionalInt>> fence(MetadataImage image, FenceNode command) {
+    Decision<Outcome<OptionalInt>> fence(MetadataImage image, FenceNode command) {
         Optional<NodeImage> node = image.node(command.id());
         if (node.isEmpty()) {
             return unknown(command.id());
         }
         if (!node.get().incarnation().equals(command.incarnation())) {
-            return refused(
-                    ItemResult.refused(Fault.PRECONDITION_FAILED, "Node " + command.id() + " has been restarted"));
+            return refused(Outcome.refused(Fault.PRECONDITION_FAILED, "Node " + command.id() + " has been restarted"));
         }
         NodeImage known = node.get();
         return change(image, known, known.with(command.fenced(), known.draining(), known.decommissioning()));
     }
 
-    Decision<ItemResult<OptionalInt>> drain(MetadataImage image, DrainNode command) {
+    Decision<Outcome<OptionalInt>> drain(MetadataImage image, DrainNode command) {
         return image.node(command.id())
                 .map(node -> change(
                         image,
@@ -154,7 +154,7 @@ final class NodeDecisions {
     }
 
     /** Rejected if no other node can take over one of the node's partitions. */
-    Decision<ItemResult<OptionalInt>> decommission(MetadataImage image, DecommissionNode command) {
+    Decision<Outcome<OptionalInt>> decommission(MetadataImage image, DecommissionNode command) {
         Optional<NodeImage> node = image.node(command.id());
         if (node.isEmpty()) {
             return unknown(command.id());
@@ -168,7 +168,7 @@ final class NodeDecisions {
             String partitions = leaving.firstStuck()
                     .map(first -> leaving.stuck() + " partitions, such as " + first)
                     .orElse("the cluster");
-            return refused(ItemResult.refused(
+            return refused(Outcome.refused(
                     Fault.PRECONDITION_FAILED,
                     "No other node can replace node " + command.id() + " in " + partitions
                             + ": add a node or lower the replication factor first"));
@@ -176,7 +176,7 @@ final class NodeDecisions {
         return change(image, node.get(), node.get().with(node.get().fenced(), true, true));
     }
 
-    private Decision<ItemResult<OptionalInt>> change(MetadataImage image, NodeImage node, NodeImage next) {
+    private Decision<Outcome<OptionalInt>> change(MetadataImage image, NodeImage node, NodeImage next) {
         List<MetadataRecord> records = new ArrayList<>();
         if (!node.equals(next)) {
             records.add(new NodeChange(node.id(), next.fenced(), next.draining(), next.decommissioning()));
@@ -185,44 +185,44 @@ final class NodeDecisions {
                 new LeaderSelection(image, Map.of(node.id(), next)).repairAround(node.id(), limits.maxChanges());
         records.addAll(changes);
         boolean unfinished = changes.size() == limits.maxChanges();
-        return new Decision<>(records, new Accepted<>(OptionalInt.of(node.id())), unfinished);
+        return new Decision<>(records, new Ok<>(OptionalInt.of(node.id())), unfinished);
     }
 
-    Decision<ItemResult<OptionalInt>> unregister(MetadataImage image, UnregisterNode command) {
+    Decision<Outcome<OptionalInt>> unregister(MetadataImage image, UnregisterNode command) {
         Optional<NodeImage> node = image.node(command.id());
         if (node.isEmpty()) {
             return unknown(command.id());
         }
         int replicas = image.load(command.id()).replicas();
         if (replicas > 0) {
-            return refused(ItemResult.refused(
+            return refused(Outcome.refused(
                     Fault.PRECONDITION_FAILED,
                     "Node " + command.id() + " has " + replicas + " replicas: move them to other nodes first"));
         }
         if (!node.get().fenced()) {
-            return refused(ItemResult.refused(
-                    Fault.PRECONDITION_FAILED, "Node " + command.id() + " is running: stop it first"));
+            return refused(
+                    Outcome.refused(Fault.PRECONDITION_FAILED, "Node " + command.id() + " is running: stop it first"));
         }
         return new Decision<>(
-                List.of(new MetadataRecord.RemoveNode(command.id())), new Accepted<>(OptionalInt.of(command.id())));
+                List.of(new MetadataRecord.RemoveNode(command.id())), new Ok<>(OptionalInt.of(command.id())));
     }
 
-    Decision<ItemResult<Long>> takeProducerIds(MetadataImage image, TakeProducerIds command) {
+    Decision<Outcome<Long>> takeProducerIds(MetadataImage image, TakeProducerIds command) {
         long first = image.nextProducerId();
         if (command.size() < 1 || first > Long.MAX_VALUE - command.size()) {
-            return refused(ItemResult.refused(
+            return refused(Outcome.refused(
                     Fault.INVALID_PARAMETER, "No block of " + command.size() + " producer ids is available"));
         }
         long next = first + command.size();
-        return new Decision<>(List.of(new ProducerIdBlock(command.node(), first, next)), new Accepted<>(first));
+        return new Decision<>(List.of(new ProducerIdBlock(command.node(), first, next)), new Ok<>(first));
     }
 
-    Decision<ItemResult<String>> nameCluster(MetadataImage image, NameCluster command) {
+    Decision<Outcome<String>> nameCluster(MetadataImage image, NameCluster command) {
         if (image.clusterId().equals(command.clusterId())) {
-            return new Decision<>(List.of(), new Accepted<>(image.clusterId()));
+            return new Decision<>(List.of(), new Ok<>(image.clusterId()));
         }
         if (!image.clusterId().isEmpty()) {
-            return refused(ItemResult.refused(
+            return refused(Outcome.refused(
                     Fault.PRECONDITION_FAILED,
                     "The metadata belongs to cluster " + image.clusterId() + ", not to " + command.clusterId()));
         }
@@ -230,11 +230,11 @@ final class NodeDecisions {
                 List.of(
                         new MetadataRecord.Cluster(command.clusterId()),
                         new Feature(Feature.METADATA, Feature.FIRST_LEVEL)),
-                new Accepted<>(command.clusterId()));
+                new Ok<>(command.clusterId()));
     }
 
-    private static Decision<ItemResult<OptionalInt>> unknown(int id) {
-        return refused(ItemResult.refused(Fault.UNKNOWN_NODE, "Node " + id + " is not registered"));
+    private static Decision<Outcome<OptionalInt>> unknown(int id) {
+        return refused(Outcome.refused(Fault.UNKNOWN_NODE, "Node " + id + " is not registered"));
     }
 
     private static <A> Decision<A> refused(A verdict) {

@@ -1,7 +1,8 @@
 package io.jofka.node.metadata;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.metadata.ItemResult.Accepted;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.Outcome.Ok;
 import io.jofka.node.metadata.MetadataCommand.Growth;
 import io.jofka.node.metadata.MetadataCommand.NewTopic;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ final class PartitionDecisions {
      * Returns the replicas of each partition. The {@code decided} partitions of the same command are not in the image
      * yet.
      */
-    ItemResult<List<List<Integer>>> ofNewTopic(
+    Outcome<List<List<Integer>>> ofNewTopic(
             MetadataImage image, ReplicaPlacement placement, NewTopic topic, int decided) {
         if (!topic.assignment().isEmpty()) {
             return assigned(image, placement, topic, decided);
@@ -35,13 +36,12 @@ final class PartitionDecisions {
         int replicas = topic.replicationFactor() == -1
                 ? defaultOf(image, NodeConfigKeys.DEFAULT_REPLICATION_FACTOR)
                 : topic.replicationFactor();
-        Optional<ItemResult<List<List<Integer>>>> bad = countProblem(
-                        image, partitions, partitions, decided, "/partitions")
+        Optional<Outcome<List<List<Integer>>>> bad = countProblem(image, partitions, partitions, decided, "/partitions")
                 .or(() -> replicasProblem(placement, replicas));
         if (bad.isPresent()) {
             return bad.get();
         }
-        return new Accepted<>(place(placement, 0, partitions, replicas));
+        return new Ok<>(place(placement, 0, partitions, replicas));
     }
 
     /** A topic that gets three replicas by default needs two of them in sync, unless something else is set. */
@@ -61,19 +61,19 @@ final class PartitionDecisions {
     }
 
     /** Returns the replicas of the added partitions, in order. */
-    ItemResult<List<List<Integer>>> ofGrowth(
+    Outcome<List<List<Integer>>> ofGrowth(
             MetadataImage image, ReplicaPlacement placement, TopicImage topic, Growth growth, int decided) {
         int current = topic.partitions().size();
         int more = growth.totalPartitions() - current;
         if (more <= 0) {
-            return ItemResult.refused(
+            return Outcome.refused(
                     Fault.INVALID_PARTITIONS,
                     "Topic '" + topic.name() + "' already has " + current + " partitions; " + growth.totalPartitions()
                             + " were requested",
                     "/partitions");
         }
         if (topic.internal()) {
-            return ItemResult.refused(
+            return Outcome.refused(
                     Fault.INVALID_TOPIC,
                     "Topic '" + topic.name() + "' is internal: its " + current
                             + " partitions determine where nodes find their data and cannot be changed",
@@ -81,14 +81,14 @@ final class PartitionDecisions {
         }
         PartitionImage first = topic.partitions().getFirst();
         int replicas = first.replicas().size() - first.removing().size();
-        Optional<ItemResult<List<List<Integer>>>> bad =
+        Optional<Outcome<List<List<Integer>>>> bad =
                 countProblem(image, growth.totalPartitions(), more, decided, "/partitions");
         if (bad.isPresent()) {
             return bad.get();
         }
         if (growth.assignment().isEmpty()) {
             return replicasProblem(placement, replicas)
-                    .orElseGet(() -> new Accepted<>(place(placement, current, more, replicas)));
+                    .orElseGet(() -> new Ok<>(place(placement, current, more, replicas)));
         }
         if (growth.assignment().size() != more) {
             return badAssignment(
@@ -110,17 +110,17 @@ final class PartitionDecisions {
                 : assignment.size() * (48 + 12 * assignment.getFirst().size());
     }
 
-    private ItemResult<List<List<Integer>>> assigned(
+    private Outcome<List<List<Integer>>> assigned(
             MetadataImage image, ReplicaPlacement placement, NewTopic topic, int decided) {
         Map<Integer, List<Integer>> assignment = topic.assignment();
         int partitions = assignment.size();
         if (topic.partitions() != -1 && topic.partitions() != partitions) {
-            return ItemResult.refused(
+            return Outcome.refused(
                     Fault.INVALID_PARAMETER,
                     topic.partitions() + " partitions were requested, but " + partitions + " are assigned",
                     "/partitions");
         }
-        Optional<ItemResult<List<List<Integer>>>> bad =
+        Optional<Outcome<List<List<Integer>>>> bad =
                 countProblem(image, partitions, partitions, decided, "/assignment");
         if (bad.isPresent()) {
             return bad.get();
@@ -135,7 +135,7 @@ final class PartitionDecisions {
         }
         int replicas = ordered.getFirst().size();
         if (topic.replicationFactor() != -1 && topic.replicationFactor() != replicas) {
-            return ItemResult.refused(
+            return Outcome.refused(
                     Fault.INVALID_PARAMETER,
                     topic.replicationFactor() + " replicas were requested, but " + replicas + " are assigned",
                     "/replicationFactor");
@@ -143,7 +143,7 @@ final class PartitionDecisions {
         return checked(image, placement, ordered, replicas);
     }
 
-    private ItemResult<List<List<Integer>>> checked(
+    private Outcome<List<List<Integer>>> checked(
             MetadataImage image, ReplicaPlacement placement, List<List<Integer>> assignment, int replicas) {
         for (List<Integer> nodes : assignment) {
             if (nodes.isEmpty() || nodes.size() > limits.maxReplicationFactor()) {
@@ -167,19 +167,19 @@ final class PartitionDecisions {
             }
         }
         assignment.forEach(placement::add);
-        return new Accepted<>(assignment.stream().map(List::copyOf).toList());
+        return new Ok<>(assignment.stream().map(List::copyOf).toList());
     }
 
-    private Optional<ItemResult<List<List<Integer>>>> countProblem(
+    private Optional<Outcome<List<List<Integer>>>> countProblem(
             MetadataImage image, int total, int more, int decided, String pointer) {
         if (total < 1 || total > limits.maxPartitionsPerTopic()) {
-            return Optional.of(ItemResult.refused(
+            return Optional.of(Outcome.refused(
                     Fault.INVALID_PARTITIONS,
                     "A topic must have 1 to " + limits.maxPartitionsPerTopic() + " partitions, not " + total,
                     pointer));
         }
         if ((long) image.partitionCount() + decided + more > limits.maxPartitions()) {
-            return Optional.of(ItemResult.refused(
+            return Optional.of(Outcome.refused(
                     Fault.POLICY_VIOLATION,
                     "The cluster has " + (image.partitionCount() + decided) + " of at most " + limits.maxPartitions()
                             + " partitions",
@@ -188,15 +188,15 @@ final class PartitionDecisions {
         return Optional.empty();
     }
 
-    private Optional<ItemResult<List<List<Integer>>>> replicasProblem(ReplicaPlacement placement, int replicas) {
+    private Optional<Outcome<List<List<Integer>>>> replicasProblem(ReplicaPlacement placement, int replicas) {
         if (replicas < 1 || replicas > limits.maxReplicationFactor()) {
-            return Optional.of(ItemResult.refused(
+            return Optional.of(Outcome.refused(
                     Fault.INVALID_REPLICATION_FACTOR,
                     "A partition must have 1 to " + limits.maxReplicationFactor() + " replicas, not " + replicas,
                     "/replicationFactor"));
         }
         if (replicas > placement.brokers() || !placement.hasLeader()) {
-            return Optional.of(ItemResult.refused(
+            return Optional.of(Outcome.refused(
                     Fault.INVALID_REPLICATION_FACTOR,
                     placement.hasLeader()
                             ? replicas + " replicas require as many brokers; the cluster has " + placement.brokers()
@@ -225,8 +225,8 @@ final class PartitionDecisions {
                 .isPresent();
     }
 
-    private static ItemResult<List<List<Integer>>> badAssignment(String detail) {
-        return ItemResult.refused(
+    private static Outcome<List<List<Integer>>> badAssignment(String detail) {
+        return Outcome.refused(
                 Fault.INVALID_REPLICA_ASSIGNMENT, "The assignment is not valid: " + detail, "/assignment");
     }
 }

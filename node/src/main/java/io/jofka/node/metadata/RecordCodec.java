@@ -89,6 +89,8 @@ public final class RecordCodec {
             case MetadataRecord.Acl record -> envelope.setAcl(AccessRecordCodec.message(record.acl()));
             case MetadataRecord.RemoveAcl record -> envelope.setRemoveAcl(AccessRecordCodec.message(record.acl()));
             case MetadataRecord.Quota record -> envelope.setQuota(AccessRecordCodec.message(record));
+            case MetadataRecord.TableChange record ->
+                envelope.setTableChange(TableCodec.message(record.table(), record.revision(), record.rows()));
             case MetadataRecord.SessionKey record ->
                 envelope.setSessionKey(AccessRecordCodec.sessionKey(record.node(), record.key()));
         }
@@ -149,6 +151,7 @@ public final class RecordCodec {
             case ACL -> new MetadataRecord.Acl(AccessRecordCodec.acl(envelope.getAcl()));
             case REMOVE_ACL -> new MetadataRecord.RemoveAcl(AccessRecordCodec.acl(envelope.getRemoveAcl()));
             case QUOTA -> AccessRecordCodec.quota(envelope.getQuota());
+            case TABLE_CHANGE -> TableCodec.change(envelope.getTableChange());
             case SESSION_KEY -> {
                 MetadataCommand.AddSessionKey added = AccessRecordCodec.sessionKey(envelope.getSessionKey());
                 yield new MetadataRecord.SessionKey(added.node(), added.key());

@@ -1,8 +1,9 @@
 package io.jofka.node.metadata;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.Outcome.Ok;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.metadata.ItemResult.Accepted;
 import io.jofka.node.metadata.MetadataCommand.AlterIsr;
 import io.jofka.node.metadata.MetadataCommand.ElectLeaders;
 import io.jofka.node.metadata.MetadataCommand.IsrChange;
@@ -27,7 +28,7 @@ final class ReplicaDecisions {
     private record Named(TopicImage topic, PartitionDraft draft) {}
 
     private interface Rule<I, V> {
-        ItemResult<V> decide(I item, Named partition, LeaderSelection leadership);
+        Outcome<V> decide(I item, Named partition, LeaderSelection leadership);
     }
 
     private interface Key<I> {
@@ -35,25 +36,25 @@ final class ReplicaDecisions {
     }
 
     /** Decides items one by one; each partition can be named only once. */
-    private <I, V> Decision<List<ItemResult<V>>> each(MetadataImage image, List<I> items, Key<I> key, Rule<I, V> rule) {
+    private <I, V> Decision<List<Outcome<V>>> each(MetadataImage image, List<I> items, Key<I> key, Rule<I, V> rule) {
         LeaderSelection leadership = new LeaderSelection(image, Map.of());
         List<MetadataRecord> records = new ArrayList<>();
-        List<ItemResult<V>> verdicts = new ArrayList<>(items.size());
+        List<Outcome<V>> verdicts = new ArrayList<>(items.size());
         Set<TopicPartition> seen = new HashSet<>();
         for (I item : items) {
             TopicPartition named = key.of(item);
             Optional<Named> found = find(image, named);
             if (found.isEmpty()) {
-                verdicts.add(ItemResult.refused(Fault.UNKNOWN_TOPIC_OR_PARTITION, absent(image, named)));
+                verdicts.add(Outcome.refused(Fault.UNKNOWN_TOPIC_OR_PARTITION, absent(image, named)));
             } else if (!seen.add(named)) {
-                verdicts.add(ItemResult.refused(Fault.INVALID_PARAMETER, "The partition is listed twice"));
+                verdicts.add(Outcome.refused(Fault.INVALID_PARAMETER, "The partition is listed twice"));
             } else if (records.size() >= limits.maxChanges()) {
                 verdicts.add(
-                        ItemResult.refused(Fault.POLICY_VIOLATION, "The request changes too many partitions at once"));
+                        Outcome.refused(Fault.POLICY_VIOLATION, "The request changes too many partitions at once"));
             } else {
-                ItemResult<V> verdict = rule.decide(item, found.get(), leadership);
+                Outcome<V> verdict = rule.decide(item, found.get(), leadership);
                 verdicts.add(verdict);
-                if (verdict instanceof Accepted<V>) {
+                if (verdict instanceof Ok<V>) {
                     leadership.record(found.get().topic(), found.get().draft()).ifPresent(records::add);
                 }
             }
@@ -74,7 +75,7 @@ final class ReplicaDecisions {
     }
 
     /** The results are the new partition epochs. */
-    Decision<List<ItemResult<Integer>>> alterIsr(MetadataImage image, AlterIsr command) {
+    Decision<List<Outcome<Integer>>> alterIsr(MetadataImage image, AlterIsr command) {
         boolean current = image.node(command.node())
                 .filter(node -> node.incarnation().equals(command.incarnation()) && !node.fenced())
                 .isPresent();
@@ -84,47 +85,46 @@ final class ReplicaDecisions {
                 change -> new TopicPartition(change.topicId(), change.partition()),
                 (change, named, leadership) -> current
                         ? isr(image, change, named, command.node(), leadership)
-                        : ItemResult.refused(
+                        : Outcome.refused(
                                 Fault.PRECONDITION_FAILED,
                                 "Node " + command.node() + " is fenced or has been restarted"));
     }
 
-    private static ItemResult<Integer> isr(
+    private static Outcome<Integer> isr(
             MetadataImage image, IsrChange change, Named named, int leader, LeaderSelection leadership) {
         PartitionDraft draft = named.draft();
         PartitionImage old = draft.old();
         boolean resigns = !change.isr().contains(leader);
         if (change.leaderEpoch() > old.leaderEpoch()) {
-            return ItemResult.refused(Fault.UNKNOWN_LEADER_EPOCH, "The leader epoch is " + old.leaderEpoch());
+            return Outcome.refused(Fault.UNKNOWN_LEADER_EPOCH, "The leader epoch is " + old.leaderEpoch());
         }
         if (change.leaderEpoch() < old.leaderEpoch() || (old.leader() != leader && !resigns)) {
-            return ItemResult.refused(
+            return Outcome.refused(
                     Fault.FENCED_LEADER_EPOCH,
                     "Node " + old.leader() + " leads the partition in epoch " + old.leaderEpoch());
         }
         if (change.partitionEpoch() != old.partitionEpoch()) {
-            return ItemResult.refused(Fault.PRECONDITION_FAILED, "The partition epoch is " + old.partitionEpoch());
+            return Outcome.refused(Fault.PRECONDITION_FAILED, "The partition epoch is " + old.partitionEpoch());
         }
         if (resigns) {
             return resign(named, change.isr(), leader, leadership);
         }
         List<Integer> isr = change.isr();
         if (!old.replicas().containsAll(isr) || new HashSet<>(isr).size() != isr.size()) {
-            return ItemResult.refused(
+            return Outcome.refused(
                     Fault.INVALID_REPLICA_ASSIGNMENT,
                     "The in-sync replicas " + isr + " must be distinct and among the replicas " + old.replicas());
         }
         for (int node : isr) {
             if (!leadership.isAlive(node)) {
-                return ItemResult.refused(
-                        Fault.PRECONDITION_FAILED, "Node " + node + " is fenced and cannot be in sync");
+                return Outcome.refused(Fault.PRECONDITION_FAILED, "Node " + node + " is fenced and cannot be in sync");
             }
             boolean sameIncarnation = old.isr().contains(node)
                     || image.node(node)
                             .map(NodeImage::incarnation)
                             .equals(Optional.ofNullable(change.joining().get(node)));
             if (!sameIncarnation) {
-                return ItemResult.refused(
+                return Outcome.refused(
                         Fault.PRECONDITION_FAILED, "Node " + node + " has been restarted since it caught up");
             }
         }
@@ -138,7 +138,7 @@ final class ReplicaDecisions {
             // proposal still on its way can be accepted after this answer
             draft.confirmIsr();
         }
-        return new Accepted<>(old.partitionEpoch() + 1);
+        return new Ok<>(old.partitionEpoch() + 1);
     }
 
     /**
@@ -147,14 +147,13 @@ final class ReplicaDecisions {
      * records; an eligible one then leads, or else none. The leader epoch always rises: a fetch from before the failure
      * must not count for the replica's log after it.
      */
-    private static ItemResult<Integer> resign(
-            Named named, List<Integer> proposed, int node, LeaderSelection leadership) {
+    private static Outcome<Integer> resign(Named named, List<Integer> proposed, int node, LeaderSelection leadership) {
         PartitionDraft draft = named.draft();
         PartitionImage old = draft.old();
         List<Integer> staying = PartitionDraft.without(old.isr(), List.of(node));
         boolean concerned = old.isr().contains(node) || old.eligible().contains(node);
         if (!concerned || !staying.equals(proposed)) {
-            return ItemResult.refused(
+            return Outcome.refused(
                     Fault.INVALID_REPLICA_ASSIGNMENT,
                     "Node " + node + " can remove only itself from the in-sync replicas " + old.isr());
         }
@@ -163,8 +162,7 @@ final class ReplicaDecisions {
                         .anyMatch(leadership::isAlive)) {
             draft.isr = staying;
         } else if (staying.stream().noneMatch(leadership::isAlive)) {
-            return ItemResult.refused(
-                    Fault.PRECONDITION_FAILED, "Node " + node + " is the only running in-sync replica");
+            return Outcome.refused(Fault.PRECONDITION_FAILED, "Node " + node + " is the only running in-sync replica");
         }
         if (staying.size() < draft.isr.size()) {
             draft.isr(staying);
@@ -175,13 +173,13 @@ final class ReplicaDecisions {
         if (draft.leader == old.leader()) {
             draft.sameLeaderNewEpoch();
         }
-        return new Accepted<>(old.partitionEpoch() + 1);
+        return new Ok<>(old.partitionEpoch() + 1);
     }
 
     private record Ballot(TopicPartition partition, int chosen) {}
 
     /** The results are the leaders. */
-    Decision<List<ItemResult<Integer>>> elect(MetadataImage image, ElectLeaders command) {
+    Decision<List<Outcome<Integer>>> elect(MetadataImage image, ElectLeaders command) {
         List<Ballot> ballots = new ArrayList<>(command.partitions().size());
         for (TopicPartition key : command.partitions()) {
             ballots.add(new Ballot(key, command.chosen(ballots.size())));
@@ -193,50 +191,50 @@ final class ReplicaDecisions {
         });
     }
 
-    private static ItemResult<Integer> designated(PartitionDraft draft, int chosen, LeaderSelection leadership) {
+    private static Outcome<Integer> designated(PartitionDraft draft, int chosen, LeaderSelection leadership) {
         if (!draft.replicas.contains(chosen)) {
-            return ItemResult.refused(
+            return Outcome.refused(
                     Fault.INVALID_REPLICA_ASSIGNMENT,
                     "Node " + chosen + " has no replica of the partition; its replicas are on " + draft.replicas);
         }
         if (draft.leader == chosen) {
-            return ItemResult.refused(Fault.ELECTION_NOT_NEEDED, "Node " + chosen + " is already the leader");
+            return Outcome.refused(Fault.ELECTION_NOT_NEEDED, "Node " + chosen + " is already the leader");
         }
         if (!draft.isr.contains(chosen) || !leadership.mayLead(chosen)) {
-            return ItemResult.refused(
+            return Outcome.refused(
                     Fault.PREFERRED_LEADER_NOT_AVAILABLE,
                     "Node " + chosen + " is not in sync, not running, or draining");
         }
         draft.leader = chosen;
-        return new Accepted<>(chosen);
+        return new Ok<>(chosen);
     }
 
-    private static ItemResult<Integer> preferred(PartitionDraft draft, LeaderSelection leadership) {
+    private static Outcome<Integer> preferred(PartitionDraft draft, LeaderSelection leadership) {
         int preferred = draft.replicas.getFirst();
         if (draft.leader == preferred) {
-            return ItemResult.refused(Fault.ELECTION_NOT_NEEDED, "Node " + preferred + " is already the leader");
+            return Outcome.refused(Fault.ELECTION_NOT_NEEDED, "Node " + preferred + " is already the leader");
         }
         if (!draft.isr.contains(preferred) || !leadership.mayLead(preferred)) {
-            return ItemResult.refused(
+            return Outcome.refused(
                     Fault.PREFERRED_LEADER_NOT_AVAILABLE,
                     "Node " + preferred + " is not in sync, not running, or draining");
         }
         draft.leader = preferred;
-        return new Accepted<>(preferred);
+        return new Ok<>(preferred);
     }
 
     /**
      * Loses records that only dead replicas have. A replica that can lead without loss is preferred to the chosen one.
      */
-    private static ItemResult<Integer> unclean(Named named, int chosen, LeaderSelection leadership) {
+    private static Outcome<Integer> unclean(Named named, int chosen, LeaderSelection leadership) {
         PartitionDraft draft = named.draft();
         if (draft.leader >= 0 && leadership.isAlive(draft.leader)) {
-            return ItemResult.refused(Fault.ELECTION_NOT_NEEDED, "Node " + draft.leader + " is already the leader");
+            return Outcome.refused(Fault.ELECTION_NOT_NEEDED, "Node " + draft.leader + " is already the leader");
         }
         leadership.lead(named.topic(), draft);
         if (draft.leader < 0) {
             if (chosen >= 0 && !(draft.replicas.contains(chosen) && leadership.isAlive(chosen))) {
-                return ItemResult.refused(
+                return Outcome.refused(
                         Fault.PRECONDITION_FAILED,
                         "Node " + chosen + " has no replica of the partition or is not running");
             }
@@ -244,18 +242,18 @@ final class ReplicaDecisions {
                     .filter(node -> leadership.isAlive(node) && (chosen < 0 || node == chosen))
                     .findFirst();
             if (any.isEmpty()) {
-                return ItemResult.refused(Fault.ELIGIBLE_LEADERS_NOT_AVAILABLE, "None of the replicas is running");
+                return Outcome.refused(Fault.ELIGIBLE_LEADERS_NOT_AVAILABLE, "None of the replicas is running");
             }
             draft.leader = any.get();
             draft.isr = List.of(draft.leader);
             draft.eligible = List.of();
             leadership.complete(named.topic(), draft);
         }
-        return new Accepted<>(draft.leader);
+        return new Ok<>(draft.leader);
     }
 
     /** The results are the future replicas. */
-    Decision<List<ItemResult<List<Integer>>>> move(MetadataImage image, MoveReplicas command) {
+    Decision<List<Outcome<List<Integer>>>> move(MetadataImage image, MoveReplicas command) {
         return each(
                 image,
                 command.moves(),
@@ -265,14 +263,14 @@ final class ReplicaDecisions {
                         : move(move.target().get(), image, named, leadership));
     }
 
-    private static ItemResult<List<Integer>> cancel(Named named, LeaderSelection leadership) {
+    private static Outcome<List<Integer>> cancel(Named named, LeaderSelection leadership) {
         PartitionDraft draft = named.draft();
         if (!draft.old().isMoving()) {
-            return ItemResult.refused(Fault.NO_REASSIGNMENT_IN_PROGRESS, "The partition's replicas are not moving");
+            return Outcome.refused(Fault.NO_REASSIGNMENT_IN_PROGRESS, "The partition's replicas are not moving");
         }
         List<Integer> staying = PartitionDraft.without(draft.isr, draft.adding);
         if (staying.isEmpty()) {
-            return ItemResult.refused(
+            return Outcome.refused(
                     Fault.PRECONDITION_FAILED, "The move cannot be cancelled: only added replicas are in sync");
         }
         draft.replicas = PartitionDraft.without(draft.replicas, draft.adding);
@@ -281,16 +279,16 @@ final class ReplicaDecisions {
         draft.adding = List.of();
         draft.removing = List.of();
         leadership.lead(named.topic(), draft);
-        return new Accepted<>(draft.replicas);
+        return new Ok<>(draft.replicas);
     }
 
-    private ItemResult<List<Integer>> move(
+    private Outcome<List<Integer>> move(
             List<Integer> target, MetadataImage image, Named named, LeaderSelection leadership) {
         PartitionDraft draft = named.draft();
         if (target.isEmpty()
                 || target.size() > limits.maxReplicationFactor()
                 || new HashSet<>(target).size() != target.size()) {
-            return ItemResult.refused(
+            return Outcome.refused(
                     Fault.INVALID_REPLICA_ASSIGNMENT,
                     "A partition must have 1 to " + limits.maxReplicationFactor() + " replicas on different nodes, not "
                             + target);
@@ -299,7 +297,7 @@ final class ReplicaDecisions {
         List<Integer> adding = PartitionDraft.without(target, before);
         for (int node : adding) {
             if (image.node(node).filter(NodeImage::isUsable).isEmpty()) {
-                return ItemResult.refused(
+                return Outcome.refused(
                         Fault.INVALID_REPLICA_ASSIGNMENT,
                         "Node " + node + " is unknown, not running, draining, or not a broker");
             }
@@ -310,7 +308,7 @@ final class ReplicaDecisions {
         replicas.addAll(removing);
         List<Integer> staying = PartitionDraft.without(draft.isr, dropped);
         if (staying.isEmpty() && !draft.isr.isEmpty()) {
-            return ItemResult.refused(
+            return Outcome.refused(
                     Fault.PRECONDITION_FAILED, "All in-sync replicas would be removed: cancel the current move first");
         }
         draft.replicas = List.copyOf(replicas);
@@ -320,6 +318,6 @@ final class ReplicaDecisions {
         draft.removing = removing;
         leadership.complete(named.topic(), draft);
         leadership.lead(named.topic(), draft);
-        return new Accepted<>(target);
+        return new Ok<>(target);
     }
 }

@@ -1,7 +1,8 @@
 package io.jofka.node.metadata;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.metadata.ItemResult.Accepted;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.Outcome.Ok;
 import io.jofka.node.metadata.MetadataCommand.CreateTopics;
 import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import io.jofka.node.metadata.MetadataCommand.DeleteTopics;
@@ -32,14 +33,14 @@ final class TopicDecisions {
         this.deletionRefusal = defaults.deletionRefusal();
     }
 
-    Decision<List<ItemResult<CreatedTopic>>> create(MetadataImage image, CreateTopics command) {
+    Decision<List<Outcome<CreatedTopic>>> create(MetadataImage image, CreateTopics command) {
         Map<String, Integer> seen = new HashMap<>();
         command.topics().forEach(topic -> seen.merge(topic.name(), 1, Integer::sum));
         Batch batch = new Batch(image, new ReplicaPlacement(image));
-        List<ItemResult<CreatedTopic>> verdicts = new ArrayList<>();
+        List<Outcome<CreatedTopic>> verdicts = new ArrayList<>();
         for (NewTopic topic : command.topics()) {
             if (Objects.requireNonNullElse(seen.get(topic.name()), 0) > 1) {
-                verdicts.add(ItemResult.refused(
+                verdicts.add(Outcome.refused(
                         Fault.INVALID_PARAMETER,
                         "Topic '" + QuotedText.of(topic.name()) + "' is listed twice",
                         "/name"));
@@ -50,39 +51,38 @@ final class TopicDecisions {
         return new Decision<>(batch.records, verdicts);
     }
 
-    Decision<List<ItemResult<RemovedTopic>>> delete(MetadataImage image, DeleteTopics command) {
+    Decision<List<Outcome<RemovedTopic>>> delete(MetadataImage image, DeleteTopics command) {
         List<MetadataRecord> records = new ArrayList<>();
-        List<ItemResult<RemovedTopic>> verdicts = new ArrayList<>();
+        List<Outcome<RemovedTopic>> verdicts = new ArrayList<>();
         Set<UUID> removed = new HashSet<>();
         for (TopicKey key : command.topics()) {
-            ItemResult<TopicImage> found = find(image, key);
+            Outcome<TopicImage> found = find(image, key);
             verdicts.add(
                     switch (found) {
-                        case ItemResult.Refused<TopicImage> no ->
-                            ItemResult.refused(no.fault(), no.detail(), no.pointer());
-                        case Accepted<TopicImage> _
+                        case Outcome.Refused<TopicImage> no -> Outcome.refused(no.fault(), no.detail(), no.pointer());
+                        case Ok<TopicImage> _
                         when deletionRefusal.isPresent() ->
-                            ItemResult.refused(Fault.POLICY_VIOLATION, deletionRefusal.get());
-                        case Accepted<TopicImage>(TopicImage topic)
+                            Outcome.refused(Fault.POLICY_VIOLATION, deletionRefusal.get());
+                        case Ok<TopicImage>(TopicImage topic)
                         when !removed.add(topic.id()) ->
-                            ItemResult.refused(Fault.INVALID_PARAMETER, "Topic '" + topic.name() + "' is listed twice");
-                        case Accepted<TopicImage>(TopicImage topic) -> {
+                            Outcome.refused(Fault.INVALID_PARAMETER, "Topic '" + topic.name() + "' is listed twice");
+                        case Ok<TopicImage>(TopicImage topic) -> {
                             records.add(new MetadataRecord.RemoveTopic(topic.id()));
-                            yield new Accepted<>(new RemovedTopic(topic.name(), topic.id()));
+                            yield new Ok<>(new RemovedTopic(topic.name(), topic.id()));
                         }
                     });
         }
         return new Decision<>(records, verdicts);
     }
 
-    Decision<List<ItemResult<Integer>>> grow(MetadataImage image, MetadataCommand.GrowTopics command) {
+    Decision<List<Outcome<Integer>>> grow(MetadataImage image, MetadataCommand.GrowTopics command) {
         Map<String, Integer> seen = new HashMap<>();
         command.growths().forEach(growth -> seen.merge(growth.topic(), 1, Integer::sum));
         Batch batch = new Batch(image, new ReplicaPlacement(image));
-        List<ItemResult<Integer>> verdicts = new ArrayList<>();
+        List<Outcome<Integer>> verdicts = new ArrayList<>();
         for (MetadataCommand.Growth growth : command.growths()) {
             if (Objects.requireNonNullElse(seen.get(growth.topic()), 0) > 1) {
-                verdicts.add(ItemResult.refused(
+                verdicts.add(Outcome.refused(
                         Fault.INVALID_PARAMETER, "Topic '" + QuotedText.of(growth.topic()) + "' is listed twice"));
             } else {
                 verdicts.add(grow(batch, growth));
@@ -91,96 +91,94 @@ final class TopicDecisions {
         return new Decision<>(batch.records, verdicts);
     }
 
-    private ItemResult<CreatedTopic> create(Batch batch, NewTopic topic) {
-        Optional<ItemResult<CreatedTopic>> badName = nameProblem(batch, topic.name());
+    private Outcome<CreatedTopic> create(Batch batch, NewTopic topic) {
+        Optional<Outcome<CreatedTopic>> badName = nameProblem(batch, topic.name());
         if (badName.isPresent()) {
             return badName.get();
         }
-        Optional<ItemResult.Refused<?>> badConfig = configs.problem(topic.configs());
+        Optional<Outcome.Refused<?>> badConfig = configs.problem(topic.configs());
         if (badConfig.isPresent()) {
-            ItemResult.Refused<?> no = badConfig.get();
-            return ItemResult.refused(no.fault(), no.detail(), no.pointer());
+            Outcome.Refused<?> no = badConfig.get();
+            return Outcome.refused(no.fault(), no.detail(), no.pointer());
         }
         return switch (partitions.ofNewTopic(batch.image, batch.placement, topic, batch.newPartitions)) {
-            case ItemResult.Refused<List<List<Integer>>> no ->
-                ItemResult.refused(no.fault(), no.detail(), no.pointer());
-            case Accepted<List<List<Integer>>>(List<List<Integer>> assignment) -> {
+            case Outcome.Refused<List<List<Integer>>> no -> Outcome.refused(no.fault(), no.detail(), no.pointer());
+            case Ok<List<List<Integer>>>(List<List<Integer>> assignment) -> {
                 int bytes = partitions.recordBytes(assignment) + topic.name().length() + 64;
                 bytes += topic.configs().values().stream()
                         .mapToInt(value -> value.length() * 3 + 64)
                         .sum();
                 if (!batch.fits(bytes, limits)) {
-                    yield ItemResult.refused(
+                    yield Outcome.refused(
                             Fault.POLICY_VIOLATION, "The request exceeds the size of one metadata batch: split it");
                 }
                 batch.add(topic, assignment, partitions);
                 Map<String, String> stripped = stripped(topic.configs());
                 int replicas = assignment.getFirst().size();
-                yield new Accepted<>(new CreatedTopic(topic.name(), topic.id(), assignment.size(), replicas, stripped));
+                yield new Ok<>(new CreatedTopic(topic.name(), topic.id(), assignment.size(), replicas, stripped));
             }
         };
     }
 
-    private static Optional<ItemResult<CreatedTopic>> nameProblem(Batch batch, String name) {
+    private static Optional<Outcome<CreatedTopic>> nameProblem(Batch batch, String name) {
         Optional<String> bad = TopicNames.problem(name);
         if (bad.isPresent()) {
-            return Optional.of(ItemResult.refused(Fault.INVALID_TOPIC, bad.get(), "/name"));
+            return Optional.of(Outcome.refused(Fault.INVALID_TOPIC, bad.get(), "/name"));
         }
         if (batch.image.topic(name).isPresent()) {
             return Optional.of(
-                    ItemResult.refused(Fault.TOPIC_ALREADY_EXISTS, "Topic '" + name + "' already exists", "/name"));
+                    Outcome.refused(Fault.TOPIC_ALREADY_EXISTS, "Topic '" + name + "' already exists", "/name"));
         }
         Optional<String> other = batch.image
                 .collidingName(name)
                 .or(() -> Optional.ofNullable(batch.collidingNames.get(TopicNames.collisionKey(name))));
-        return other.map(existing -> ItemResult.refused(
+        return other.map(existing -> Outcome.refused(
                 Fault.INVALID_TOPIC,
                 "Topic '" + name + "' collides with existing topic '" + existing
                         + "': '.' and '_' must not be the only difference",
                 "/name"));
     }
 
-    private static ItemResult<TopicImage> find(MetadataImage image, TopicKey key) {
+    private static Outcome<TopicImage> find(MetadataImage image, TopicKey key) {
         if (key.name().isPresent() == key.id().isPresent()) {
-            return ItemResult.refused(Fault.INVALID_PARAMETER, "Specify a topic by either its name or its id");
+            return Outcome.refused(Fault.INVALID_PARAMETER, "Specify a topic by either its name or its id");
         }
         Optional<TopicImage> found = key.name().isPresent()
                 ? image.topic(key.name().get())
                 : image.topic(key.id().orElseThrow());
         if (found.isEmpty()) {
             return key.name().isPresent()
-                    ? ItemResult.refused(
+                    ? Outcome.refused(
                             Fault.UNKNOWN_TOPIC_OR_PARTITION,
                             "Topic '" + QuotedText.of(key.name().get()) + "' does not exist")
-                    : ItemResult.refused(
+                    : Outcome.refused(
                             Fault.UNKNOWN_TOPIC_ID,
                             "No topic has the id " + key.id().get());
         }
         Optional<Long> expected = key.expectedChangedIndex();
         if (expected.isPresent() && expected.get() != found.get().changedIndex()) {
-            return ItemResult.refused(
+            return Outcome.refused(
                     Fault.PRECONDITION_FAILED, "Topic '" + found.get().name() + "' has changed since it was read");
         }
-        return new Accepted<>(found.get());
+        return new Ok<>(found.get());
     }
 
-    private ItemResult<Integer> grow(Batch batch, MetadataCommand.Growth growth) {
+    private Outcome<Integer> grow(Batch batch, MetadataCommand.Growth growth) {
         Optional<TopicImage> topic = batch.image.topic(growth.topic());
         if (topic.isEmpty()) {
-            return ItemResult.refused(
+            return Outcome.refused(
                     Fault.UNKNOWN_TOPIC_OR_PARTITION, "Topic '" + QuotedText.of(growth.topic()) + "' does not exist");
         }
         return switch (partitions.ofGrowth(batch.image, batch.placement, topic.get(), growth, batch.newPartitions)) {
-            case ItemResult.Refused<List<List<Integer>>> no ->
-                ItemResult.refused(no.fault(), no.detail(), no.pointer());
-            case Accepted<List<List<Integer>>>(List<List<Integer>> assignment) -> {
+            case Outcome.Refused<List<List<Integer>>> no -> Outcome.refused(no.fault(), no.detail(), no.pointer());
+            case Ok<List<List<Integer>>>(List<List<Integer>> assignment) -> {
                 if (!batch.fits(partitions.recordBytes(assignment), limits)) {
-                    yield ItemResult.refused(
+                    yield Outcome.refused(
                             Fault.POLICY_VIOLATION, "The request exceeds the size of one metadata batch: split it");
                 }
                 int first = topic.get().partitions().size();
                 batch.addPartitions(topic.get().id(), first, assignment, partitions);
-                yield new Accepted<>(growth.totalPartitions());
+                yield new Ok<>(growth.totalPartitions());
             }
         };
     }

@@ -8,7 +8,11 @@ public final class TopicNames {
     /** In characters. */
     public static final int MAX_LENGTH = 249;
 
-    private static final Set<String> INTERNAL = Set.of("__consumer_offsets", "__transaction_state", "__idempotency");
+    /** Begins the name of every new topic in which a feature stores its state. */
+    public static final String INTERNAL_PREFIX = "__jofka.";
+
+    private static final Set<String> NAMED_WITHOUT_PREFIX =
+            Set.of("__consumer_offsets", "__transaction_state", "__idempotency");
 
     private TopicNames() {}
 
@@ -34,7 +38,7 @@ public final class TopicNames {
 
     /** Whether the platform itself uses the topic. */
     public static boolean isInternal(String name) {
-        return INTERNAL.contains(name);
+        return name.startsWith(INTERNAL_PREFIX) || NAMED_WITHOUT_PREFIX.contains(name);
     }
 
     /** Equal for names that collide in systems that turn dots into underscores. */

@@ -4,7 +4,8 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.access.ScramCredential;
 import io.jofka.node.access.ScramMechanism;
 import io.jofka.node.access.UserTable;
-import io.jofka.node.metadata.ItemResult.Accepted;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.Outcome.Ok;
 import io.jofka.node.metadata.MetadataCommand.AlterUsers;
 import io.jofka.node.metadata.MetadataCommand.UserChange;
 import io.jofka.node.metadata.MetadataRecord.Feature;
@@ -19,14 +20,14 @@ final class UserDecisions {
     private static final int MAX_USERS = 100_000;
 
     /** Each change is checked against the users that result from the ones before it. */
-    Decision<List<ItemResult<String>>> alter(MetadataImage image, AlterUsers command) {
+    Decision<List<Outcome<String>>> alter(MetadataImage image, AlterUsers command) {
         Optional<String> obstacle = MetadataLevel.obstacle(image, Feature.USERS_LEVEL);
         List<MetadataRecord> records = new ArrayList<>();
-        List<ItemResult<String>> results = new ArrayList<>();
+        List<Outcome<String>> results = new ArrayList<>();
         UserTable users = image.users();
         for (UserChange change : command.changes()) {
-            Optional<ItemResult<String>> refusal = obstacle.isPresent()
-                    ? obstacle.map(reason -> ItemResult.refused(Fault.FEATURE_OFF, reason))
+            Optional<Outcome<String>> refusal = obstacle.isPresent()
+                    ? obstacle.map(reason -> Outcome.refused(Fault.FEATURE_OFF, reason))
                     : refusal(users, change);
             if (refusal.isPresent()) {
                 results.add(refusal.get());
@@ -41,7 +42,7 @@ final class UserDecisions {
                 users = users.without(change.user(), mechanism);
                 records.add(new MetadataRecord.RemoveUserCredential(change.user(), mechanism));
             }
-            results.add(new Accepted<>(change.user()));
+            results.add(new Ok<>(change.user()));
         }
         if (!records.isEmpty() && image.users().seed().isEmpty()) {
             records.addFirst(new MetadataRecord.UserSeed(command.seed()));
@@ -61,30 +62,30 @@ final class UserDecisions {
         return removed;
     }
 
-    private static Optional<ItemResult<String>> refusal(UserTable users, UserChange change) {
+    private static Optional<Outcome<String>> refusal(UserTable users, UserChange change) {
         Optional<String> fault = UserTable.problem(change.user())
                 .or(() -> change.credentials().stream()
                         .flatMap(credential -> credential.fault().stream())
                         .findFirst());
         if (fault.isPresent()) {
-            return fault.map(reason -> ItemResult.refused(Fault.INVALID_PARAMETER, reason));
+            return fault.map(reason -> Outcome.refused(Fault.INVALID_PARAMETER, reason));
         }
         if (users.names().size() >= MAX_USERS && !users.names().contains(change.user())) {
             return Optional.of(
-                    ItemResult.refused(Fault.POLICY_VIOLATION, "The cluster has " + MAX_USERS + " users, the maximum"));
+                    Outcome.refused(Fault.POLICY_VIOLATION, "The cluster has " + MAX_USERS + " users, the maximum"));
         }
         if (change.mustBeNew() && users.names().contains(change.user())) {
-            return Optional.of(ItemResult.refused(
-                    Fault.PRECONDITION_FAILED, "User '" + QuotedText.of(change.user()) + "' exists"));
+            return Optional.of(
+                    Outcome.refused(Fault.PRECONDITION_FAILED, "User '" + QuotedText.of(change.user()) + "' exists"));
         }
         return absent(users, change);
     }
 
-    private static Optional<ItemResult<String>> absent(UserTable users, UserChange change) {
+    private static Optional<Outcome<String>> absent(UserTable users, UserChange change) {
         return change.removed().stream()
                 .filter(mechanism -> users.credential(change.user(), mechanism).isEmpty())
                 .findFirst()
-                .map(mechanism -> ItemResult.refused(
+                .map(mechanism -> Outcome.refused(
                         Fault.NOT_FOUND,
                         "User '" + QuotedText.of(change.user()) + "' has no credential for " + mechanism.text()));
     }

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * its timeout or, like a call on a broken connection, when the fault ends. Thread-safe.
  */
 public final class FaultyNetwork implements Network, AutoCloseable {
+    /** Fault injection, where it is allowed. */
+    public static final Network.Call LAB = new Network.Call("LAB", Network.Lane.CONTROL);
+
     /** Maximum calls of one type that wait; further calls fail with {@link Network.Unreachable}. */
     private static final int MAX_WAITING = 16_384;
 
@@ -48,7 +51,7 @@ public final class FaultyNetwork implements Network, AutoCloseable {
 
     @Override
     public CompletableFuture<byte[]> call(int node, Call call, byte[] request, int timeoutMs) {
-        if (call == Call.LAB) {
+        if (call.equals(LAB)) {
             return inner.call(node, call, request, timeoutMs);
         }
         Semaphore permit = permits.computeIfAbsent(call, _ -> new Semaphore(MAX_WAITING));
@@ -124,7 +127,7 @@ public final class FaultyNetwork implements Network, AutoCloseable {
 
     @Override
     public void serve(Call call, Handler handler) {
-        inner.serve(call, call == Call.LAB ? handler : (from, request) -> handle(handler, from, request));
+        inner.serve(call, call.equals(LAB) ? handler : (from, request) -> handle(handler, from, request));
     }
 
     private CompletableFuture<byte[]> handle(Handler handler, int from, byte[] request) {

@@ -10,14 +10,11 @@ import io.grpc.stub.StreamObserver;
 import io.jofka.node.common.Network;
 import io.jofka.node.peer.proto.PeerRequest;
 import io.jofka.node.peer.proto.PeerResponse;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The serving side: checks the sender and the recipient, and passes the request to the handler of its type. Every call
@@ -29,14 +26,6 @@ final class PeerCalls {
 
     /** Reserved for everything in a message except the body: names of at most 64 characters and a few numbers. */
     private static final int ENVELOPE_BYTES = 4_096;
-
-    /** Types with megabytes in a request or response; see docs/internals/decisions/0013-bulk-over-netty.md. */
-    static final Set<Network.Call> BULK = EnumSet.of(
-            Network.Call.REPLICA,
-            Network.Call.REPAIR,
-            Network.Call.PRODUCE,
-            Network.Call.PRODUCE_IN_TRANSACTION,
-            Network.Call.FETCH);
 
     static final MethodDescriptor<PeerRequest, PeerResponse> CALL =
             MethodDescriptor.<PeerRequest, PeerResponse>newBuilder()
@@ -53,25 +42,27 @@ final class PeerCalls {
             .build();
 
     private final PeerConfig config;
-    private final Map<Network.Call, Network.Handler> handlers = new EnumMap<>(Network.Call.class);
+    private final Map<String, Served> handlers = new ConcurrentHashMap<>();
     private final ServingLimits controlLimits;
     private final ServingLimits bulkLimits;
-    /** Group members may wait for a long time: they need many slots and must not take those of others. */
-    private final ServingLimits groupLimits;
+    /** Calls that wait for a long time need many slots and must not take those of others. */
+    private final ServingLimits waitingLimits;
 
     private final ScheduledExecutorService timers;
     private volatile boolean closed;
+
+    private record Served(Network.Call call, Network.Handler handler) {}
 
     PeerCalls(PeerConfig config, ScheduledExecutorService timers) {
         this.config = config;
         this.timers = timers;
         this.controlLimits = new ServingLimits(config.maxServing(), config.maxServingBytes());
         this.bulkLimits = new ServingLimits(config.maxServing(), config.maxServingBytes());
-        this.groupLimits = new ServingLimits(config.maxAsking(), config.maxServingBytes());
+        this.waitingLimits = new ServingLimits(config.maxAsking(), config.maxServingBytes());
     }
 
     void register(Network.Call call, Network.Handler handler) {
-        if (handlers.putIfAbsent(call, handler) != null) {
+        if (handlers.putIfAbsent(call.name(), new Served(call, handler)) != null) {
             throw new IllegalStateException("calls of type " + call + " already have a handler");
         }
     }
@@ -107,34 +98,28 @@ final class PeerCalls {
     }
 
     private void check(boolean bulk, PeerRequest request, StreamObserver<PeerResponse> observer) {
-        Network.Call call = type(request.getCall());
-        Network.Handler handler = call == null || BULK.contains(call) != bulk ? null : handlers.get(call);
+        Served served = handlers.get(request.getCall());
         if (closed) {
             reject(observer, "the node is shutting down");
         } else if (!request.getCluster().equals(config.clusterId())) {
             reject(observer, "this node belongs to cluster " + config.clusterId() + ", not to " + request.getCluster());
         } else if (request.getTo() != config.nodeId()) {
             reject(observer, "this is node " + config.nodeId() + ", not node " + request.getTo());
-        } else if (call == null || handler == null) {
+        } else if (served == null || isBulk(served.call()) != bulk) {
             reject(observer, "this node does not serve calls of type '" + request.getCall() + "'");
         } else {
-            handle(call, handler, request, observer);
+            handle(served.call(), served.handler(), request, observer);
         }
-    }
-
-    private static Network.@Nullable Call type(String name) {
-        for (Network.Call call : Network.Call.values()) {
-            if (call.name().equals(name)) {
-                return call;
-            }
-        }
-        return null;
     }
 
     private void handle(
             Network.Call call, Network.Handler handler, PeerRequest request, StreamObserver<PeerResponse> observer) {
-        boolean bulk = BULK.contains(call);
-        ServingLimits limits = bulk ? bulkLimits : call == Network.Call.GROUP ? groupLimits : controlLimits;
+        boolean bulk = isBulk(call);
+        ServingLimits limits = switch (call.lane()) {
+            case CONTROL -> controlLimits;
+            case WAITING -> waitingLimits;
+            case BULK -> bulkLimits;
+        };
         int sizeBytes = request.getBody().size();
         int from = request.getFrom();
         Optional<String> full = limits.enter(from, call, sizeBytes);
@@ -174,7 +159,7 @@ final class PeerCalls {
 
     /** Maximum body size of a call of this type. */
     int maxBodyBytes(Network.Call call) {
-        return (BULK.contains(call) ? config.maxBulkBytes() : config.maxControlBytes()) - ENVELOPE_BYTES;
+        return (isBulk(call) ? config.maxBulkBytes() : config.maxControlBytes()) - ENVELOPE_BYTES;
     }
 
     PeerRequest request(int to, Network.Call call, byte[] body, int timeoutMs) {
@@ -187,5 +172,9 @@ final class PeerCalls {
                 .setBody(bytes)
                 .setTimeoutMs(timeoutMs)
                 .build();
+    }
+
+    private static boolean isBulk(Network.Call call) {
+        return call.lane() == Network.Lane.BULK;
     }
 }

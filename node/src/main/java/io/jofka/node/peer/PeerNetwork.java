@@ -67,18 +67,6 @@ public final class PeerNetwork implements Network, AutoCloseable {
     private @Nullable Server bulk;
     private volatile boolean closed;
 
-    /** Calls with a connection of their own, so that they never wait for others. */
-    private enum Lane {
-        CONTROL,
-        /** Group members wait for a long time, and a connection carries a limited number of calls at a time. */
-        GROUP,
-        BULK;
-
-        static Lane of(Call call) {
-            return PeerCalls.BULK.contains(call) ? BULK : call == Call.GROUP ? GROUP : CONTROL;
-        }
-    }
-
     private record Port(int node, Lane lane) {}
 
     /** A node and a type of call: waiting calls of one type never cause calls of another to be rejected. */
@@ -212,8 +200,11 @@ public final class PeerNetwork implements Network, AutoCloseable {
         int limitedTimeoutMs = Math.clamp(timeoutMs, 1, ServedCall.MAX_TIMEOUT_MS);
         CompletableFuture<byte[]> answer;
         try {
-            answer = channel(node, Lane.of(call), address.get())
-                    .call(calls.request(node, call, request, limitedTimeoutMs), limitedTimeoutMs, call == Call.REPLICA);
+            answer = channel(node, call.lane(), address.get())
+                    .call(
+                            calls.request(node, call, request, limitedTimeoutMs),
+                            limitedTimeoutMs,
+                            call.equals(Call.REPLICA));
         } catch (RejectedExecutionException e) {
             permit.release();
             return CompletableFuture.failedFuture(new Unreachable("this node is shutting down"));

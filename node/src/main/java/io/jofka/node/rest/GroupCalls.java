@@ -1,14 +1,14 @@
 package io.jofka.node.rest;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.Timeouts;
 import io.jofka.node.coordinator.ConsumerGroups;
-import io.jofka.node.coordinator.ConsumerGroups.Coordinator;
+import io.jofka.node.coordinator.ShardLocation;
 import io.jofka.node.group.GroupAnswer;
 import io.jofka.node.group.GroupAnswer.Listed;
 import io.jofka.node.group.GroupRequest;
 import io.jofka.node.group.GroupRequest.ListGroups;
-import io.jofka.node.shard.Outcome;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -41,7 +41,7 @@ public final class GroupCalls {
     public OptionalInt coordinator(String group) {
         try {
             return groups.coordinator(group, PATIENCE_MS).get(PATIENCE_MS + SLACK_MS, TimeUnit.MILLISECONDS)
-                            instanceof Coordinator.At(int node)
+                            instanceof ShardLocation.At(int node)
                     ? OptionalInt.of(node)
                     : OptionalInt.empty();
         } catch (TimeoutException late) {
@@ -78,8 +78,9 @@ public final class GroupCalls {
 
     public static <A> A value(Outcome<A> outcome) {
         return switch (outcome) {
-            case Outcome.Done<A>(A answer) -> answer;
-            case Outcome.Refused<A>(Fault fault, String detail) -> throw new ProblemException(fault, sentence(detail));
+            case Outcome.Ok<A>(A answer) -> answer;
+            case Outcome.Refused<A>(Fault fault, String detail, String _) ->
+                throw new ProblemException(fault, sentence(detail));
         };
     }
 

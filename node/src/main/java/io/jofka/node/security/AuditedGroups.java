@@ -1,14 +1,15 @@
 package io.jofka.node.security;
 
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.ChangeAuthor;
 import io.jofka.node.controller.ClientChange;
 import io.jofka.node.coordinator.ConsumerGroups;
+import io.jofka.node.coordinator.ShardLocation;
 import io.jofka.node.group.GroupAnswer;
 import io.jofka.node.group.GroupAnswer.Listing;
 import io.jofka.node.group.GroupRequest;
 import io.jofka.node.group.GroupRequest.ListGroups;
-import io.jofka.node.shard.Outcome;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -76,7 +77,7 @@ public final class AuditedGroups implements ConsumerGroups {
     }
 
     @Override
-    public CompletableFuture<Coordinator> coordinator(String group, int timeoutMs) {
+    public CompletableFuture<ShardLocation> coordinator(String group, int timeoutMs) {
         return service.coordinator(group, timeoutMs);
     }
 

@@ -4,12 +4,12 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.TransactionAdmission;
 import io.jofka.node.broker.TransactionMarkers.Marker;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.ClientChange;
 import io.jofka.node.controller.MetadataImages;
-import io.jofka.node.coordinator.ConsumerGroups.Coordinator;
+import io.jofka.node.coordinator.ShardLocation;
 import io.jofka.node.coordinator.TransactionalProducers;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.transaction.TransactionAnswer;
 import io.jofka.node.transaction.TransactionAnswer.Listing;
 import io.jofka.node.transaction.TransactionFilter;
@@ -65,7 +65,7 @@ public final class AuditedMarkers implements TransactionalProducers {
     }
 
     @Override
-    public CompletableFuture<Coordinator> coordinator(String transactionalId, int timeoutMs) {
+    public CompletableFuture<ShardLocation> coordinator(String transactionalId, int timeoutMs) {
         return service.coordinator(transactionalId, timeoutMs);
     }
 }

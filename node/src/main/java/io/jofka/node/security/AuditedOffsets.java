@@ -3,6 +3,7 @@ package io.jofka.node.security;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.OffsetService;
 import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.ClientChange;
 import io.jofka.node.controller.MetadataImages;
@@ -27,13 +28,13 @@ public final class AuditedOffsets implements OffsetService {
     }
 
     @Override
-    public CompletableFuture<Result<Long>> deleteRecords(TopicPartition partition, long beforeOffset) {
+    public CompletableFuture<Outcome<Long>> deleteRecords(TopicPartition partition, long beforeOffset) {
         return audit.report(
                 "deleteRecords",
                 "partition " + name(partition, images),
                 "before=" + beforeOffset,
                 service.deleteRecords(partition, beforeOffset),
-                result -> result instanceof Result.Refused<Long> refused
+                result -> result instanceof Outcome.Refused<Long> refused
                         ? Optional.of(refused.fault())
                         : Optional.empty());
     }
@@ -47,12 +48,12 @@ public final class AuditedOffsets implements OffsetService {
     }
 
     @Override
-    public Result<PartitionOffsets> offsets(TopicPartition partition, int currentLeaderEpoch) {
+    public Outcome<PartitionOffsets> offsets(TopicPartition partition, int currentLeaderEpoch) {
         return service.offsets(partition, currentLeaderEpoch);
     }
 
     @Override
-    public Result<TimestampedOffset> find(
+    public Outcome<TimestampedOffset> find(
             TopicPartition partition, Query query, Isolation isolation, int currentLeaderEpoch) {
         return service.find(partition, query, isolation, currentLeaderEpoch);
     }
@@ -63,7 +64,7 @@ public final class AuditedOffsets implements OffsetService {
     }
 
     @Override
-    public Result<EpochEnd> endOffsetFor(TopicPartition partition, int leaderEpoch, int currentLeaderEpoch) {
+    public Outcome<EpochEnd> endOffsetFor(TopicPartition partition, int leaderEpoch, int currentLeaderEpoch) {
         return service.endOffsetFor(partition, leaderEpoch, currentLeaderEpoch);
     }
 }

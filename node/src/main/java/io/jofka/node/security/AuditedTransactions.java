@@ -1,9 +1,9 @@
 package io.jofka.node.security;
 
 import io.jofka.node.broker.TransactionAdmission;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.ClientChange;
 import io.jofka.node.coordinator.ClusterTransactions;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.transaction.TransactionAnswer;
 import io.jofka.node.transaction.TransactionAnswer.Listing;
 import io.jofka.node.transaction.TransactionFilter;

@@ -1,5 +1,6 @@
 package io.jofka.node.shard;
 
+import io.jofka.node.common.Outcome;
 import java.util.List;
 
 /**
@@ -8,11 +9,11 @@ import java.util.List;
  * @param records to append to the shard's log as one batch, in this order and after those of all earlier steps
  * @param replies to send once <em>all</em> records appended so far are committed, including those of earlier steps,
  *     since an answer may reflect their changes; immediately if none are outstanding
- * @param orders to carry out at the same time as the replies
+ * @param actions to carry out at the same time as the replies
  * @param <T> the caller's ticket
  * @param <R> stored records
  */
-public record Effects<T, R>(List<R> records, List<Reply<T>> replies, List<? extends Order> orders) {
+public record Effects<T, R>(List<R> records, List<Reply<T>> replies, List<? extends ShardAction> actions) {
     public Effects(List<R> records, List<Reply<T>> replies) {
         this(records, replies, List.of());
     }

@@ -59,7 +59,7 @@ public interface ShardMachine<T, Q, R, W extends Topics> {
      */
     List<T> resign();
 
-    Census census();
+    ShardStats stats();
 
     /**
      * What a machine holds, for metrics.
@@ -68,7 +68,7 @@ public interface ShardMachine<T, Q, R, W extends Topics> {
      * @param active members of the groups, or open transactions
      * @param oldestMs wall time at which the oldest open transaction began; {@link Long#MAX_VALUE} if there is none
      */
-    record Census(int entries, int active, long oldestMs) {
-        public static final Census NONE = new Census(0, 0, Long.MAX_VALUE);
+    record ShardStats(int entries, int active, long oldestMs) {
+        public static final ShardStats NONE = new ShardStats(0, 0, Long.MAX_VALUE);
     }
 }

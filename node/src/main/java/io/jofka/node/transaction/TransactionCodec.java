@@ -1,10 +1,10 @@
 package io.jofka.node.transaction;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.shard.BytesIn;
 import io.jofka.node.shard.BytesOut;
 import io.jofka.node.shard.ImmutableBytes;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.UnreadableData;
 import io.jofka.node.transaction.TransactionAnswer.Description;
 import io.jofka.node.transaction.TransactionAnswer.Listing;
@@ -87,15 +87,15 @@ public final class TransactionCodec {
     }
 
     public static byte[] bytes(Outcome<?> outcome) {
-        BytesOut out = new BytesOut().flag(outcome instanceof Outcome.Done<?>);
+        BytesOut out = new BytesOut().flag(outcome instanceof Outcome.Ok<?>);
         switch (outcome) {
-            case Outcome.Refused<?>(Fault fault, String detail) ->
+            case Outcome.Refused<?>(Fault fault, String detail, String _) ->
                 out.text(fault.name()).text(detail);
-            case Outcome.Done<?>(Owner(ProducerEpoch producer)) -> write(out, producer);
-            case Outcome.Done<?>(Description found) ->
+            case Outcome.Ok<?>(Owner(ProducerEpoch producer)) -> write(out, producer);
+            case Outcome.Ok<?>(Description found) ->
                 write(out, found.head()).partitions(found.partitions()).texts(List.copyOf(found.groups()));
-            case Outcome.Done<?>(Listing(List<Head> heads)) -> out.list(heads, TransactionCodec::write);
-            case Outcome.Done<?>(Object other) ->
+            case Outcome.Ok<?>(Listing(List<Head> heads)) -> out.list(heads, TransactionCodec::write);
+            case Outcome.Ok<?>(Object other) ->
                 throw new IllegalArgumentException("only for the node itself: " + other);
         }
         return out.toArray();
@@ -121,7 +121,7 @@ public final class TransactionCodec {
     public static Outcome<?> outcome(TransactionRequest<?> request, byte[] bytes) {
         BytesIn in = new BytesIn(bytes);
         return in.flag()
-                ? new Outcome.Done<>(
+                ? new Outcome.Ok<>(
                         switch (request) {
                             case Init _, End _ -> new Owner(producer(in));
                             case Abort _, Describe _ ->
@@ -135,7 +135,7 @@ public final class TransactionCodec {
     /** The outcome of a request for the transactional ids that a node coordinates. */
     public static Outcome<Listing> listing(byte[] bytes) {
         BytesIn in = new BytesIn(bytes);
-        return in.flag() ? new Outcome.Done<>(new Listing(in.list(TransactionCodec::head))) : refused(in);
+        return in.flag() ? new Outcome.Ok<>(new Listing(in.list(TransactionCodec::head))) : refused(in);
     }
 
     private static <A> Outcome<A> refused(BytesIn in) {

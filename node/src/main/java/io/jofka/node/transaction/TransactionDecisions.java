@@ -10,8 +10,8 @@ import static io.jofka.node.transaction.TransactionState.PREPARE_COMMIT;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.shard.PartitionSet;
+import io.jofka.node.transaction.TransactionAction.Cause;
 import io.jofka.node.transaction.TransactionAnswer.Open;
-import io.jofka.node.transaction.TransactionOrder.Cause;
 import io.jofka.node.transaction.TransactionRecord.Group;
 import io.jofka.node.transaction.TransactionRecord.Head;
 import io.jofka.node.transaction.TransactionRecord.Partitions;
@@ -204,7 +204,7 @@ final class TransactionDecisions {
     private static void prepare(TransactionStep step, TransactionalId to, Head decided, Cause cause) {
         step.write(to, decided);
         to.timeoutAtMs = TransactionalId.NEVER;
-        step.order(to, decided, cause);
+        step.writeMarkers(to, decided, cause);
     }
 
     private TransactionVerdict add(TransactionStep step, TransactionalId to, Add add) {

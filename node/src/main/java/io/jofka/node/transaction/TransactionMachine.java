@@ -1,13 +1,14 @@
 package io.jofka.node.transaction;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.shard.ClockReading;
 import io.jofka.node.shard.Effects;
 import io.jofka.node.shard.Effects.Reply;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.ShardMachine;
+import io.jofka.node.shard.ShardMachine.ShardStats;
 import io.jofka.node.shard.Topics;
-import io.jofka.node.transaction.TransactionOrder.Cause;
+import io.jofka.node.transaction.TransactionAction.Cause;
 import io.jofka.node.transaction.TransactionRecord.Gone;
 import io.jofka.node.transaction.TransactionRecord.Head;
 import io.jofka.node.transaction.TransactionRequest.Add;
@@ -109,7 +110,7 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
             for (TransactionalId one : ids.values()) {
                 one.head().ifPresent(head -> {
                     if (head.state().isPreparing()) {
-                        step.order(one, head, Cause.EARLIER_DECISION);
+                        step.writeMarkers(one, head, Cause.EARLIER_DECISION);
                     } else if (head.state() == TransactionState.ONGOING && one.mayBeIncomplete) {
                         // its commit would reach only the partitions that are still known
                         one.timeoutAtMs = step.nowMs;
@@ -133,7 +134,7 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
     private void orderProducerIds(TransactionStep step) {
         if (!producerIdsOrdered && producerIds.size() < PRODUCER_IDS / 2) {
             producerIdsOrdered = true;
-            step.orders.add(new TransactionOrder.ObtainProducerIds(PRODUCER_IDS));
+            step.actions.add(new TransactionAction.ObtainProducerIds(PRODUCER_IDS));
         }
     }
 
@@ -169,7 +170,7 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
     }
 
     private static <T> Reply<T> done(Waiting<T> waiting, TransactionAnswer answer) {
-        return new Reply<>(waiting.ticket(), new Outcome.Done<>(answer));
+        return new Reply<>(waiting.ticket(), new Outcome.Ok<>(answer));
     }
 
     private List<Participant> known(List<Participant> participants) {
@@ -395,13 +396,13 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
 
     /** The number of transactional ids, and the open transactions. */
     @Override
-    public Census census() {
+    public ShardStats stats() {
         LongSummaryStatistics began = ids.values().stream()
                 .flatMap(one -> one.head().stream())
                 .filter(head -> head.state() == TransactionState.ONGOING)
                 .mapToLong(Head::startedMs)
                 .summaryStatistics();
-        return new Census(ids.size(), (int) began.getCount(), began.getMin());
+        return new ShardStats(ids.size(), (int) began.getCount(), began.getMin());
     }
 
     /** The records that reproduce the current state. */
@@ -418,6 +419,6 @@ public final class TransactionMachine<T> implements ShardMachine<T, TransactionR
         TransactionStep step = new TransactionStep(now, producerIds);
         List<Reply<T>> replies = new ArrayList<>();
         decision.take(step, replies);
-        return new Effects<>(step.records, replies, step.orders);
+        return new Effects<>(step.records, replies, step.actions);
     }
 }

@@ -94,7 +94,7 @@ public sealed interface TransactionRequest<A extends TransactionAnswer> {
     /** All partitions and groups have the marker of this transaction. */
     record MarkersWritten(String transactionalId, long number) implements TransactionRequest<TransactionAnswer.Noted> {}
 
-    /** New producer ids, as requested by {@link TransactionOrder.ObtainProducerIds}. */
+    /** New producer ids, as requested by {@link TransactionAction.ObtainProducerIds}. */
     record ProducerIds(List<Long> ids) implements TransactionRequest<TransactionAnswer.Noted> {
         @Override
         public String transactionalId() {

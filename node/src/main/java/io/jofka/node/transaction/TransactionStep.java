@@ -1,7 +1,7 @@
 package io.jofka.node.transaction;
 
 import io.jofka.node.shard.ClockReading;
-import io.jofka.node.transaction.TransactionOrder.Cause;
+import io.jofka.node.transaction.TransactionAction.Cause;
 import io.jofka.node.transaction.TransactionRecord.Head;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -13,7 +13,7 @@ final class TransactionStep {
     final long wallMs;
     final Deque<Long> producerIds;
     final List<TransactionRecord> records = new ArrayList<>();
-    final List<TransactionOrder> orders = new ArrayList<>();
+    final List<TransactionAction> actions = new ArrayList<>();
 
     /** @param producerIds unused ones, as many as the step may need */
     TransactionStep(ClockReading now, Deque<Long> producerIds) {
@@ -38,8 +38,8 @@ final class TransactionStep {
     }
 
     /** Has the markers of a decided transaction written. */
-    void order(TransactionalId of, Head decided, Cause cause) {
-        orders.add(new TransactionOrder.WriteMarkers(
+    void writeMarkers(TransactionalId of, Head decided, Cause cause) {
+        actions.add(new TransactionAction.WriteMarkers(
                 of.id,
                 decided.number(),
                 decided.marker(),

@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.jofka.node.boot.ClusterSettings.Peer;
+import io.jofka.node.settings.Settings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +21,7 @@ final class ClusterSettingsTest {
         for (int i = 0; i < pairs.length; i += 2) {
             values.put(pairs[i], pairs[i + 1]);
         }
-        return ClusterSettings.of(Settings.read(key -> Optional.ofNullable(values.get(key)), List.of()));
+        return ClusterSettings.of(SettingsReader.read(key -> Optional.ofNullable(values.get(key)), List.of()));
     }
 
     private static String fault(String... pairs) {

@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.startsWith;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.jofka.node.settings.Settings;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -78,7 +79,7 @@ class JsonLogFormatterTest {
     @Test
     void anotherFormatIsRejected() {
         Map<String, String> values = Map.of("jofka.logging.format", "xml");
-        Settings settings = Settings.read(key -> Optional.ofNullable(values.get(key)), List.of());
+        Settings settings = SettingsReader.read(key -> Optional.ofNullable(values.get(key)), List.of());
         String refused = JsonLogFormatter.fault(settings).orElse("");
         assertThat(refused, is("jofka.logging.format=xml must be text or json"));
     }

@@ -13,13 +13,16 @@ import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.startsWith;
 
 import io.jofka.node.group.GroupSettings;
+import io.jofka.node.groups.Groups;
 import io.jofka.node.kafka.KafkaLimits;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.GroupConfigs;
 import io.jofka.node.metadata.KafkaBrokerKeys;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.NodeConfigKeys;
+import io.jofka.node.settings.Settings;
 import io.jofka.node.transaction.TransactionSettings;
+import io.jofka.node.transactions.Transactions;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -69,7 +72,7 @@ final class KafkaSettingsTest {
 
     /** Looks keys up as MicroProfile Config does in the environment. */
     private static Settings read(Map<String, String> given) {
-        return Settings.read(
+        return SettingsReader.read(
                 key -> Optional.ofNullable(given.getOrDefault(key, given.get(SettingKeyCheck.environmentName(key)))),
                 given.keySet());
     }
@@ -119,8 +122,9 @@ final class KafkaSettingsTest {
                 "offset.metadata.max.bytes", "10",
                 "transaction.max.timeout.ms", "3600000",
                 "transactional.id.expiration.ms", "5000"));
-        GroupSettings groups = NodeConfigFactory.groups(settings).groups();
-        TransactionSettings transactions = NodeConfigFactory.transactions(settings);
+        GroupSettings groups =
+                Groups.config(settings, NodeConfigFactory.configs(settings)).groups();
+        TransactionSettings transactions = Transactions.settings(settings, NodeConfigFactory.configs(settings));
 
         assertThat(settings.warnings(), empty());
         assertThat(
@@ -136,8 +140,9 @@ final class KafkaSettingsTest {
     void withoutSettingsTheDefaultsOfTheComponentsApply() {
         Settings settings = read(Map.of());
         assertThat(settings.warnings(), empty());
-        assertThat(NodeConfigFactory.groups(settings).groups(), is(GroupSettings.DEFAULTS));
-        assertThat(NodeConfigFactory.transactions(settings), is(TransactionSettings.DEFAULTS));
+        assertThat(Groups.config(settings, NodeConfigFactory.configs(settings)).groups(), is(GroupSettings.DEFAULTS));
+        assertThat(
+                Transactions.settings(settings, NodeConfigFactory.configs(settings)), is(TransactionSettings.DEFAULTS));
     }
 
     @ParameterizedTest

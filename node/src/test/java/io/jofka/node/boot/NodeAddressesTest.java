@@ -11,6 +11,7 @@ import io.jofka.node.boot.NodeAddresses.Advertised;
 import io.jofka.node.kafka.BindAddress;
 import io.jofka.node.kafka.ListenerProtocol;
 import io.jofka.node.metadata.NodeImage.Endpoint;
+import io.jofka.node.settings.Settings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.HashMap;
@@ -30,7 +31,7 @@ final class NodeAddressesTest {
         for (int i = 0; i < pairs.length; i += 2) {
             values.put(pairs[i], pairs[i + 1]);
         }
-        return Settings.read(key -> Optional.ofNullable(values.get(key)), List.of());
+        return SettingsReader.read(key -> Optional.ofNullable(values.get(key)), List.of());
     }
 
     private static NodeAddresses of(String... pairs) {

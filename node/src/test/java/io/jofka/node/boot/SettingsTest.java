@@ -11,6 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.jofka.api.Units;
 import io.jofka.node.metadata.StartKeys;
+import io.jofka.node.settings.Setting;
+import io.jofka.node.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class SettingsTest {
     private static Settings read(Map<String, String> given) {
-        return Settings.read(key -> Optional.ofNullable(given.get(key)), given.keySet());
+        return SettingsReader.read(key -> Optional.ofNullable(given.get(key)), given.keySet());
     }
 
     private static List<String> faults(Map<String, String> given) {

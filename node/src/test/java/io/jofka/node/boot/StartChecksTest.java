@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.hasEntry;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.jofka.node.settings.Settings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ final class StartChecksTest {
             "c"));
 
     private List<String> warnings() {
-        Settings settings = Settings.read(key -> Optional.ofNullable(given.get(key)), given.keySet());
+        Settings settings = SettingsReader.read(key -> Optional.ofNullable(given.get(key)), given.keySet());
         return StartChecks.run(settings, NodeAddresses.of(settings, ThisMachine.real()));
     }
 
@@ -51,7 +52,7 @@ final class StartChecksTest {
     void unitsAndCommasAreUnderstood() {
         given.putAll(
                 Map.of("log.retention.ms", "30d", AccessSettings.SUPER_USERS, "User:CN=a,O=b, User:ops Group:admins"));
-        Settings settings = Settings.read(key -> Optional.ofNullable(given.get(key)), given.keySet());
+        Settings settings = SettingsReader.read(key -> Optional.ofNullable(given.get(key)), given.keySet());
         assertThat(settings.brokerConfigs(), hasEntry("log.retention.ms", "2592000000"));
         assertThat(
                 AccessSettings.policy(settings).superUsers(), is(Set.of("User:CN=a,O=b", "User:ops", "Group:admins")));

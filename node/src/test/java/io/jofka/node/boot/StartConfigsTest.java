@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.is;
 import io.jofka.node.kafka.BindAddress;
 import io.jofka.node.kafka.KafkaLimits;
 import io.jofka.node.kafka.StartConfig;
+import io.jofka.node.settings.Settings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 final class StartConfigsTest {
     private static Map<String, String> values(Map<String, String> given) {
-        Settings settings = Settings.read(key -> Optional.ofNullable(given.get(key)), List.of());
+        Settings settings = SettingsReader.read(key -> Optional.ofNullable(given.get(key)), List.of());
         Map<String, String> values = new TreeMap<>();
         for (StartConfig config : StartConfigs.of(
                 settings,

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.jofka.node.metadata.ConfigKey;
 import io.jofka.node.metadata.NodeConfigKeys;
+import io.jofka.node.settings.Setting;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.broker.OffsetService.Result;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.ProducerIdBlocks;
 import io.jofka.node.controller.ProducerIdBlocks.Block;
 import java.util.ArrayList;
@@ -21,13 +21,13 @@ class BlockProducerIdsTest {
         return block;
     });
 
-    private static long id(CompletableFuture<Result<Long>> future) {
-        return ((Result.Ok<Long>) future.resultNow()).value();
+    private static long id(CompletableFuture<Outcome<Long>> future) {
+        return ((Outcome.Ok<Long>) future.resultNow()).value();
     }
 
     @Test
     void idsOfABlockAreHandedOutOnceEach() {
-        CompletableFuture<Result<Long>> first = ids.next();
+        CompletableFuture<Outcome<Long>> first = ids.next();
         asked.getFirst().complete(new ProducerIdBlocks.Block(2_000, 3));
         assertThat(List.of(id(first), id(ids.next()), id(ids.next())), contains(2_000L, 2_001L, 2_002L));
         assertThat(asked.size(), is(1));
@@ -35,7 +35,7 @@ class BlockProducerIdsTest {
 
     @Test
     void manyWaitForOneBlockAndTheNextIsAskedForTheRest() {
-        List<CompletableFuture<Result<Long>>> waiting = List.of(ids.next(), ids.next(), ids.next());
+        List<CompletableFuture<Outcome<Long>>> waiting = List.of(ids.next(), ids.next(), ids.next());
         assertThat(asked.size(), is(1));
         asked.getFirst().complete(new ProducerIdBlocks.Block(0, 2));
         assertThat(asked.size(), is(2));
@@ -45,10 +45,10 @@ class BlockProducerIdsTest {
 
     @Test
     void withoutAControllerAllWhoWaitAreToldAndTheNextAsksAgain() {
-        CompletableFuture<Result<Long>> first = ids.next();
+        CompletableFuture<Outcome<Long>> first = ids.next();
         asked.getFirst().completeExceptionally(new IllegalStateException("no leader"));
-        assertThat(((Result.Refused<Long>) first.resultNow()).fault(), is(Fault.NOT_CONTROLLER));
-        CompletableFuture<Result<Long>> second = ids.next();
+        assertThat(((Outcome.Refused<Long>) first.resultNow()).fault(), is(Fault.NOT_CONTROLLER));
+        CompletableFuture<Outcome<Long>> second = ids.next();
         asked.get(1).complete(new ProducerIdBlocks.Block(7, 1));
         assertThat(id(second), is(7L));
     }

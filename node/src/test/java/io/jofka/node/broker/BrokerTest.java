@@ -12,8 +12,8 @@ import static org.hamcrest.Matchers.is;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.OffsetService.Query;
-import io.jofka.node.broker.OffsetService.Result;
 import io.jofka.node.broker.ProduceService.Acks;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.sim.SimulatedDisk;
 import io.jofka.node.sim.SimulatedDisk.Operation;
@@ -156,17 +156,17 @@ class BrokerTest {
             kit.produce(t, "a");
             images.put("t", t.topicId(), 1, 1, 5, Map.of());
             kit.produce(t, "b");
-            Result<PartitionOffsets> offsets = kit.broker.offsets().offsets(t, 5);
-            assertThat(offsets, equalTo(new Result.Ok<>(new PartitionOffsets(0, 2, 2, 2, 5))));
+            Outcome<PartitionOffsets> offsets = kit.broker.offsets().offsets(t, 5);
+            assertThat(offsets, equalTo(new Outcome.Ok<>(new PartitionOffsets(0, 2, 2, 2, 5))));
             assertThat(
-                    ((Result.Refused<PartitionOffsets>) kit.broker.offsets().offsets(t, 1)).fault(),
+                    ((Outcome.Refused<PartitionOffsets>) kit.broker.offsets().offsets(t, 1)).fault(),
                     is(Fault.FENCED_LEADER_EPOCH));
             assertThat(
                     kit.broker.offsets().find(t, new Query.Earliest(), Isolation.READ_UNCOMMITTED, -1),
-                    equalTo(new Result.Ok<>(new TimestampedOffset(0, -1, 1))));
+                    equalTo(new Outcome.Ok<>(new TimestampedOffset(0, -1, 1))));
             assertThat(
                     kit.broker.offsets().find(t, new Query.Latest(), Isolation.READ_UNCOMMITTED, -1),
-                    equalTo(new Result.Ok<>(new TimestampedOffset(2, -1, 5))));
+                    equalTo(new Outcome.Ok<>(new TimestampedOffset(2, -1, 5))));
         }
     }
 
@@ -316,16 +316,16 @@ class BrokerTest {
         try (BrokerKit kit = new BrokerKit(disk, images)) {
             kit.produce(t, "a", "b");
             kit.produce(t, "c");
-            assertThat(kit.broker.offsets().deleteRecords(t, 2).join(), equalTo(new Result.Ok<>(2L)));
+            assertThat(kit.broker.offsets().deleteRecords(t, 2).join(), equalTo(new Outcome.Ok<>(2L)));
             assertThat(kit.values(t, 2), contains("c"));
             assertThat(
-                    ((Result.Refused<Long>)
+                    ((Outcome.Refused<Long>)
                                     kit.broker.offsets().deleteRecords(t, 4).join())
                             .fault(),
                     is(Fault.OFFSET_OUT_OF_RANGE));
-            assertThat(kit.broker.offsets().deleteRecords(t, -1).join(), equalTo(new Result.Ok<>(3L)));
+            assertThat(kit.broker.offsets().deleteRecords(t, -1).join(), equalTo(new Outcome.Ok<>(3L)));
             assertThat(
-                    ((Result.Refused<Long>) kit.broker
+                    ((Outcome.Refused<Long>) kit.broker
                                     .offsets()
                                     .deleteRecords(compacted, 0)
                                     .join())
@@ -377,7 +377,7 @@ class BrokerTest {
                 alone.broker.offsets().awaitAcknowledged(List.of(partition));
                 assertThat(
                         alone.broker.offsets().offsets(partition, -1),
-                        equalTo(new OffsetService.Result.Ok<>(new PartitionOffsets(0, sent, sent, sent, 1))));
+                        equalTo(new Outcome.Ok<>(new PartitionOffsets(0, sent, sent, sent, 1))));
             }
         }
     }

@@ -6,9 +6,9 @@ import static org.hamcrest.Matchers.instanceOf;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.broker.OffsetService.Result;
 import io.jofka.node.broker.PartitionDamage.Action;
 import io.jofka.node.broker.PartitionDamage.Report;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.sim.SimulatedDisk;
 import java.io.IOException;
@@ -26,14 +26,14 @@ class DamageServiceTest {
     void replicaThatIsOfflineAfterAReadErrorTellsTheReason(Action action) throws IOException {
         try (BrokerKit kit = new BrokerKit(disk, images)) {
             kit.produce(partition, "a");
-            assertThat(kit.broker.damage().ask(1, partition, action).join(), instanceOf(Result.Ok.class));
+            assertThat(kit.broker.damage().ask(1, partition, action).join(), instanceOf(Outcome.Ok.class));
         }
         disk.deleteIfExists(BrokerKit.ROOT.resolve("clean"));
         disk.deleteIfExists(BrokerKit.ROOT.resolve("checkpoint"));
         disk.fail(SimulatedDisk.Operation.READ, ".log");
         try (BrokerKit kit = new BrokerKit(disk, images)) {
             assertThat(kit.produce(partition, "b"), instanceOf(ProduceOutcome.Refused.class));
-            Result.Refused<Report> refused = (Result.Refused<Report>)
+            Outcome.Refused<Report> refused = (Outcome.Refused<Report>)
                     kit.broker.damage().ask(1, partition, action).join();
             assertThat(refused.fault(), is(Fault.STORAGE_OFFLINE));
             assertThat(refused.detail(), containsString("Cannot read"));

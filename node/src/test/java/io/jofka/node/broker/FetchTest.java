@@ -192,7 +192,7 @@ class FetchTest {
         try (BrokerKit kit = kit(1)) {
             kit.produce(one, "a");
             assertThat(fault(fetch(kit, 0, 0, at(one, 2))), is(Fault.OFFSET_OUT_OF_RANGE));
-            images.touch = MetadataImages.Touch.DOUBTFUL;
+            images.contact = MetadataImages.ControllerContact.DOUBTFUL;
             assertThat(fault(fetch(kit, 0, 0, at(one, 2))), is(Fault.LEADER_NOT_AVAILABLE));
             assertThat(values(fetch(kit, 0, 0, at(one, 0)).getFirst()), contains("a"));
         }

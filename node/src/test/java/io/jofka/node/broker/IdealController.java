@@ -1,6 +1,7 @@
 package io.jofka.node.broker;
 
 import io.jofka.node.broker.ReplicaWorld.Mark;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.IsrChanges;
 import io.jofka.node.controller.MetadataImages;
@@ -8,7 +9,6 @@ import io.jofka.node.controller.NodeWatch;
 import io.jofka.node.metadata.Decision;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.ImageReplay;
-import io.jofka.node.metadata.ItemResult;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.AlterIsr;
 import io.jofka.node.metadata.MetadataCommand.ElectLeaders;
@@ -129,8 +129,8 @@ final class IdealController extends ReplicaController {
     }
 
     @Override
-    MetadataImages.Touch touch(ReplicaNode node) {
-        return MetadataImages.Touch.SURE;
+    MetadataImages.ControllerContact contact(ReplicaNode node) {
+        return MetadataImages.ControllerContact.CURRENT;
     }
 
     @Override
@@ -142,12 +142,12 @@ final class IdealController extends ReplicaController {
             if (lost == node.id) {
                 return;
             }
-            ItemResult<Integer> verdict = decide(command).getFirst();
+            Outcome<Integer> verdict = decide(command).getFirst();
             world.send(
                     ReplicaWorld.CONTROLLER,
                     node.id,
                     () -> from.schedule(0, () -> {
-                        if (!answered[0] && verdict instanceof ItemResult.Refused<Integer> no) {
+                        if (!answered[0] && verdict instanceof Outcome.Refused<Integer> no) {
                             world.mark(Mark.ISR_CHANGE_REJECTED);
                             refusal.refused(true, no.detail());
                         }

@@ -3,12 +3,12 @@ package io.jofka.node.broker;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.SystemClock;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.metadata.Decision;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.ImageReplay;
-import io.jofka.node.metadata.ItemResult;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
 import io.jofka.node.metadata.MetadataCommand.NewTopic;
@@ -76,11 +76,11 @@ final class InternalTopicTest {
             return decision.answer();
         }
 
-        private <T> CompletableFuture<Answer<T>> answer(List<? extends ItemResult<?>> verdicts, T value) {
+        private <T> CompletableFuture<Answer<T>> answer(List<? extends Outcome<?>> verdicts, T value) {
             List<Outcome<T>> outcomes = new ArrayList<>();
-            for (ItemResult<?> verdict : verdicts) {
+            for (Outcome<?> verdict : verdicts) {
                 outcomes.add(
-                        verdict instanceof ItemResult.Refused<?> no
+                        verdict instanceof Outcome.Refused<?> no
                                 ? new Outcome.Refused<>(no.fault(), no.detail(), no.pointer())
                                 : new Outcome.Ok<>(value));
             }

@@ -35,7 +35,7 @@ class IsolationCheckTest {
         TopicPartition own = topic("own", List.of(SELF));
         try (BrokerKit kit = new BrokerKit(new SimulatedDisk(), images, BrokerConfig.defaults())) {
             CompletableFuture<ProduceOutcome> waits = kit.send(shared, Batches.of(kit.now(), "a"), Acks.ALL);
-            images.touch = MetadataImages.Touch.LOST;
+            images.contact = MetadataImages.ControllerContact.LOST;
             assertThat(waits.get(5, TimeUnit.SECONDS), instanceOf(ProduceOutcome.Unknown.class));
             ProduceOutcome next =
                     kit.send(shared, Batches.of(kit.now(), "b"), Acks.ALL).get(5, TimeUnit.SECONDS);
@@ -52,10 +52,10 @@ class IsolationCheckTest {
         TopicPartition own = topic("own", List.of(SELF));
         try (BrokerKit kit = new BrokerKit(new SimulatedDisk(), images, BrokerConfig.defaults())) {
             kit.produce(own, Batches.producer(7, 0, 0, kit.now(), "a"));
-            images.touch = MetadataImages.Touch.DOUBTFUL;
+            images.contact = MetadataImages.ControllerContact.DOUBTFUL;
             assertThat(
                     fault(kit.produce(own, Batches.producer(7, 0, 5, kit.now(), "f"))), is(Fault.LEADER_NOT_AVAILABLE));
-            images.touch = MetadataImages.Touch.SURE;
+            images.contact = MetadataImages.ControllerContact.CURRENT;
             assertThat(fault(kit.produce(own, Batches.producer(7, 0, 5, kit.now(), "f"))), is(Fault.SEQUENCE_GAP));
         }
     }

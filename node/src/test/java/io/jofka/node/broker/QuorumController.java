@@ -234,8 +234,8 @@ final class QuorumController extends ReplicaController implements SimulatedContr
     }
 
     @Override
-    MetadataImages.Touch touch(ReplicaNode node) {
-        return plane(node).images().touch();
+    MetadataImages.ControllerContact contact(ReplicaNode node) {
+        return plane(node).images().contact();
     }
 
     @Override

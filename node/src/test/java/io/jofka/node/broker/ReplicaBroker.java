@@ -14,6 +14,7 @@ import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.IsrChanges;
 import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.controller.MetadataImages.ControllerContact;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.MetadataCommand.IsrChange;
@@ -149,8 +150,8 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
     }
 
     @Override
-    public Touch touch() {
-        return world.controller.touch(node);
+    public ControllerContact contact() {
+        return world.controller.contact(node);
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.jofka.node.broker.ProduceService.Acks;
 import io.jofka.node.broker.ProduceService.ProduceOptions;
 import io.jofka.node.broker.ReplicaWorld.Mark;
 import io.jofka.node.broker.ReplicaWorld.Planted;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.storage.LogSlice;
 import java.util.ArrayList;
@@ -94,7 +95,7 @@ final class ReplicaClients {
 
     private void lookUp(ReplicaBroker broker, int partition) {
         if (broker.offsets().offsets(ReplicaController.id(partition), -1)
-                instanceof OffsetService.Result.Ok<PartitionOffsets>(PartitionOffsets offsets)) {
+                instanceof Outcome.Ok<PartitionOffsets>(PartitionOffsets offsets)) {
             world.checks.lookedUp(partition, offsets);
         }
     }
@@ -115,7 +116,7 @@ final class ReplicaClients {
                 LeaderReplica replica = broker == null ? null : broker.leader(partition);
                 if (replica != null) {
                     var _ = replica.deleteRecords(before).thenAccept(result -> {
-                        if (result instanceof OffsetService.Result.Ok<Long>) {
+                        if (result instanceof Outcome.Ok<Long>) {
                             world.checks.deleted(partition, before);
                             world.mark(Mark.LOG_START_ADVANCED);
                         }

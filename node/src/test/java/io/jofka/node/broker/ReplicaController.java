@@ -1,9 +1,9 @@
 package io.jofka.node.broker;
 
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.IsrChanges;
 import io.jofka.node.controller.MetadataImages;
-import io.jofka.node.metadata.ItemResult;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.AlterConfigs;
 import io.jofka.node.metadata.MetadataCommand.ConfigChange;
@@ -132,7 +132,7 @@ abstract class ReplicaController {
     abstract void propose(ReplicaBroker from, IsrChange change, IsrChanges.Refusal refusal);
 
     /** Whether the image of a node may be outdated. */
-    abstract MetadataImages.Touch touch(ReplicaNode node);
+    abstract MetadataImages.ControllerContact contact(ReplicaNode node);
 
     void paused(ReplicaNode node, long nanos) {
         // the node queues its messages itself
@@ -190,7 +190,7 @@ abstract class ReplicaController {
         Optional<List<Integer>> target =
                 cancel ? Optional.empty() : Optional.of(nodes(world.random.nextInt(world.nodes.size())));
         order(new MoveReplicas(List.of(new Move(new TopicPartition(TOPIC, partition), target))), verdict -> {
-            if (cancel && verdict.getFirst() instanceof ItemResult.Accepted<List<Integer>>) {
+            if (cancel && verdict.getFirst() instanceof Outcome.Ok<List<Integer>>) {
                 world.mark(ReplicaWorld.Mark.MOVE_CANCELLED);
             }
         });

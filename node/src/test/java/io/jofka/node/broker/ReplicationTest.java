@@ -11,6 +11,7 @@ import io.jofka.api.batch.Compression;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceService.Acks;
 import io.jofka.node.common.Network;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.sim.LocalNet;
@@ -162,13 +163,13 @@ final class ReplicationTest {
         var _ = kit(1).broker.markers().write(P, 1, new TransactionMarkers.Marker(7, (short) 0, 1, true, 0), 10_000);
         await("node 2 has the marker", () -> end(2) == 4);
         assign(2, 2, NODES);
-        await("node 2 leads", () -> find(2, new OffsetService.Query.Earliest()) instanceof OffsetService.Result.Ok);
+        await("node 2 leads", () -> find(2, new OffsetService.Query.Earliest()) instanceof Outcome.Ok);
         assertThat(stable(2), is(1L));
         net.heal();
         await("node 3 has the marker, too", () -> stable(2) == 4);
     }
 
-    private OffsetService.Result<Log.TimestampedOffset> find(int node, OffsetService.Query query) {
+    private Outcome<Log.TimestampedOffset> find(int node, OffsetService.Query query) {
         return kit(node).broker.offsets().find(P, query, FetchService.Isolation.READ_UNCOMMITTED, -1);
     }
 
@@ -186,17 +187,11 @@ final class ReplicationTest {
         OffsetService.Query latest = new OffsetService.Query.Latest();
         await(
                 "node 2 leads and waits for node 3",
-                () -> find(2, new OffsetService.Query.Earliest()) instanceof OffsetService.Result.Ok);
-        assertThat(
-                ((OffsetService.Result.Refused<Log.TimestampedOffset>) find(2, latest)).fault(),
-                is(Fault.LEADER_NOT_AVAILABLE));
+                () -> find(2, new OffsetService.Query.Earliest()) instanceof Outcome.Ok);
+        assertThat(((Outcome.Refused<Log.TimestampedOffset>) find(2, latest)).fault(), is(Fault.LEADER_NOT_AVAILABLE));
         net.heal();
-        await("node 3 has the records, too", () -> find(2, latest) instanceof OffsetService.Result.Ok);
-        assertThat(
-                ((OffsetService.Result.Ok<Log.TimestampedOffset>) find(2, latest))
-                        .value()
-                        .offset(),
-                is(2L));
+        await("node 3 has the records, too", () -> find(2, latest) instanceof Outcome.Ok);
+        assertThat(((Outcome.Ok<Log.TimestampedOffset>) find(2, latest)).value().offset(), is(2L));
     }
 
     @Test

@@ -1,8 +1,8 @@
 package io.jofka.node.broker;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.broker.OffsetService.Result;
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicSettings;
@@ -186,9 +186,9 @@ final class SimPartition implements LeaderReplica.Context {
         long upTo = leader().offsets().highWatermark();
         long before = upTo == 0 ? 0 : random.nextLong(upTo + 1);
         history.deleting(before);
-        CompletableFuture<Result<Long>> answer = leader().deleteRecords(before);
+        CompletableFuture<Outcome<Long>> answer = leader().deleteRecords(before);
         SimHistory.check(answer.isDone(), "delete-records did not answer");
-        if (answer.resultNow() instanceof Result.Ok<Long> ok) {
+        if (answer.resultNow() instanceof Outcome.Ok<Long> ok) {
             SimHistory.check(
                     leader().offsets().logStartOffset() == ok.value() && ok.value() >= before, "wrong start %s", ok);
         }

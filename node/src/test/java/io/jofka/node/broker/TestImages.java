@@ -1,6 +1,7 @@
 package io.jofka.node.broker;
 
 import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.controller.MetadataImages.ControllerContact;
 import io.jofka.node.metadata.BareImage;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.NodeImage;
@@ -19,7 +20,7 @@ final class TestImages implements MetadataImages {
     private final Map<String, TopicImage> topics = new TreeMap<>();
     private final Map<Integer, NodeImage> nodes = new TreeMap<>();
     private volatile Map<String, String> defaults = Map.of();
-    volatile Touch touch = Touch.SURE;
+    volatile ControllerContact contact = ControllerContact.CURRENT;
     private volatile ClusterImage current = new Snapshot(-1, Map.of(), Map.of(), Map.of());
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
@@ -49,8 +50,8 @@ final class TestImages implements MetadataImages {
     }
 
     @Override
-    public Touch touch() {
-        return touch;
+    public ControllerContact contact() {
+        return contact;
     }
 
     @Override

@@ -10,8 +10,8 @@ import io.jofka.node.broker.FetchService.FetchOutcome;
 import io.jofka.node.broker.FetchService.FetchPosition;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.OffsetService.Query;
-import io.jofka.node.broker.OffsetService.Result;
 import io.jofka.node.broker.ProduceService.Acks;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.sim.LocalNet;
@@ -56,8 +56,8 @@ final class UnsettledLeaderTest {
         await(() ->
                 kit.broker.replicas().replica(P).orElseThrow().offsets().equals(new PartitionOffsets(0, 5, 5, 6, 1)));
         assign(1, 3, List.of(1, 3));
-        await(() ->
-                kit.broker.offsets().find(P, new Query.Earliest(), Isolation.READ_UNCOMMITTED, 3) instanceof Result.Ok);
+        await(() -> kit.broker.offsets().find(P, new Query.Earliest(), Isolation.READ_UNCOMMITTED, 3)
+                instanceof Outcome.Ok);
     }
 
     private BrokerKit start(int node, BrokerConfig config) {
@@ -109,8 +109,8 @@ final class UnsettledLeaderTest {
         return ((FetchOutcome.Refused) outcome).fault();
     }
 
-    private static Fault fault(Result<?> result) {
-        return ((Result.Refused<?>) result).fault();
+    private static Fault fault(Outcome<?> result) {
+        return ((Outcome.Refused<?>) result).fault();
     }
 
     private static List<String> values(FetchOutcome outcome) {
@@ -168,8 +168,8 @@ final class UnsettledLeaderTest {
         lead(0);
         assertThat(fault(kit.broker.offsets().offsets(P, -1)), is(Fault.LEADER_NOT_AVAILABLE));
         removeFollower();
-        await(() -> kit.broker.offsets().offsets(P, -1) instanceof Result.Ok);
-        assertThat(kit.broker.offsets().offsets(P, -1), is(new Result.Ok<>(new PartitionOffsets(0, 6, 6, 6, 3))));
+        await(() -> kit.broker.offsets().offsets(P, -1) instanceof Outcome.Ok);
+        assertThat(kit.broker.offsets().offsets(P, -1), is(new Outcome.Ok<>(new PartitionOffsets(0, 6, 6, 6, 3))));
     }
 
     @Test
@@ -180,7 +180,7 @@ final class UnsettledLeaderTest {
         assertThat(fault(offsets.deleteRecords(P, 6).join()), is(Fault.LEADER_NOT_AVAILABLE));
         var deleted = offsets.deleteRecords(P, 5);
         removeFollower();
-        assertThat(deleted.join(), is(new Result.Ok<>(5L)));
+        assertThat(deleted.join(), is(new Outcome.Ok<>(5L)));
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.jofka.node.consensus;
 
 import io.jofka.node.common.Network;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -78,7 +77,7 @@ final class SimulatedLinks {
     private final class Port implements Network {
         private final int self;
         private final Host host;
-        private final Map<Call, Handler> handlers = new EnumMap<>(Call.class);
+        private final Map<Call, Handler> handlers = new HashMap<>();
 
         Port(int self, Host host) {
             this.self = self;

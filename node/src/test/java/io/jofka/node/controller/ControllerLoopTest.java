@@ -9,13 +9,13 @@ import static org.hamcrest.Matchers.is;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Network;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.SystemClock;
 import io.jofka.node.consensus.MetadataLog;
 import io.jofka.node.consensus.MetadataLog.Committed;
 import io.jofka.node.controller.proto.HeartbeatRequest;
 import io.jofka.node.controller.proto.HeartbeatResponse;
 import io.jofka.node.metadata.EffectiveConfigs;
-import io.jofka.node.metadata.ItemResult;
 import io.jofka.node.metadata.MetadataCommand.RegisterNode;
 import io.jofka.node.metadata.MetadataCommand.TakeProducerIds;
 import io.jofka.node.metadata.MetadataLimits;
@@ -86,20 +86,20 @@ class ControllerLoopTest {
         }
     }
 
-    private CompletableFuture<ControllerReply<ItemResult<Long>>> take(int timeoutMs) {
+    private CompletableFuture<ControllerReply<Outcome<Long>>> take(int timeoutMs) {
         return loop.call(new TakeProducerIds(SELF, 10), false, timeoutMs);
     }
 
-    private static Fault fault(CompletableFuture<ControllerReply<ItemResult<Long>>> call) throws Exception {
-        ControllerReply<ItemResult<Long>> reply = call.get(10, TimeUnit.SECONDS);
+    private static Fault fault(CompletableFuture<ControllerReply<Outcome<Long>>> call) throws Exception {
+        ControllerReply<Outcome<Long>> reply = call.get(10, TimeUnit.SECONDS);
         assertThat(reply, instanceOf(ControllerReply.Failed.class));
-        return ((ControllerReply.Failed<ItemResult<Long>>) reply).fault();
+        return ((ControllerReply.Failed<Outcome<Long>>) reply).fault();
     }
 
-    private static long first(CompletableFuture<ControllerReply<ItemResult<Long>>> call) throws Exception {
-        ControllerReply<ItemResult<Long>> reply = call.get(10, TimeUnit.SECONDS);
+    private static long first(CompletableFuture<ControllerReply<Outcome<Long>>> call) throws Exception {
+        ControllerReply<Outcome<Long>> reply = call.get(10, TimeUnit.SECONDS);
         assertThat(reply, instanceOf(ControllerReply.Done.class));
-        return ((ItemResult.Accepted<Long>) ((ControllerReply.Done<ItemResult<Long>>) reply).answer()).value();
+        return ((Outcome.Ok<Long>) ((ControllerReply.Done<Outcome<Long>>) reply).answer()).value();
     }
 
     @Test
@@ -115,7 +115,7 @@ class ControllerLoopTest {
     @Test
     void nothingIsAnsweredBeforeTheCommit() throws Exception {
         lead(1);
-        CompletableFuture<ControllerReply<ItemResult<Long>>> call = take(10_000);
+        CompletableFuture<ControllerReply<Outcome<Long>>> call = take(10_000);
         log.awaitAppend();
         assertThat(call.isDone(), is(false));
         log.commit(1);
@@ -139,7 +139,7 @@ class ControllerLoopTest {
 
     @Test
     void aCallWaitsForALeaderWithinItsDeadline() throws Exception {
-        CompletableFuture<ControllerReply<ItemResult<Long>>> call = take(10_000);
+        CompletableFuture<ControllerReply<Outcome<Long>>> call = take(10_000);
         log.listener().leader(SELF, 1);
         log.awaitAppend();
         log.commit(1);
@@ -148,7 +148,7 @@ class ControllerLoopTest {
 
     @Test
     void anotherLeaderMeansNotController() throws Exception {
-        CompletableFuture<ControllerReply<ItemResult<Long>>> call = take(10_000);
+        CompletableFuture<ControllerReply<Outcome<Long>>> call = take(10_000);
         log.listener().leader(2, 1);
         assertThat(fault(call), is(Fault.NOT_CONTROLLER));
     }
@@ -156,7 +156,7 @@ class ControllerLoopTest {
     @Test
     void whatWasAppendedBeforeLeadershipWasLostIsUnknown() throws Exception {
         lead(1);
-        CompletableFuture<ControllerReply<ItemResult<Long>>> call = take(10_000);
+        CompletableFuture<ControllerReply<Outcome<Long>>> call = take(10_000);
         log.awaitAppend();
         log.listener().leader(2, 2);
         log.refuse(new io.jofka.node.consensus.MetadataLog.OutcomeUnknown("lost"));
@@ -166,7 +166,7 @@ class ControllerLoopTest {
     @Test
     void whatWasNeverAppendedIsCertainlyNotDone() throws Exception {
         lead(1);
-        CompletableFuture<ControllerReply<ItemResult<Long>>> call = take(10_000);
+        CompletableFuture<ControllerReply<Outcome<Long>>> call = take(10_000);
         log.awaitAppend();
         log.refuse(new io.jofka.node.consensus.MetadataLog.NotLeader("no"));
         assertThat(fault(call), is(Fault.NOT_CONTROLLER));
@@ -175,11 +175,11 @@ class ControllerLoopTest {
     @Test
     void aLateCommitIsUnknownAtTheDeadlineAndStillApplied() throws Exception {
         lead(1);
-        CompletableFuture<ControllerReply<ItemResult<Long>>> call = take(30);
+        CompletableFuture<ControllerReply<Outcome<Long>>> call = take(30);
         log.awaitAppend();
         assertThat(fault(call), is(Fault.OUTCOME_UNKNOWN));
         log.commit(1);
-        CompletableFuture<ControllerReply<ItemResult<Long>>> next = take(10_000);
+        CompletableFuture<ControllerReply<Outcome<Long>>> next = take(10_000);
         log.awaitAppend();
         log.commit(1);
         assertThat(first(next), is(10L));
@@ -187,9 +187,9 @@ class ControllerLoopTest {
 
     @Test
     void moreThanMayWaitIsRefusedAtOnce() throws Exception {
-        List<CompletableFuture<ControllerReply<ItemResult<Long>>>> waiting = List.of(take(500), take(500), take(500));
+        List<CompletableFuture<ControllerReply<Outcome<Long>>>> waiting = List.of(take(500), take(500), take(500));
         assertThat(fault(take(10_000)), is(Fault.OVERLOADED));
-        for (CompletableFuture<ControllerReply<ItemResult<Long>>> call : waiting) {
+        for (CompletableFuture<ControllerReply<Outcome<Long>>> call : waiting) {
             assertThat(fault(call), is(Fault.NOT_CONTROLLER));
         }
         assertThat(loop.waitingCalls(), is(0));
@@ -198,10 +198,10 @@ class ControllerLoopTest {
     @Test
     void waitingCallsShareOneAppendAndSeeEachOther() throws Exception {
         lead(1);
-        CompletableFuture<ControllerReply<ItemResult<Long>>> one = take(10_000);
+        CompletableFuture<ControllerReply<Outcome<Long>>> one = take(10_000);
         log.awaitAppend();
-        CompletableFuture<ControllerReply<ItemResult<Long>>> two = take(10_000);
-        CompletableFuture<ControllerReply<ItemResult<Long>>> three = take(10_000);
+        CompletableFuture<ControllerReply<Outcome<Long>>> two = take(10_000);
+        CompletableFuture<ControllerReply<Outcome<Long>>> three = take(10_000);
         log.commit(1);
         assertThat(first(one), is(0L));
         log.awaitAppend();
@@ -213,7 +213,7 @@ class ControllerLoopTest {
     @Test
     void theImageNeverGoesBackWhenTheEngineTellsItsHistoryAgain() throws Exception {
         lead(1);
-        CompletableFuture<ControllerReply<ItemResult<Long>>> call = take(10_000);
+        CompletableFuture<ControllerReply<Outcome<Long>>> call = take(10_000);
         log.awaitAppend();
         log.commit(1);
         first(call);
@@ -226,7 +226,7 @@ class ControllerLoopTest {
         log.listener().loaded(-1, 0, Collections.emptyIterator());
         log.listener().committed(1, List.copyOf(log.history));
         log.listener().leader(SELF, 2);
-        CompletableFuture<ControllerReply<ItemResult<Long>>> next = take(10_000);
+        CompletableFuture<ControllerReply<Outcome<Long>>> next = take(10_000);
         log.awaitAppend();
         assertThat(images.current().index(), is(index));
         assertThat(steps.get(), is(1));
@@ -274,7 +274,7 @@ class ControllerLoopTest {
         log.listener().leader(2, 2);
         assertThat(fault(take(30)), is(Fault.NOT_CONTROLLER));
         CommandSubmitter submitter = new CommandSubmitter(SELF, false, loop, images, net, clock, MetadataPlane::later);
-        CompletableFuture<ControllerReply<ItemResult<Long>>> reply =
+        CompletableFuture<ControllerReply<Outcome<Long>>> reply =
                 submitter.submit(new TakeProducerIds(SELF, 10), false, 60_000);
         assertThat(net.asked.await(10, TimeUnit.SECONDS), is(true));
         log.listener().leader(SELF, 3);
@@ -299,19 +299,19 @@ class ControllerLoopTest {
                 () -> true);
         controller.passMs(1_000);
         heartbeats.tick();
-        assertThat(heartbeats.touch(), is(MetadataImages.Touch.SURE));
+        assertThat(heartbeats.contact(), is(MetadataImages.ControllerContact.CURRENT));
         controller.passMs(2_000);
-        assertThat(heartbeats.touch(), is(MetadataImages.Touch.DOUBTFUL));
+        assertThat(heartbeats.contact(), is(MetadataImages.ControllerContact.DOUBTFUL));
         controller.passMs(3_000);
-        assertThat(heartbeats.touch(), is(MetadataImages.Touch.LOST));
+        assertThat(heartbeats.contact(), is(MetadataImages.ControllerContact.LOST));
         long next = images.current().index() + 1;
         controller.index = next;
         heartbeats.tick();
-        assertThat(heartbeats.touch(), is(MetadataImages.Touch.DOUBTFUL));
+        assertThat(heartbeats.contact(), is(MetadataImages.ControllerContact.DOUBTFUL));
         byte[] record = RecordCodec.bytes(new MetadataRecord.ProducerIdBlock(2, 0, 10));
         log.listener().committed(2, List.of(new MetadataLog.Committed(next, record)));
         assertThat(images.await(next, 10_000), is(true));
-        assertThat(heartbeats.touch(), is(MetadataImages.Touch.SURE));
+        assertThat(heartbeats.contact(), is(MetadataImages.ControllerContact.CURRENT));
     }
 
     @Test
@@ -344,7 +344,7 @@ class ControllerLoopTest {
         heartbeats.refused(2);
         net.gone = true;
         log.listener().leader(SELF, 3);
-        CompletableFuture<ControllerReply<ItemResult<Long>>> served = take(10_000);
+        CompletableFuture<ControllerReply<Outcome<Long>>> served = take(10_000);
         log.awaitAppend();
         log.commit(3);
         assertThat(first(served), is(0L));
@@ -354,7 +354,7 @@ class ControllerLoopTest {
 
     private Heartbeats watching(TalkingController net) throws Exception {
         NodeImage node = new NodeImage(2, OTHER_LIFE, true, false, false, "", Map.of(), List.of());
-        CompletableFuture<ControllerReply<ItemResult<OptionalInt>>> registered =
+        CompletableFuture<ControllerReply<Outcome<OptionalInt>>> registered =
                 loop.call(RegisterNode.of(images.image(), node), false, 10_000);
         log.awaitAppend();
         log.commit(1);
@@ -413,7 +413,7 @@ class ControllerLoopTest {
 
         @Override
         public CompletableFuture<byte[]> call(int node, Call call, byte[] request, int timeoutMs) {
-            if (call == Call.HEARTBEAT) {
+            if (call.equals(Call.HEARTBEAT)) {
                 probes++;
             }
             if (gone) {

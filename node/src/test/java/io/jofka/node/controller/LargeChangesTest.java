@@ -6,10 +6,10 @@ import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Network;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.SystemClock;
 import io.jofka.node.consensus.MetadataLog;
 import io.jofka.node.metadata.EffectiveConfigs;
-import io.jofka.node.metadata.ItemResult;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.DrainNode;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
@@ -93,7 +93,7 @@ final class LargeChangesTest {
 
     @Test
     void aNodeThatLeadsMoreThanOneDecisionChangesHandsOverAll() throws Exception {
-        CompletableFuture<ControllerReply<ItemResult<OptionalInt>>> drained =
+        CompletableFuture<ControllerReply<Outcome<OptionalInt>>> drained =
                 loop.call(new DrainNode(1, true), false, 10_000);
         for (int left = PARTITIONS; left > 0; left -= MAX_CHANGES) {
             log.awaitAppend();
@@ -107,13 +107,13 @@ final class LargeChangesTest {
 
     @Test
     void aChangeThatIsOnlyBegunWhenTheLeadMovesIsNotCertainlyUndone() throws Exception {
-        CompletableFuture<ControllerReply<ItemResult<OptionalInt>>> drained =
+        CompletableFuture<ControllerReply<Outcome<OptionalInt>>> drained =
                 loop.call(new DrainNode(1, true), false, 10_000);
         log.awaitAppend();
         log.commit(1);
         log.awaitAppend();
         log.refuse(new MetadataLog.NotLeader("no"));
-        ControllerReply<ItemResult<OptionalInt>> reply = drained.get(10, TimeUnit.SECONDS);
+        ControllerReply<Outcome<OptionalInt>> reply = drained.get(10, TimeUnit.SECONDS);
         assertThat(reply, instanceOf(ControllerReply.Failed.class));
         assertThat(((ControllerReply.Failed<?>) reply).fault(), is(Fault.OUTCOME_UNKNOWN));
     }
@@ -122,7 +122,7 @@ final class LargeChangesTest {
     void whatTheControllersOwnNodeAsksForIsTriedAgainWhenTheLeadMoves() throws Exception {
         CommandSubmitter submitter =
                 new CommandSubmitter(SELF, false, loop, images, new Nobody(), clock, MetadataPlane::later);
-        CompletableFuture<ControllerReply<ItemResult<Long>>> taken =
+        CompletableFuture<ControllerReply<Outcome<Long>>> taken =
                 submitter.submit(new TakeProducerIds(SELF, 10), false, 60_000);
         log.awaitAppend();
         log.refuse(new MetadataLog.NotLeader("no"));

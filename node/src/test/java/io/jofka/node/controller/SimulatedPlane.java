@@ -86,7 +86,7 @@ public final class SimulatedPlane {
                 clock,
                 new HeartbeatConfig(HEARTBEAT_MS, SESSION_MS, BALANCE_MS),
                 () -> pulse);
-        images.watchTouch(heartbeats::touch);
+        images.watchContact(heartbeats::contact);
         decommissioning = new Decommissioning(self, loop, images, clock);
     }
 
@@ -244,7 +244,7 @@ public final class SimulatedPlane {
         public void serve(Call call, Handler handler) {
             net.serve(call, (from, request) -> {
                 CompletableFuture<byte[]> answer = handler.handle(from, request);
-                if (acceptsStaleEpochs && call == Call.COMMAND) {
+                if (acceptsStaleEpochs && call.equals(Call.COMMAND)) {
                     later(STALE_MS, () -> {
                         var _ = handler.handle(from, StaleEpochs.renewed(request, images.image()));
                     });

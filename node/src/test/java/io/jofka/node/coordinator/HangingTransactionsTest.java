@@ -11,8 +11,8 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.OpenTransactions;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.TransactionMarkers.Marker;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.transaction.Participant;
 import io.jofka.node.transaction.TransactionAnswer;
 import io.jofka.node.transaction.TransactionAnswer.Found;
@@ -31,7 +31,7 @@ class HangingTransactionsTest {
     private final List<OpenTransactions.OpenTransaction> open = new ArrayList<>();
     private final List<Marker> written = new ArrayList<>();
     private final List<String> events = new ArrayList<>();
-    private Outcome<Found> known = new Outcome.Done<>(new Found(List.of()));
+    private Outcome<Found> known = new Outcome.Ok<>(new Found(List.of()));
 
     private final OpenTransactions partitions = new OpenTransactions() {
         @Override
@@ -102,7 +102,7 @@ class HangingTransactionsTest {
     @Test
     void transactionOfACoordinatorIsLeftToIt() {
         begin(IDLE_MS);
-        known = new Outcome.Done<>(new Found(List.of(new Participant(PRODUCER, partition))));
+        known = new Outcome.Ok<>(new Found(List.of(new Participant(PRODUCER, partition))));
         hanging.look().join();
         assertThat(events, empty());
         assertThat(refusal(abort(2, 4)), is(Fault.INVALID_TXN_STATE));
@@ -132,7 +132,7 @@ class HangingTransactionsTest {
     }
 
     private void complete(int epoch) {
-        known = new Outcome.Done<>(new Found(
+        known = new Outcome.Ok<>(new Found(
                 List.of(),
                 List.of(new TransactionAnswer.Completed(
                         new Participant(PRODUCER, partition), (short) epoch, (short) (epoch + 1), true))));

@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.greaterThan;
 
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.group.GroupAnswer;
 import io.jofka.node.group.GroupMachine;
@@ -13,7 +14,6 @@ import io.jofka.node.group.GroupRequest.CommitOffsets;
 import io.jofka.node.group.GroupRequest.FetchOffsets;
 import io.jofka.node.group.GroupRequest.NewOffset;
 import io.jofka.node.group.GroupSettings;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.sim.Seeds;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.HashMap;
@@ -74,13 +74,13 @@ final class LoadedShardSim {
         log.replay(loaded::replay, loaded::replayLoss, () -> {});
         return new LoadedShard<>(
                 new GroupKind(CoordinatorConfig.defaults()),
-                loaded,
+                GroupKind.hosted(loaded),
                 log,
-                new ClusterTopics(
+                new ClusterGroupTopics(
                         new MovingLead(1).current(),
                         CoordinatorConfig.defaults().configs()),
                 machine,
-                new CoordinatorMetrics(new SimpleMeterRegistry()),
+                new CoordinatorMetrics(new SimpleMeterRegistry(), "test", "topic"),
                 Runnable::run);
     }
 
@@ -113,7 +113,7 @@ final class LoadedShardSim {
                 String app = "app" + random.nextInt(GROUPS);
                 NewOffset offset = new NewOffset(new TopicPartition(MovingLead.ORDERS, 0), 5, OptionalInt.empty(), "");
                 if (ask(new CommitOffsets(app, "", -1, Optional.empty(), List.of(offset), false))
-                        instanceof Outcome.Done<?>) {
+                        instanceof Outcome.Ok<?>) {
                     committed.put(app, machine.trueMs);
                 }
             }
@@ -123,7 +123,7 @@ final class LoadedShardSim {
     private void check(long seed) {
         committed.entrySet().removeIf(entry -> {
             FetchOffsets fetch = new FetchOffsets(entry.getKey(), Optional.empty(), -1, Optional.empty());
-            boolean found = ask(fetch) instanceof Outcome.Done<?>(GroupAnswer.Offsets offsets)
+            boolean found = ask(fetch) instanceof Outcome.Ok<?>(GroupAnswer.Offsets offsets)
                     && !offsets.offsets().isEmpty();
             if (!found) {
                 expired++;

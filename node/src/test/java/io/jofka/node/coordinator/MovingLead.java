@@ -1,6 +1,7 @@
 package io.jofka.node.coordinator;
 
 import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.controller.MetadataImages.ControllerContact;
 import io.jofka.node.metadata.BareImage;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.PartitionImage;
@@ -21,7 +22,7 @@ final class MovingLead implements MetadataImages {
 
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private volatile ClusterImage current;
-    volatile Touch touch = Touch.SURE;
+    volatile ControllerContact contact = ControllerContact.CURRENT;
 
     MovingLead(int leader) {
         current = new Snapshot(1, leader, 1);
@@ -58,8 +59,8 @@ final class MovingLead implements MetadataImages {
     }
 
     @Override
-    public Touch touch() {
-        return touch;
+    public ControllerContact contact() {
+        return contact;
     }
 
     @Override

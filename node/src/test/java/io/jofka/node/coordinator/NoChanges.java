@@ -1,6 +1,7 @@
 package io.jofka.node.coordinator;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.TopicAdmin;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

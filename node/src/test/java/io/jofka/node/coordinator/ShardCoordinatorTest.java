@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.instanceOf;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.SystemClock;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.group.GroupAnswer;
@@ -16,7 +17,6 @@ import io.jofka.node.group.GroupRequest.CommitInTransaction;
 import io.jofka.node.group.GroupRequest.CommitOffsets;
 import io.jofka.node.group.GroupRequest.FetchOffsets;
 import io.jofka.node.group.GroupRequest.NewOffset;
-import io.jofka.node.shard.Outcome;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(20)
 final class ShardCoordinatorTest {
-    private static final ClusterTopics TOPICS = new ClusterTopics(
+    private static final ClusterTopics TOPICS = new ClusterGroupTopics(
             new MovingLead(1).current(), CoordinatorConfig.defaults().configs());
 
     private final MemoryLog log = new MemoryLog();
@@ -42,7 +42,7 @@ final class ShardCoordinatorTest {
                     led::join,
                     () -> TOPICS,
                     new SystemClock(),
-                    new CoordinatorMetrics(new SimpleMeterRegistry()))
+                    new CoordinatorMetrics(new SimpleMeterRegistry(), "test", "topic"))
             .start();
 
     @AfterEach
@@ -67,7 +67,7 @@ final class ShardCoordinatorTest {
     }
 
     private static List<Long> offsets(Outcome<?> outcome) {
-        return ((GroupAnswer.Offsets) ((Outcome.Done<?>) outcome).answer())
+        return ((GroupAnswer.Offsets) ((Outcome.Ok<?>) outcome).value())
                 .offsets().stream().map(one -> one.offset().offset()).sorted().toList();
     }
 
@@ -83,7 +83,7 @@ final class ShardCoordinatorTest {
         CompletableFuture<Outcome<?>> fetch = ask(fetch());
         assertThat("nothing was told yet", commit.isDone() || fetch.isDone(), is(false));
         append.commit();
-        assertThat(commit.get(), instanceOf(Outcome.Done.class));
+        assertThat(commit.get(), instanceOf(Outcome.Ok.class));
         assertThat(offsets(fetch.get()), contains(5L));
     }
 
@@ -93,7 +93,7 @@ final class ShardCoordinatorTest {
         CompletableFuture<Outcome<?>> commit = ask(commit(0, 5));
         assertThat(commit.isDone(), is(false));
         led.complete(Optional.of(log));
-        assertThat(commit.get(), instanceOf(Outcome.Done.class));
+        assertThat(commit.get(), instanceOf(Outcome.Ok.class));
     }
 
     @Test
@@ -112,7 +112,7 @@ final class ShardCoordinatorTest {
         MemoryLog.Append together = nextAppend();
         assertThat(together.records(), hasSize(8));
         together.commit();
-        assertThat(Objects.requireNonNull(last).get(), instanceOf(Outcome.Done.class));
+        assertThat(Objects.requireNonNull(last).get(), instanceOf(Outcome.Ok.class));
     }
 
     private Outcome<?> await(GroupRequest<?> request) throws Exception {
@@ -148,7 +148,7 @@ final class ShardCoordinatorTest {
         assertThat(((Outcome.Refused<?>) late).fault(), is(Fault.NOT_COORDINATOR));
         assertThat(
                 await(new CommitInTransaction(commit(0, 5), 7, 1, OptionalInt.of(log.epoch()))),
-                instanceOf(Outcome.Done.class));
+                instanceOf(Outcome.Ok.class));
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.jofka.node.coordinator;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceOutcome;
-import io.jofka.node.shard.Outcome;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.shard.ShardMachine;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayDeque;
@@ -26,7 +26,7 @@ final class SimulatedShard<Q, R> {
     private final ClusterTopics topics;
     private final VirtualTime time;
     private final Random random;
-    private final CoordinatorMetrics metrics = new CoordinatorMetrics(new SimpleMeterRegistry());
+    private final CoordinatorMetrics metrics = new CoordinatorMetrics(new SimpleMeterRegistry(), "test", "topic");
     private final List<R> committed = new ArrayList<>();
     private int epoch;
     private Leadership leadership;

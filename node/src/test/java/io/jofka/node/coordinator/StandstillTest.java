@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.instanceOf;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.group.GroupAnswer;
 import io.jofka.node.group.GroupRecord;
@@ -16,7 +17,6 @@ import io.jofka.node.group.GroupRequest.FetchOffsets;
 import io.jofka.node.group.GroupRequest.NewOffset;
 import io.jofka.node.group.GroupSettings;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.sim.AdvancingClock;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -44,21 +44,19 @@ final class StandstillTest {
     private final AtomicInteger failures = new AtomicInteger();
     private volatile Gate gate = new Gate(new CountDownLatch(0), new CountDownLatch(0));
     private final ClusterTopics topics =
-            new ClusterTopics(image(), CoordinatorConfig.defaults().configs());
+            new ClusterGroupTopics(image(), CoordinatorConfig.defaults().configs());
     private final AdvancingClock clock = new AdvancingClock();
     private final ShardCoordinator<GroupRequest<?>, GroupRecord> loop = new ShardCoordinator<>(
             0,
             new GroupKind(new CoordinatorConfig(
                     1,
-                    1,
                     100,
-                    1_000,
                     new GroupSettings(1_000, 60_000, SESSION_MS, 100, 100, 500, 100, 24 * 3_600_000L, 100),
                     CoordinatorConfig.defaults().configs())),
             this::lead,
             this::topics,
             clock,
-            new CoordinatorMetrics(new SimpleMeterRegistry()));
+            new CoordinatorMetrics(new SimpleMeterRegistry(), "test", "topic"));
 
     private static ClusterImage image() {
         return new MovingLead(1).current();
@@ -124,7 +122,7 @@ final class StandstillTest {
     }
 
     private static long offset(Outcome<?> outcome) {
-        return ((GroupAnswer.Offsets) ((Outcome.Done<?>) outcome).answer())
+        return ((GroupAnswer.Offsets) ((Outcome.Ok<?>) outcome).value())
                 .offsets()
                 .getFirst()
                 .offset()
@@ -135,7 +133,7 @@ final class StandstillTest {
     void aHeartbeatThatWaitsIsHeardBeforeSessionsEnd() throws Exception {
         log.commitsAtOnce = true;
         loop.start();
-        assertThat(ask(heartbeat(0)).get(), instanceOf(Outcome.Done.class));
+        assertThat(ask(heartbeat(0)).get(), instanceOf(Outcome.Ok.class));
         Gate still = new Gate(new CountDownLatch(1), new CountDownLatch(1));
         gate = still;
         loop.wake();
@@ -143,7 +141,7 @@ final class StandstillTest {
         CompletableFuture<Outcome<?>> waits = ask(heartbeat(1));
         clock.advance(Duration.ofSeconds(46));
         still.open().countDown();
-        assertThat(waits.get(), instanceOf(Outcome.Done.class));
+        assertThat(waits.get(), instanceOf(Outcome.Ok.class));
     }
 
     @Test
@@ -151,11 +149,11 @@ final class StandstillTest {
         log.commitsAtOnce = true;
         failures.set(3);
         loop.start();
-        assertThat(ask(commit(5)).get(), instanceOf(Outcome.Done.class));
+        assertThat(ask(commit(5)).get(), instanceOf(Outcome.Ok.class));
         failures.set(1);
         loop.wake();
         Outcome<?> outcome = ask(fetch()).get();
-        if (outcome instanceof Outcome.Refused<?>(Fault fault, String _)) {
+        if (outcome instanceof Outcome.Refused<?>(Fault fault, String _, String _)) {
             assertThat(fault, is(Fault.OUTCOME_UNKNOWN));
             outcome = ask(fetch()).get();
         }
@@ -166,7 +164,7 @@ final class StandstillTest {
     void offsetsAreToldWhileTheLogTakesNothing() throws Exception {
         log.commitsAtOnce = true;
         loop.start();
-        assertThat(ask(commit(5)).get(), instanceOf(Outcome.Done.class));
+        assertThat(ask(commit(5)).get(), instanceOf(Outcome.Ok.class));
         log.commitsAtOnce = false;
         log.settled = new CountDownLatch(1);
         CompletableFuture<Outcome<?>> unfinished = ask(commit(6));
@@ -179,7 +177,7 @@ final class StandstillTest {
         assertThat(later.isDone(), is(false));
         log.commitsAtOnce = true;
         log.settled.countDown();
-        assertThat(later.get(), instanceOf(Outcome.Done.class));
+        assertThat(later.get(), instanceOf(Outcome.Ok.class));
         assertThat(offset(ask(fetch()).get()), is(7L));
     }
 }

@@ -2,10 +2,10 @@ package io.jofka.node.coordinator;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceOutcome;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.group.GroupAnswer.Committed;
 import io.jofka.node.group.GroupRequest.CommitOffsets;
 import io.jofka.node.group.GroupRequest.NewOffset;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.transaction.ProducerEpoch;
 import io.jofka.node.transaction.TransactionAnswer.Owner;
@@ -115,8 +115,8 @@ final class TransactionClient {
     private <A> void coordinator(Request request, Consumer<A> next) {
         var _ = world.coordinator(request.now()).thenAccept(outcome -> {
             switch (outcome) {
-                case Outcome.Done<?>(Object answer) -> next.accept((A) answer);
-                case Outcome.Refused<?>(Fault fault, String _) -> {
+                case Outcome.Ok<?>(Object answer) -> next.accept((A) answer);
+                case Outcome.Refused<?>(Fault fault, String _, String _) -> {
                     // without an answer, a client gives up the connection
                     connectedNanos = world.time.clock.nanos();
                     later(RETRIED.contains(fault) ? () -> coordinator(request, next) : this::startAgain);
@@ -188,7 +188,7 @@ final class TransactionClient {
                 new CommitOffsets(TransactionWorld.GROUP, "", -1, Optional.empty(), List.of(offset), false);
         var _ = world.commitOffset(id, producer, commit, raises).thenAccept(outcome -> {
             switch (outcome) {
-                case Outcome.Done<?>(Committed _) -> {
+                case Outcome.Ok<?>(Committed _) -> {
                     attempt.hasOffset = true;
                     if (world.random.nextInt(100) == 0) {
                         // the process is killed and never comes back: its transaction ends by its timeout
@@ -196,8 +196,8 @@ final class TransactionClient {
                     }
                     end(attempt);
                 }
-                case Outcome.Done<?> other -> throw new AssertionError(other);
-                case Outcome.Refused<?>(Fault fault, String _) ->
+                case Outcome.Ok<?> other -> throw new AssertionError(other);
+                case Outcome.Refused<?>(Fault fault, String _, String _) ->
                     later(RETRIED.contains(fault) ? () -> sendOffset(attempt) : this::startAgain);
             }
         });

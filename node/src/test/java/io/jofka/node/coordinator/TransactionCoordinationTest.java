@@ -4,13 +4,13 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.controller.MetadataImages.Touch;
-import io.jofka.node.shard.Outcome;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.controller.MetadataImages.ControllerContact;
 import org.junit.jupiter.api.Test;
 
 class TransactionCoordinationTest {
-    private static Fault certain(Fault fault, Touch touch) {
-        return TransactionCoordination.certain(new Outcome.Refused<>(fault, ""), touch)
+    private static Fault certain(Fault fault, ControllerContact contact) {
+        return TransactionCoordination.certain(new Outcome.Refused<>(fault, ""), contact)
                         instanceof Outcome.Refused<?> refused
                 ? refused.fault()
                 : Fault.INTERNAL;
@@ -18,8 +18,11 @@ class TransactionCoordinationTest {
 
     @Test
     void aCoordinatorThatMayBeReplacedFencesNobody() {
-        assertThat(certain(Fault.FENCED_TRANSACTIONAL_ID, Touch.DOUBTFUL), is(Fault.COORDINATOR_NOT_AVAILABLE));
-        assertThat(certain(Fault.FENCED_TRANSACTIONAL_ID, Touch.SURE), is(Fault.FENCED_TRANSACTIONAL_ID));
-        assertThat("it may be done", certain(Fault.OUTCOME_UNKNOWN, Touch.LOST), is(Fault.OUTCOME_UNKNOWN));
+        assertThat(
+                certain(Fault.FENCED_TRANSACTIONAL_ID, ControllerContact.DOUBTFUL),
+                is(Fault.COORDINATOR_NOT_AVAILABLE));
+        assertThat(
+                certain(Fault.FENCED_TRANSACTIONAL_ID, ControllerContact.CURRENT), is(Fault.FENCED_TRANSACTIONAL_ID));
+        assertThat("it may be done", certain(Fault.OUTCOME_UNKNOWN, ControllerContact.LOST), is(Fault.OUTCOME_UNKNOWN));
     }
 }

@@ -4,11 +4,11 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.node.common.Outcome;
 import io.jofka.node.coordinator.TransactionClient.Attempt;
 import io.jofka.node.group.GroupAnswer.Offsets;
 import io.jofka.node.group.GroupRequest.FetchOffsets;
 import io.jofka.node.group.GroupRequest.WhilePending;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.sim.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -145,8 +145,8 @@ public final class TransactionSim {
                                     WhilePending.REFUSE),
                             false)
                     .getNow(null));
-            check(() -> "an offset is still pending: " + fetched, fetched instanceof Outcome.Done<?>);
-            long offset = ((Offsets) ((Outcome.Done<?>) fetched).answer())
+            check(() -> "an offset is still pending: " + fetched, fetched instanceof Outcome.Ok<?>);
+            long offset = ((Offsets) ((Outcome.Ok<?>) fetched).value())
                     .offsets().stream()
                             .filter(one -> one.offset().partition().partition() == client.number)
                             .mapToLong(one -> one.offset().offset())

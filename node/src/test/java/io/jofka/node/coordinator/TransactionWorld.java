@@ -3,10 +3,10 @@ package io.jofka.node.coordinator;
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.batch.ControlRecord;
 import io.jofka.api.fault.Fault;
-import io.jofka.node.broker.OffsetService.Result;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.TransactionAdmission.Answer;
 import io.jofka.node.broker.TransactionMarkers.Marker;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.group.GroupAnswer;
@@ -18,7 +18,6 @@ import io.jofka.node.metadata.BareImage;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.transaction.ProducerEpoch;
 import io.jofka.node.transaction.TransactionAnswer.Open;
@@ -65,7 +64,7 @@ final class TransactionWorld implements MetadataImages {
             partitions.add(new SimulatedPartition(time, random));
         }
         ClusterTopics topics =
-                new ClusterTopics(current(), CoordinatorConfig.defaults().configs());
+                new ClusterGroupTopics(current(), CoordinatorConfig.defaults().configs());
         this.groups = new SimulatedShard<>(new GroupKind(CoordinatorConfig.defaults()), topics, time, random);
         MarkerWriter markers = new MarkerWriter(
                 (partition, leaderEpoch, marker, _) -> mark(partition, leaderEpoch, marker),
@@ -78,7 +77,7 @@ final class TransactionWorld implements MetadataImages {
                         TransactionSettings.DEFAULTS,
                         1_000,
                         markers,
-                        () -> CompletableFuture.completedFuture(new Result.Ok<>(lastProducerId++)),
+                        () -> CompletableFuture.completedFuture(new Outcome.Ok<>(lastProducerId++)),
                         time.clock),
                 topics,
                 time,
@@ -120,10 +119,10 @@ final class TransactionWorld implements MetadataImages {
 
     private CompletableFuture<Answer> admit(TransactionRequest<?> request) {
         return coordinator(request).thenApply(outcome -> switch (outcome) {
-            case Outcome.Done<?>(Open(long number)) -> new Answer.Admitted(number);
-            case Outcome.Refused<?>(Fault fault, String detail) ->
+            case Outcome.Ok<?>(Open(long number)) -> new Answer.Admitted(number);
+            case Outcome.Refused<?>(Fault fault, String detail, String _) ->
                 new Answer.Refused(fault == Fault.OUTCOME_UNKNOWN ? Fault.COORDINATOR_NOT_AVAILABLE : fault, detail);
-            case Outcome.Done<?> other -> throw new AssertionError(other);
+            case Outcome.Ok<?> other -> throw new AssertionError(other);
         });
     }
 
@@ -208,7 +207,7 @@ final class TransactionWorld implements MetadataImages {
         }
 
         @Override
-        public CompletableFuture<Coordinator> coordinator(String group, int timeoutMs) {
+        public CompletableFuture<ShardLocation> coordinator(String group, int timeoutMs) {
             throw new UnsupportedOperationException();
         }
     }

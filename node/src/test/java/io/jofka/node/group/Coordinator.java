@@ -4,11 +4,11 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsInAnyOrder;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.shard.ClockReading;
 import io.jofka.node.shard.Effects;
 import io.jofka.node.shard.Effects.Reply;
-import io.jofka.node.shard.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -89,7 +89,7 @@ final class Coordinator {
 
     <A extends GroupAnswer> A answer(int ticket, GroupRequest<A> request) {
         return switch (outcome(ticket, request)) {
-            case Outcome.Done<A>(A answer) -> answer;
+            case Outcome.Ok<A>(A answer) -> answer;
             case Outcome.Refused<A> refused -> throw new AssertionError(refused.toString());
         };
     }
@@ -100,7 +100,7 @@ final class Coordinator {
 
     <A extends GroupAnswer> Fault refusal(int ticket, GroupRequest<A> request) {
         return switch (outcome(ticket, request)) {
-            case Outcome.Done<A>(A answer) -> throw new AssertionError("was served: " + answer);
+            case Outcome.Ok<A>(A answer) -> throw new AssertionError("was served: " + answer);
             case Outcome.Refused<A> refused -> refused.fault();
         };
     }

@@ -9,6 +9,7 @@ import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.group.GroupRecord.ClassicGroup;
 import io.jofka.node.group.GroupRecord.ConsumerGroup;
@@ -28,7 +29,6 @@ import io.jofka.node.group.streams.Topology;
 import io.jofka.node.group.streams.Topology.InternalTopic;
 import io.jofka.node.group.streams.Topology.Subtopology;
 import io.jofka.node.shard.ImmutableBytes;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.shard.UnreadableData;
 import java.util.Arrays;
@@ -227,7 +227,7 @@ final class GroupBytesTest {
 
     private static <A extends GroupAnswer> void check(GroupRequest<A> request, A answer) {
         assertThat(RequestCodec.request(RequestCodec.bytes(request)).equals(request), is(true));
-        Outcome<A> done = new Outcome.Done<>(answer);
+        Outcome<A> done = new Outcome.Ok<>(answer);
         assertThat(AnswerCodec.outcome(request, AnswerCodec.bytes(done)), is(done));
         Outcome<A> refused = new Outcome.Refused<>(Fault.REBALANCE_IN_PROGRESS, "why");
         assertThat(AnswerCodec.outcome(request, AnswerCodec.bytes(refused)), is(refused));

@@ -1,5 +1,6 @@
 package io.jofka.node.group;
 
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.group.GroupAnswer.CommittedOffset;
 import io.jofka.node.group.GroupRecord.ConsumerGroup;
@@ -11,7 +12,6 @@ import io.jofka.node.group.GroupRecord.StreamsGroup;
 import io.jofka.node.group.GroupRecord.Target;
 import io.jofka.node.group.GroupRequest.NewOffset;
 import io.jofka.node.group.streams.Task;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.PartitionSet;
 import java.util.Collection;
 import java.util.HashMap;

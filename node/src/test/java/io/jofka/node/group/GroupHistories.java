@@ -1,10 +1,10 @@
 package io.jofka.node.group;
 
+import io.jofka.node.common.Outcome;
 import io.jofka.node.group.GroupWorld.Planted;
 import io.jofka.node.scenario.Scenarios;
 import io.jofka.node.shard.ClockReading;
 import io.jofka.node.shard.Effects;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.Topics.Topic;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

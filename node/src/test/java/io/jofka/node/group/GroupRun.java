@@ -1,12 +1,12 @@
 package io.jofka.node.group;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.group.GroupRequest.Client;
 import io.jofka.node.group.GroupRequest.ConsumerHeartbeat;
 import io.jofka.node.group.GroupRequest.DescribeGroup;
 import io.jofka.node.group.GroupWorld.Planted;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.shard.Topics.Topic;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.jofka.node.group;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.shard.ImmutableBytes;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.shard.Topics;
 import java.util.List;
@@ -56,7 +56,7 @@ record GroupTexts(GroupTopics topics) {
     String text(Outcome<?> outcome) {
         return switch (outcome) {
             case Outcome.Refused<?> refused -> refused.fault().toString();
-            case Outcome.Done<?> done -> text((GroupAnswer) done.answer());
+            case Outcome.Ok<?> done -> text((GroupAnswer) done.value());
         };
     }
 

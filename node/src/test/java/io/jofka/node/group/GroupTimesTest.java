@@ -4,9 +4,9 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.group.GroupRequest.ConsumerHeartbeat;
 import io.jofka.node.shard.ClockReading;
-import io.jofka.node.shard.Outcome;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +62,7 @@ final class GroupTimesTest {
 
     private int toldMs(Times times) {
         machine.elapsed(new ClockReading(nowMs, nowMs), times);
-        return beat(1, times) instanceof Outcome.Done<?>(GroupAnswer.ConsumerBeat beat) ? beat.heartbeatMs() : -1;
+        return beat(1, times) instanceof Outcome.Ok<?>(GroupAnswer.ConsumerBeat beat) ? beat.heartbeatMs() : -1;
     }
 
     @Test
@@ -112,7 +112,7 @@ final class GroupTimesTest {
         nowMs += SETTINGS.consumerSessionTimeoutMs();
         machine.elapsed(new ClockReading(nowMs, nowMs), longer);
         assertThat(
-                beat(1, longer) instanceof Outcome.Refused<?>(Fault fault, String _)
+                beat(1, longer) instanceof Outcome.Refused<?>(Fault fault, String _, String _)
                         && fault == Fault.UNKNOWN_MEMBER_ID,
                 is(true));
     }

@@ -1,11 +1,11 @@
 package io.jofka.node.group;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.shard.ClockReading;
 import io.jofka.node.shard.Effects;
 import io.jofka.node.shard.Effects.Reply;
-import io.jofka.node.shard.Outcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -57,13 +57,13 @@ final class GroupWorld {
     /** A request in flight. {@code answer} gets null if the coordinator does not respond. */
     private static final class Call {
         final GroupRequest<?> request;
-        final CoordinatorRetries attempts;
+        final GroupRetries attempts;
         final Consumer<@Nullable Outcome<?>> answer;
         boolean done;
 
         Call(GroupRequest<?> request, Consumer<@Nullable Outcome<?>> answer) {
             this.request = request;
-            this.attempts = new CoordinatorRetries(request);
+            this.attempts = new GroupRetries(request);
             this.answer = answer;
         }
 

@@ -4,9 +4,9 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.group.GroupRequest.Protocol;
 import io.jofka.node.shard.ImmutableBytes;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.PartitionSet;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +49,7 @@ final class OldConsumer {
     boolean isCalled() {
         int beat = coordinator.send(classic.beat());
         return switch (coordinator.outcome(beat, classic.beat())) {
-            case Outcome.Done<GroupAnswer.Beat> _ -> false;
+            case Outcome.Ok<GroupAnswer.Beat> _ -> false;
             case Outcome.Refused<GroupAnswer.Beat> refused -> {
                 assertThat(refused.fault(), is(Fault.REBALANCE_IN_PROGRESS));
                 yield true;

@@ -1,6 +1,7 @@
 package io.jofka.node.group;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.group.GroupAnswer.Joined;
 import io.jofka.node.group.GroupAnswer.JoinedMember;
@@ -13,7 +14,6 @@ import io.jofka.node.group.GroupRequest.Leaver;
 import io.jofka.node.group.GroupRequest.MemberAssignment;
 import io.jofka.node.group.GroupRequest.Protocol;
 import io.jofka.node.group.GroupRequest.SyncGroup;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.shard.Topics.Topic;
 import java.util.ArrayList;
@@ -97,13 +97,13 @@ final class SimClassicMember extends SimMember {
             }
             switch (outcome) {
                 case null -> after(50, this::join);
-                case Outcome.Refused<Joined>(Fault fault, String _)
+                case Outcome.Refused<Joined>(Fault fault, String _, String _)
                 when fault == Fault.MEMBER_ID_REQUIRED -> {
                     id = newId;
                     join();
                 }
-                case Outcome.Refused<Joined>(Fault fault, String detail) -> refused(fault, detail);
-                case Outcome.Done<Joined>(Joined joined) -> {
+                case Outcome.Refused<Joined>(Fault fault, String detail, String _) -> refused(fault, detail);
+                case Outcome.Ok<Joined>(Joined joined) -> {
                     if (!joined.leader().isEmpty() && joined.generation() > epoch + 1) {
                         // it has missed a generation, in which its partitions may have been reassigned
                         forfeited = owned();
@@ -149,8 +149,8 @@ final class SimClassicMember extends SimMember {
             }
             switch (outcome) {
                 case null -> after(50, this::join);
-                case Outcome.Refused<Synced>(Fault fault, String detail) -> refused(fault, detail);
-                case Outcome.Done<Synced>(Synced synced) -> take(synced, thisAttempt);
+                case Outcome.Refused<Synced>(Fault fault, String detail, String _) -> refused(fault, detail);
+                case Outcome.Ok<Synced>(Synced synced) -> take(synced, thisAttempt);
             }
         });
     }
@@ -185,7 +185,7 @@ final class SimClassicMember extends SimMember {
             if (thisAttempt != attempt) {
                 return;
             }
-            if (outcome instanceof Outcome.Refused<GroupAnswer.Beat>(Fault fault, String detail)) {
+            if (outcome instanceof Outcome.Refused<GroupAnswer.Beat>(Fault fault, String detail, String _)) {
                 refused(fault, detail);
             } else {
                 boolean outdated =

@@ -1,10 +1,10 @@
 package io.jofka.node.group;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.group.GroupAnswer.ConsumerBeat;
 import io.jofka.node.group.GroupRequest.Client;
 import io.jofka.node.group.GroupRequest.ConsumerHeartbeat;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.PartitionSet;
 import java.util.List;
 import java.util.Optional;
@@ -94,7 +94,7 @@ final class SimConsumerMember extends SimMember {
                         "unexpected " + refused);
                 startAgain();
             }
-            case Outcome.Done<ConsumerBeat>(ConsumerBeat answer) -> {
+            case Outcome.Ok<ConsumerBeat>(ConsumerBeat answer) -> {
                 sendsAllFields = false;
                 reported = reportedOwned;
                 epoch = answer.epoch();

@@ -1,12 +1,12 @@
 package io.jofka.node.group;
 
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.group.GroupAnswer.Committed;
 import io.jofka.node.group.GroupAnswer.Offsets;
 import io.jofka.node.group.GroupRequest.CommitOffsets;
 import io.jofka.node.group.GroupRequest.FetchOffsets;
 import io.jofka.node.group.GroupRequest.NewOffset;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.PartitionSet;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -118,7 +118,7 @@ abstract class SimMember {
             return;
         }
         send(new CommitOffsets(GROUP, id(), epoch, instance, offsets, !ordered), TIMEOUT_MS, outcome -> {
-            if (outcome instanceof Outcome.Done<Committed>(Committed answer)) {
+            if (outcome instanceof Outcome.Ok<Committed>(Committed answer)) {
                 for (int i = 0; i < offsets.size(); i++) {
                     if (answer.results().get(i).isEmpty()) {
                         checks.acknowledged(offsets.get(i));
@@ -138,7 +138,7 @@ abstract class SimMember {
         Map<TopicPartition, Long> acknowledged = checks.acknowledged();
         FetchOffsets request = new FetchOffsets(GROUP, Optional.empty(), -1, Optional.of(partitions.toList()));
         send(request, TIMEOUT_MS, outcome -> {
-            if (outcome instanceof Outcome.Done<Offsets>(Offsets found)) {
+            if (outcome instanceof Outcome.Ok<Offsets>(Offsets found)) {
                 checks.fetched(acknowledged, partitions, found.offsets());
                 partitions.forEach(partition -> positions.put(partition, 0L));
                 found.offsets()

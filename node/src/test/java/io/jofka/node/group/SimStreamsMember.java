@@ -1,6 +1,7 @@
 package io.jofka.node.group;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.group.GroupAnswer.StreamsBeat;
 import io.jofka.node.group.GroupRecord.StreamsClient;
@@ -12,7 +13,6 @@ import io.jofka.node.group.GroupRequest.TaskLists;
 import io.jofka.node.group.streams.Topology;
 import io.jofka.node.group.streams.Topology.InternalTopic;
 import io.jofka.node.group.streams.Topology.Subtopology;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.shard.Topics.Topic;
 import java.util.ArrayList;
@@ -112,7 +112,7 @@ final class SimStreamsMember extends SimMember {
                         "unexpected " + refused);
                 startAgain();
             }
-            case Outcome.Done<StreamsBeat>(StreamsBeat answer) -> {
+            case Outcome.Ok<StreamsBeat>(StreamsBeat answer) -> {
                 reported = sent;
                 epoch = answer.epoch();
                 answer.missing().forEach(this::create);

@@ -66,12 +66,12 @@ final class AccessMatrixTest {
             ApiKeys.ALTER_CONFIGS, Set.of(ResourceType.GROUP, ResourceType.CLUSTER),
             ApiKeys.INCREMENTAL_ALTER_CONFIGS, Set.of(ResourceType.GROUP, ResourceType.CLUSTER));
 
-    private TestNode node;
+    private WholeKafkaNode node;
     private Samples samples;
 
     @BeforeEach
     void open() throws IOException {
-        node = new TestNode();
+        node = new WholeKafkaNode();
         node.cluster.add("t", 2, Map.of());
         node.cluster.configure("", Map.of("security.mode", "enforce"));
         samples = new Samples(node.cluster);
@@ -86,7 +86,7 @@ final class AccessMatrixTest {
     private void permit(ApiKeys api, Set<ResourceType> types) {
         var _ = node.cluster.access.deleteAcls(List.of(AclFilter.ALL), false, 1);
         for (ResourceType type : types) {
-            allow(ApiRights.of(api).operation(type), type);
+            allow(node.apis.rights(api).operation(type), type);
         }
         if (api == ApiKeys.METADATA && !types.isEmpty()) {
             // old versions create the topic
@@ -130,7 +130,7 @@ final class AccessMatrixTest {
         List<String> wrong = new ArrayList<>();
         for (ServedApi<?> api : node.apis.all()) {
             ApiKeys key = api.key();
-            Set<ResourceType> types = ApiRights.of(key).byType().keySet();
+            Set<ResourceType> types = node.apis.rights(key).byType().keySet();
             Set<ResourceType> needed = EnumSet.noneOf(ResourceType.class);
             for (int version = api.oldestVersion(); version <= api.newestVersion(); version++) {
                 for (String topic : List.of("t", "absent")) {

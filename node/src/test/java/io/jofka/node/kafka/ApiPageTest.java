@@ -17,7 +17,7 @@ final class ApiPageTest {
     void theDocumentedApisAreTheServedOnes() throws IOException {
         Path page = Path.of("..", "docs/reference/kafka-api.md");
         String expected;
-        try (TestNode node = new TestNode()) {
+        try (WholeKafkaNode node = new WholeKafkaNode()) {
             expected = page(node.apis);
         }
         if (System.getProperty("golden", "").equals("update")) {
@@ -26,8 +26,8 @@ final class ApiPageTest {
         assertThat("run with -Dgolden=update", Files.readString(page), is(expected));
     }
 
-    private static String permissions(ApiKeys api) {
-        return new TreeMap<>(ApiRights.of(api).byType())
+    private static String permissions(ApiRights rights) {
+        return new TreeMap<>(rights.byType())
                 .entrySet().stream()
                         .map(right -> name(right.getValue().operation()) + " " + name(right.getKey())
                                 + (right.getValue().onCluster() == null
@@ -44,7 +44,7 @@ final class ApiPageTest {
         StringBuilder text = new StringBuilder("""
             # Supported Kafka APIs
 
-            Generated from the table of handlers in the code (`Handlers`); a test keeps this page up to date. The \
+            Generated from the APIs that the features register; a test keeps this page up to date. The \
             response to ApiVersions comes from the same table, so clients see exactly this. The versions are the \
             stable ones of Apache Kafka 4.4. ApiVersions does not announce other APIs, and a request for one closes \
             its connection. With [ACLs](../operate/security.md#acls), clients need the permissions.
@@ -56,11 +56,11 @@ final class ApiPageTest {
             int oldest = api.key() == ApiKeys.PRODUCE ? 0 : api.oldestVersion();
             String versions = oldest == api.newestVersion() ? "" + oldest : oldest + "-" + api.newestVersion();
             text.append("| %d | %s | %s | %s | %s |%n"
-                    .formatted(api.key().id, api.key().name, versions, permissions(api.key()), api.notes()));
+                    .formatted(api.key().id, api.key().name, versions, permissions(api.rights()), api.notes()));
         }
         return text.append("""
 
-            Not supported yet: tiered storage. Like Apache Kafka, \
+            Not supported yet: tiered storage and share groups. Like Apache Kafka, \
             a node announces Produce versions 0-2, so that old clients use compression, but rejects requests in \
             these versions.
             """).toString();

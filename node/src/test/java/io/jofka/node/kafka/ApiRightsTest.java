@@ -2,7 +2,6 @@ package io.jofka.node.kafka;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
-import static org.hamcrest.Matchers.notNullValue;
 
 import io.jofka.node.access.AccessRules;
 import io.jofka.node.access.AclIndex;
@@ -14,6 +13,7 @@ import io.jofka.node.access.Resource;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.access.Verdict;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -25,12 +25,11 @@ final class ApiRightsTest {
     private static final Resource ORDERS = new Resource(ResourceType.TOPIC, "orders");
     private static final Resource PAYMENTS = new Resource(ResourceType.TOPIC, "payments");
 
-    @Test
-    void everyServedApiHasRights() throws IOException {
-        try (TestNode node = new TestNode()) {
-            for (ServedApi<?> api : node.apis.all()) {
-                assertThat(ApiRights.of(api.key()), notNullValue());
-            }
+    private static ApiRights rights(ApiKeys api) {
+        try (WholeKafkaNode node = new WholeKafkaNode()) {
+            return node.apis.rights(api);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -53,7 +52,7 @@ final class ApiRightsTest {
     @Test
     void idempotentProducerNeedsOnlyATopicToWriteTo() {
         AclRule write = allow(AclOperation.WRITE, ORDERS);
-        ApiRights rights = ApiRights.of(ApiKeys.INIT_PRODUCER_ID);
+        ApiRights rights = rights(ApiKeys.INIT_PRODUCER_ID);
         assertThat(rights.decideAny(rules(write), ALICE, HOST, ResourceType.TOPIC), is(new Verdict.Matched(write)));
         AclRule read = allow(AclOperation.READ, ORDERS);
         assertThat(
@@ -69,7 +68,7 @@ final class ApiRightsTest {
     }
 
     private static Verdict decide(ApiKeys api, AclRule acl, Resource resource) {
-        return ApiRights.of(api).decide(rules(acl), ALICE, HOST, resource);
+        return rights(api).decide(rules(acl), ALICE, HOST, resource);
     }
 
     private static AccessRules rules(AclRule acl) {

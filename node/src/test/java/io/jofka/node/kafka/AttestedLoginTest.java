@@ -66,15 +66,15 @@ final class AttestedLoginTest {
         public void close() {}
     }
 
-    private static TestNode node(ListenerProtocol protocol) throws IOException {
-        return new TestNode(
+    private static WholeKafkaNode node(ListenerProtocol protocol) throws IOException {
+        return new WholeKafkaNode(
                 KafkaLimits.defaults(),
                 List.of(new BindAddress(KafkaConfig.LISTENER, "127.0.0.1", 0, protocol)),
                 Enforcement.ENFORCE,
                 TestTokens.PROVIDER.trusted());
     }
 
-    private static Wire connect(TestNode node) throws IOException {
+    private static Wire connect(WholeKafkaNode node) throws IOException {
         return new Wire(node.port(), TestKeys.NODE.socket("TLSv1.3"));
     }
 
@@ -96,7 +96,7 @@ final class AttestedLoginTest {
     }
 
     /** Asks for something that the client may not do: the denial says who it is. */
-    private static List<String> principals(TestNode node, Wire wire) throws IOException {
+    private static List<String> principals(WholeKafkaNode node, Wire wire) throws IOException {
         node.denials.clear();
         wire.call(
                 DescribeAclsResponseData.class,
@@ -115,7 +115,7 @@ final class AttestedLoginTest {
 
     @Test
     void aSessionEndsWithItsTokenUnlessTheClientSendsANewOne() throws IOException {
-        try (TestNode node = node(ListenerProtocol.SASL_SSL);
+        try (WholeKafkaNode node = node(ListenerProtocol.SASL_SSL);
                 Wire wire = connect(node)) {
             SaslAuthenticateResponseData first = login(wire, "ann", 60);
             assertThat(first.errorCode(), is(Errors.NONE.code()));
@@ -139,7 +139,7 @@ final class AttestedLoginTest {
             }
         };
         logger.addHandler(capture);
-        try (TestNode node = node(ListenerProtocol.SASL_SSL)) {
+        try (WholeKafkaNode node = node(ListenerProtocol.SASL_SSL)) {
             try (Wire wire = connect(node)) {
                 login(wire, "ann", 3);
                 assertThat(wire.closedByServer(), is(true));
@@ -156,7 +156,7 @@ final class AttestedLoginTest {
 
     @Test
     void kafkasClientLogsInWithAToken() throws Exception {
-        try (TestNode node = node(ListenerProtocol.SASL_SSL);
+        try (WholeKafkaNode node = node(ListenerProtocol.SASL_SSL);
                 Admin admin = Admin.create(Map.of(
                         "bootstrap.servers",
                         "localhost:" + node.port(),
@@ -178,7 +178,7 @@ final class AttestedLoginTest {
 
     @Test
     void aClientLearnsWhyItsTokenIsNotAccepted() throws IOException {
-        try (TestNode node = node(ListenerProtocol.SASL_SSL);
+        try (WholeKafkaNode node = node(ListenerProtocol.SASL_SSL);
                 Wire wire = connect(node)) {
             SaslAuthenticateResponseData expired = login(wire, "ann", -600);
             assertThat(expired.errorCode(), is(Errors.SASL_AUTHENTICATION_FAILED.code()));
@@ -188,7 +188,7 @@ final class AttestedLoginTest {
 
     @Test
     void aSessionStaysWithItsUser() throws IOException {
-        try (TestNode node = node(ListenerProtocol.SASL_SSL);
+        try (WholeKafkaNode node = node(ListenerProtocol.SASL_SSL);
                 Wire wire = connect(node)) {
             login(wire, "ann", 60);
             assertThat(login(wire, "bob", 60).errorCode(), is(Errors.SASL_AUTHENTICATION_FAILED.code()));
@@ -198,11 +198,11 @@ final class AttestedLoginTest {
 
     @Test
     void aCertificateIsTheLoginOnlyWhereNoOtherIsRequired() throws IOException {
-        try (TestNode node = node(ListenerProtocol.SSL);
+        try (WholeKafkaNode node = node(ListenerProtocol.SSL);
                 Wire wire = connect(node)) {
             assertThat(principals(node, wire), contains("User:node-1"));
         }
-        try (TestNode node = node(ListenerProtocol.SASL_SSL);
+        try (WholeKafkaNode node = node(ListenerProtocol.SASL_SSL);
                 Wire wire = connect(node)) {
             wire.send(ApiKeys.DESCRIBE_ACLS, 3, 1, new DescribeAclsRequestData());
             assertThat(wire.closedByServer(), is(true));

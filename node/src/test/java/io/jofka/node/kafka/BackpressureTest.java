@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Test;
 
 /** Producers that are faster than a partition are slowed down and never refused. */
 final class BackpressureTest {
-    private TestNode node;
+    private WholeKafkaNode node;
 
     @BeforeEach
     void open() throws IOException {
-        node = new TestNode();
+        node = new WholeKafkaNode();
         node.cluster.add("orders", 2, Map.of());
         node.log.room = new CompletableFuture<>();
     }

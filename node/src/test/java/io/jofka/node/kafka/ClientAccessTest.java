@@ -43,7 +43,10 @@ final class ClientAccessTest {
                 1);
         AccessPolicy policy = new AccessPolicy(false, Enforcement.ENFORCE, Set.of(), false, false);
         AtomicReference<Caller> caller = new AtomicReference<>(ann("billing"));
-        ClientAccess access = new ClientAccess(new Authorizer(policy, () -> image, _ -> {}), caller::get);
+        ClientAccess access = new ClientAccess(
+                new Authorizer(policy, () -> image, _ -> {}),
+                caller::get,
+                _ -> ApiRights.needs(ResourceType.TOPIC, AclOperation.READ));
         assertThat(access.permits(ApiKeys.FETCH, ResourceType.TOPIC, "orders"), is(true));
 
         caller.set(ann("sales"));

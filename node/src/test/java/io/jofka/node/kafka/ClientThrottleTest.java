@@ -37,12 +37,12 @@ final class ClientThrottleTest {
     private static final int PRODUCE_VERSION = 9;
     private static final int FETCH_VERSION = 12;
 
-    private TestNode node;
+    private WholeKafkaNode node;
     private Wire wire;
 
     @BeforeEach
     void open() throws IOException {
-        node = new TestNode();
+        node = new WholeKafkaNode();
         node.cluster.add("t", 1, Map.of());
         wire = node.connect();
     }

@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.node.admin.TestAdmin;
 import io.jofka.node.controller.ClusterAdmin.Move;
 import io.jofka.node.controller.ClusterAdmin.Place;
 import io.jofka.node.metadata.PartitionImage;
@@ -38,7 +39,7 @@ final class ClusterHandlersTest {
 
     @BeforeEach
     void open() throws IOException {
-        node = new TestNode();
+        node = new TestNode().with(it -> TestAdmin.serve(it.platform, it.extensions));
         node.cluster.add("t", 2, Map.of());
         wire = node.connect();
     }

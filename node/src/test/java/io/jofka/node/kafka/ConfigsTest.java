@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.hasEntry;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.node.admin.TestAdmin;
 import io.jofka.node.controller.TopicAdmin.Resource;
 import java.io.IOException;
 import java.util.List;
@@ -39,7 +40,7 @@ final class ConfigsTest {
 
     @BeforeEach
     void open() throws IOException {
-        node = new TestNode();
+        node = new TestNode().with(it -> TestAdmin.serve(it.platform, it.extensions));
         wire = node.connect();
     }
 

@@ -27,10 +27,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A listener with TLS behaves as one without. */
 final class EncryptedTest {
-    private TestNode node;
+    private WholeKafkaNode node;
 
-    private static TestNode node(int frameMs) throws IOException {
-        return new TestNode(
+    private static WholeKafkaNode node(int frameMs) throws IOException {
+        return new WholeKafkaNode(
                 TestNode.limits(limits -> limits.put("frameMs", frameMs)),
                 List.of(new BindAddress(KafkaConfig.LISTENER, "127.0.0.1", 0, ListenerProtocol.SSL)));
     }
@@ -125,7 +125,7 @@ final class EncryptedTest {
 
     @Test
     void aClientThatStopsInItsHandshakeIsCutOff() throws IOException {
-        try (TestNode impatient = node(500);
+        try (WholeKafkaNode impatient = node(500);
                 Wire silent = new Wire(impatient.port())) {
             silent.send(new byte[] {0x16, 3, 1, 2, 0});
             assertThat(silent.closedByServer(), is(true));
@@ -136,7 +136,7 @@ final class EncryptedTest {
     /** While a cluster changes to TLS and users, each client may have changed or not. */
     @Test
     void aListenerThatOnlyObservesServesClientsWithAndWithoutTlsAndLogin() throws IOException {
-        try (TestNode changing = new TestNode(
+        try (WholeKafkaNode changing = new WholeKafkaNode(
                 KafkaLimits.defaults(),
                 List.of(new BindAddress(KafkaConfig.LISTENER, "127.0.0.1", 0, ListenerProtocol.SSL)),
                 Enforcement.OBSERVE)) {

@@ -1,10 +1,10 @@
 package io.jofka.node.kafka;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.broker.OffsetService;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.broker.ProducerIds;
 import io.jofka.node.broker.ReplicaDescriptions;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.ClusterAdmin;
 import io.jofka.node.controller.TopicAdmin;
@@ -105,8 +105,8 @@ final class FakeAdmin implements TopicAdmin, ClusterAdmin, ProducerIds, ReplicaD
     }
 
     @Override
-    public CompletableFuture<OffsetService.Result<Long>> next() {
-        return CompletableFuture.completedFuture(new OffsetService.Result.Ok<>(nextProducerId.getAndIncrement()));
+    public CompletableFuture<Outcome<Long>> next() {
+        return CompletableFuture.completedFuture(new Outcome.Ok<>(nextProducerId.getAndIncrement()));
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.jofka.node.kafka;
 
-import io.jofka.node.coordinator.ClusterTopics;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.coordinator.ClusterGroupTopics;
 import io.jofka.node.coordinator.ConsumerGroups;
 import io.jofka.node.coordinator.CoordinatorConfig;
+import io.jofka.node.coordinator.ShardLocation;
 import io.jofka.node.group.GroupAnswer;
 import io.jofka.node.group.GroupAnswer.Listing;
 import io.jofka.node.group.GroupMachine;
@@ -13,7 +15,6 @@ import io.jofka.node.group.GroupSettings;
 import io.jofka.node.group.GroupTopics;
 import io.jofka.node.shard.ClockReading;
 import io.jofka.node.shard.Effects;
-import io.jofka.node.shard.Outcome;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -33,7 +34,8 @@ final class FakeGroups implements ConsumerGroups {
     }
 
     private GroupTopics topics() {
-        return new ClusterTopics(cluster.current(), CoordinatorConfig.defaults().configs());
+        return new ClusterGroupTopics(
+                cluster.current(), CoordinatorConfig.defaults().configs());
     }
 
     private static void give(Effects<CompletableFuture<Outcome<?>>, GroupRecord> effects) {
@@ -74,8 +76,8 @@ final class FakeGroups implements ConsumerGroups {
     }
 
     @Override
-    public CompletableFuture<Coordinator> coordinator(String group, int timeoutMs) {
-        return CompletableFuture.completedFuture(new Coordinator.At(FakeCluster.NODE));
+    public CompletableFuture<ShardLocation> coordinator(String group, int timeoutMs) {
+        return CompletableFuture.completedFuture(new ShardLocation.At(FakeCluster.NODE));
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.jofka.node.broker.OffsetService;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceService;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.storage.Log.EpochEnd;
 import io.jofka.node.storage.Log.TimestampedOffset;
@@ -202,14 +203,14 @@ final class FakeLog implements ProduceService, FetchService, OffsetService, Auto
     }
 
     @Override
-    public Result<PartitionOffsets> offsets(TopicPartition partition, int currentLeaderEpoch) {
-        return new Result.Ok<>(offsets(of(partition)));
+    public Outcome<PartitionOffsets> offsets(TopicPartition partition, int currentLeaderEpoch) {
+        return new Outcome.Ok<>(offsets(of(partition)));
     }
 
     @Override
-    public Result<TimestampedOffset> find(
+    public Outcome<TimestampedOffset> find(
             TopicPartition partition, Query query, Isolation isolation, int currentLeaderEpoch) {
-        return new Result.Ok<>(
+        return new Outcome.Ok<>(
                 switch (query) {
                     case Query.Earliest earliest -> new TimestampedOffset(0, 17, 3);
                     case Query.Latest latest -> new TimestampedOffset(of(partition).end, 18, 3);
@@ -219,16 +220,16 @@ final class FakeLog implements ProduceService, FetchService, OffsetService, Auto
     }
 
     @Override
-    public Result<EpochEnd> endOffsetFor(TopicPartition partition, int leaderEpoch, int currentLeaderEpoch) {
-        return new Result.Ok<>(new EpochEnd(leaderEpoch, of(partition).end));
+    public Outcome<EpochEnd> endOffsetFor(TopicPartition partition, int leaderEpoch, int currentLeaderEpoch) {
+        return new Outcome.Ok<>(new EpochEnd(leaderEpoch, of(partition).end));
     }
 
     @Override
-    public CompletableFuture<Result<Long>> deleteRecords(TopicPartition partition, long beforeOffset) {
+    public CompletableFuture<Outcome<Long>> deleteRecords(TopicPartition partition, long beforeOffset) {
         return CompletableFuture.completedFuture(
                 beforeOffset > of(partition).end
-                        ? new Result.Refused<>(Fault.OFFSET_OUT_OF_RANGE, "beyond the end")
-                        : new Result.Ok<>(Math.max(0, beforeOffset)));
+                        ? new Outcome.Refused<>(Fault.OFFSET_OUT_OF_RANGE, "beyond the end")
+                        : new Outcome.Ok<>(Math.max(0, beforeOffset)));
     }
 
     @Override

@@ -5,22 +5,23 @@ import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.TransactionAdmission.Answer;
 import io.jofka.node.broker.TransactionAdmission.Producer;
 import io.jofka.node.broker.TransactionMarkers.Marker;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.coordinator.ClusterGroupTopics;
 import io.jofka.node.coordinator.ClusterTopics;
-import io.jofka.node.coordinator.ConsumerGroups.Coordinator;
 import io.jofka.node.coordinator.CoordinatorConfig;
+import io.jofka.node.coordinator.ShardLocation;
 import io.jofka.node.coordinator.TransactionalProducers;
 import io.jofka.node.shard.ClockReading;
 import io.jofka.node.shard.Effects;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.transaction.ProducerEpoch;
+import io.jofka.node.transaction.TransactionAction;
 import io.jofka.node.transaction.TransactionAnswer;
 import io.jofka.node.transaction.TransactionAnswer.Listing;
 import io.jofka.node.transaction.TransactionAnswer.Open;
 import io.jofka.node.transaction.TransactionFilter;
 import io.jofka.node.transaction.TransactionMachine;
-import io.jofka.node.transaction.TransactionOrder;
 import io.jofka.node.transaction.TransactionRecord;
 import io.jofka.node.transaction.TransactionRequest;
 import io.jofka.node.transaction.TransactionRequest.Add;
@@ -49,11 +50,11 @@ final class FakeTransactions implements TransactionalProducers {
 
     private void take(Effects<CompletableFuture<Outcome<?>>, TransactionRecord> effects) {
         effects.replies().forEach(reply -> reply.ticket().complete(reply.outcome()));
-        effects.orders().forEach(order -> {
-            TransactionRequest<?> result = switch ((TransactionOrder) order) {
-                case TransactionOrder.WriteMarkers write ->
+        effects.actions().forEach(order -> {
+            TransactionRequest<?> result = switch ((TransactionAction) order) {
+                case TransactionAction.WriteMarkers write ->
                     new TransactionRequest.MarkersWritten(write.transactionalId(), write.number());
-                case TransactionOrder.ObtainProducerIds _ -> new TransactionRequest.ProducerIds(List.of(nextId++));
+                case TransactionAction.ObtainProducerIds _ -> new TransactionRequest.ProducerIds(List.of(nextId++));
             };
             var _ = send(result);
         });
@@ -61,7 +62,7 @@ final class FakeTransactions implements TransactionalProducers {
 
     private CompletableFuture<Outcome<?>> send(TransactionRequest<?> request) {
         CompletableFuture<Outcome<?>> answer = new CompletableFuture<>();
-        ClusterTopics topics = new ClusterTopics(
+        ClusterTopics topics = new ClusterGroupTopics(
                 cluster.current(), CoordinatorConfig.defaults().configs());
         take(machine.decide(answer, request, NOW, topics));
         return answer;
@@ -83,8 +84,9 @@ final class FakeTransactions implements TransactionalProducers {
         ProducerEpoch owner = new ProducerEpoch(producer.producerId(), producer.epoch());
         return ask(new Add(producer.transactionalId(), owner, PartitionSet.NONE, List.of(group)), 1_000)
                 .thenApply(outcome -> switch (outcome) {
-                    case Outcome.Done<Open>(Open(long number)) -> new Answer.Admitted(number);
-                    case Outcome.Refused<Open>(Fault fault, String detail) -> new Answer.Refused(fault, detail);
+                    case Outcome.Ok<Open>(Open(long number)) -> new Answer.Admitted(number);
+                    case Outcome.Refused<Open>(Fault fault, String detail, String _) ->
+                        new Answer.Refused(fault, detail);
                 });
     }
 
@@ -94,8 +96,8 @@ final class FakeTransactions implements TransactionalProducers {
     }
 
     @Override
-    public CompletableFuture<Coordinator> coordinator(String transactionalId, int timeoutMs) {
-        return CompletableFuture.completedFuture(new Coordinator.At(FakeCluster.NODE));
+    public CompletableFuture<ShardLocation> coordinator(String transactionalId, int timeoutMs) {
+        return CompletableFuture.completedFuture(new ShardLocation.At(FakeCluster.NODE));
     }
 
     @Override

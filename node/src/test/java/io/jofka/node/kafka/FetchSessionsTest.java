@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.node.kafka.handler.RecordApis;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ final class FetchSessionsTest {
 
     @BeforeEach
     void open() throws IOException {
-        node = new TestNode();
+        node = new TestNode().with(it -> it.extensions.kafkaApis(RecordApis.of(it.platform)));
         node.cluster.add("t", ALL.size(), Map.of());
         wire = node.connect();
     }

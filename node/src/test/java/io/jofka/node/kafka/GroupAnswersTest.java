@@ -4,10 +4,10 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsInAnyOrder;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.node.common.Outcome;
 import io.jofka.node.group.GroupAnswer;
 import io.jofka.node.group.GroupHistories;
 import io.jofka.node.metadata.TopicImage;
-import io.jofka.node.shard.Outcome;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.HashSet;
@@ -62,7 +62,7 @@ final class GroupAnswersTest {
     void everyAnswerIsEncodedInEveryVersion() throws Throwable {
         GroupHistories histories = new GroupHistories(Long.getLong("first", 1), Integer.getInteger("seeds", 8));
         Set<Class<?>> seen = new HashSet<>();
-        try (TestNode node = new TestNode();
+        try (WholeKafkaNode node = new WholeKafkaNode();
                 Wire wire = node.connect()) {
             TopicImage topic = node.cluster.add("t", 1, Map.of());
             topicId = new Uuid(topic.id().getMostSignificantBits(), topic.id().getLeastSignificantBits());
@@ -73,7 +73,7 @@ final class GroupAnswersTest {
                     4,
                     new InitProducerIdRequestData().setTransactionalId("t").setTransactionTimeoutMs(60_000));
             for (Outcome<?> outcome : histories.outcomes) {
-                Object answer = outcome instanceof Outcome.Done<?> done ? done.answer() : outcome;
+                Object answer = outcome instanceof Outcome.Ok<?> done ? done.value() : outcome;
                 seen.add(answer.getClass());
                 for (ApiKeys key : APIS.getOrDefault(
                         answer.getClass(),
@@ -89,7 +89,7 @@ final class GroupAnswersTest {
         assertThat(seen, containsInAnyOrder(GroupAnswer.class.getPermittedSubclasses()));
     }
 
-    private static void send(TestNode node, Wire wire, Outcome<?> outcome, int version, ApiMessage request) {
+    private static void send(WholeKafkaNode node, Wire wire, Outcome<?> outcome, int version, ApiMessage request) {
         ApiKeys key = ApiKeys.forId(request.apiKey());
         node.groups.next.set(outcome);
         try {

@@ -27,11 +27,11 @@ import org.junit.jupiter.api.Test;
 
 /** Whatever comes: that connection is closed with one reason, and every other goes on. */
 final class HostileBytesTest {
-    private TestNode node;
+    private WholeKafkaNode node;
 
     @BeforeEach
     void open() throws IOException {
-        node = new TestNode(TestNode.limits(limits -> limits.put("maxFetchWaitMs", 20)));
+        node = new WholeKafkaNode(TestNode.limits(limits -> limits.put("maxFetchWaitMs", 20)));
         node.cluster.add("t", 2, Map.of());
     }
 

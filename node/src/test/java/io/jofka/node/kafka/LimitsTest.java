@@ -20,10 +20,10 @@ import org.junit.jupiter.api.Test;
 
 /** Each limit of the listener, at its edge. */
 final class LimitsTest {
-    private final List<TestNode> nodes = new ArrayList<>();
+    private final List<WholeKafkaNode> nodes = new ArrayList<>();
 
-    private TestNode node(Consumer<Map<String, Integer>> limits) throws IOException {
-        TestNode node = new TestNode(TestNode.limits(limits));
+    private WholeKafkaNode node(Consumer<Map<String, Integer>> limits) throws IOException {
+        WholeKafkaNode node = new WholeKafkaNode(TestNode.limits(limits));
         node.cluster.add("t", 2, Map.of());
         nodes.add(node);
         return node;
@@ -31,7 +31,7 @@ final class LimitsTest {
 
     @AfterEach
     void close() throws IOException {
-        for (TestNode node : nodes) {
+        for (WholeKafkaNode node : nodes) {
             node.close();
             assertThat("slices left open", node.log.openSlices.get(), is(0));
             assertThat("memory left lent", node.lentBytes(), is(0.0));
@@ -44,7 +44,7 @@ final class LimitsTest {
 
     @Test
     void aConnectionOverTheLimitIsClosedAtOnceAndRoomIsReused() throws IOException {
-        TestNode node = node(limits -> limits.put("maxConnections", 2));
+        WholeKafkaNode node = node(limits -> limits.put("maxConnections", 2));
         try (Wire first = node.connect();
                 Wire second = node.connect()) {
             first.send(offsets(1)).receive(ApiKeys.LIST_OFFSETS, 9, 1);
@@ -63,7 +63,7 @@ final class LimitsTest {
     @Test
     void anIdleConnectionIsClosedAndABusyOneIsNot() throws IOException {
         // long enough that a busy machine does not make a busy connection idle
-        TestNode node = node(limits -> limits.put("idleMs", 3_000));
+        WholeKafkaNode node = node(limits -> limits.put("idleMs", 3_000));
         try (Wire idle = node.connect();
                 Wire busy = node.connect()) {
             long end = System.nanoTime() + 20_000_000_000L;
@@ -80,7 +80,7 @@ final class LimitsTest {
 
     @Test
     void aRequestThatDripsIsCutOffHoweverBusyItLooks() throws IOException {
-        TestNode node = node(limits -> limits.put("frameMs", 400));
+        WholeKafkaNode node = node(limits -> limits.put("frameMs", 400));
         try (Wire drip = node.connect()) {
             byte[] frame = offsets(1);
             drip.send(Arrays.copyOf(frame, 5));
@@ -97,7 +97,7 @@ final class LimitsTest {
 
     @Test
     void aProduceOfSeveralMebibytesMayBeTheFirstRequest() throws IOException {
-        TestNode node = node(limits -> {});
+        WholeKafkaNode node = node(limits -> {});
         try (Wire old = node.connect()) {
             old.call(ApiKeys.PRODUCE, 7, PlainData.produce(node.cluster, "t", 0, 1, PlainData.bytes(3 << 20)));
         }
@@ -105,7 +105,7 @@ final class LimitsTest {
 
     @Test
     void aClientThatNeverReadsIsCutOffAndItsSlicesAreClosed() throws IOException {
-        TestNode node = node(limits -> limits.put("writeStallMs", 500));
+        WholeKafkaNode node = node(limits -> limits.put("writeStallMs", 500));
         try (Wire deaf = node.connect()) {
             deaf.call(ApiKeys.LIST_OFFSETS, 9, PlainData.listOffsets("t", 0, -1));
             deaf.call(ApiKeys.PRODUCE, 9, PlainData.produce(node.cluster, "t", 0, 1, PlainData.bytes(9 << 20)));
@@ -121,7 +121,7 @@ final class LimitsTest {
 
     @Test
     void aSlowReaderGetsEveryByteAcrossFullSocketBuffers() throws IOException {
-        TestNode node = node(limits -> {});
+        WholeKafkaNode node = node(limits -> {});
         try (Wire slow = node.connect()) {
             slow.call(ApiKeys.LIST_OFFSETS, 9, PlainData.listOffsets("t", 0, -1));
             slow.call(ApiKeys.PRODUCE, 9, PlainData.produce(node.cluster, "t", 0, 1, PlainData.bytes(20 << 20)));
@@ -134,7 +134,7 @@ final class LimitsTest {
 
     @Test
     void atTheLimitOfOutstandingRequestsTheConnectionIsNotRead() throws IOException {
-        TestNode node = node(limits -> limits.put("maxOutstanding", 3));
+        WholeKafkaNode node = node(limits -> limits.put("maxOutstanding", 3));
         node.log.holdProduces = true;
         try (Wire wire = node.connect()) {
             for (int i = 0; i < 10; i++) {
@@ -154,7 +154,7 @@ final class LimitsTest {
     @Test
     void memoryForRequestsIsBoundedAndThoseWhoWaitAreServedInTime() throws IOException {
         int mib = 1 << 20;
-        TestNode node = node(limits -> {
+        WholeKafkaNode node = node(limits -> {
             limits.put("maxFrameBytes", 4 * mib);
             limits.put("maxControlFrameBytes", mib);
             limits.put("maxFirstFrameBytes", 4 * mib);
@@ -187,7 +187,7 @@ final class LimitsTest {
 
     @Test
     void aLargeProduceMayHaveLargeRecordsButNotManyFields() throws IOException {
-        TestNode node = node(limits -> {
+        WholeKafkaNode node = node(limits -> {
             limits.put("maxControlFrameBytes", 64 << 10);
             limits.put("maxFirstFrameBytes", 8 << 20);
         });
@@ -215,7 +215,7 @@ final class LimitsTest {
 
     @Test
     void anAnswerThatNeverComesClosesTheConnection() throws IOException {
-        TestNode node = node(limits -> limits.put("answerMs", 500));
+        WholeKafkaNode node = node(limits -> limits.put("answerMs", 500));
         node.log.holdProduces = true;
         try (Wire wire = node.connect()) {
             wire.send(ApiKeys.PRODUCE, 9, 1, PlainData.produce(node.cluster, "t", 0, 1, PlainData.records("x")));
@@ -226,7 +226,7 @@ final class LimitsTest {
 
     @Test
     void aLongPollIsBoundedByTheNode() throws IOException {
-        TestNode node = node(limits -> limits.put("maxFetchWaitMs", 300));
+        WholeKafkaNode node = node(limits -> limits.put("maxFetchWaitMs", 300));
         try (Wire wire = node.connect()) {
             wire.call(ApiKeys.FETCH, 12, PlainData.fetch(node.cluster, "t", 0, 0, Integer.MAX_VALUE));
         }

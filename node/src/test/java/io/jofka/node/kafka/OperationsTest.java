@@ -3,6 +3,7 @@ package io.jofka.node.kafka;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.node.admin.TestAdmin;
 import java.io.IOException;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AddRaftVoterRequestData;
@@ -30,7 +31,7 @@ final class OperationsTest {
 
     @BeforeEach
     void open() throws IOException {
-        node = new TestNode();
+        node = new TestNode().with(it -> TestAdmin.serve(it.platform, it.extensions));
         wire = node.connect();
     }
 

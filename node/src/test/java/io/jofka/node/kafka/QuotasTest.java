@@ -25,12 +25,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Quotas as Kafka's tools see and change them. Entities are written as {@code user=ann,client-id=*}. */
 final class QuotasTest {
-    private TestNode node;
+    private WholeKafkaNode node;
     private Wire wire;
 
     @BeforeEach
     void open() throws IOException {
-        node = new TestNode();
+        node = new WholeKafkaNode();
         wire = node.connect();
         for (String entity : List.of("user=ann", "user=ann,client-id=*", "user=*", "client-id=app", "ip=10.0.0.1")) {
             assertThat(

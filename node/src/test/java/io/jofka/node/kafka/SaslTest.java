@@ -44,11 +44,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class SaslTest {
     private static final String OTHER = "kafka-open";
 
-    private TestNode node;
+    private WholeKafkaNode node;
 
     @BeforeEach
     void start() throws IOException {
-        node = new TestNode(
+        node = new WholeKafkaNode(
                 KafkaLimits.defaults(),
                 List.of(
                         new BindAddress(KafkaConfig.LISTENER, "127.0.0.1", 0, ListenerProtocol.SASL_PLAINTEXT),
@@ -175,7 +175,7 @@ final class SaslTest {
 
     @Test
     void anotherUserCannotBeNamedBesideTheOwn() throws IOException {
-        try (TestNode encrypted = new TestNode(
+        try (WholeKafkaNode encrypted = new WholeKafkaNode(
                         KafkaLimits.defaults(),
                         List.of(new BindAddress(KafkaConfig.LISTENER, "127.0.0.1", 0, ListenerProtocol.SASL_SSL)));
                 Wire good = new Wire(encrypted.port(), TestKeys.NODE.socket("TLSv1.3"));

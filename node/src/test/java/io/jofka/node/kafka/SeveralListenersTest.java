@@ -22,7 +22,7 @@ final class SeveralListenersTest {
     void everyAnswerNamesTheAddressOfTheListenerThatWasAsked() throws Exception {
         List<BindAddress> binds = List.of(
                 new BindAddress(KafkaConfig.LISTENER, "127.0.0.1", 0), new BindAddress(OUTSIDE, "127.0.0.1", 0));
-        try (TestNode node = new TestNode(KafkaLimits.defaults(), binds)) {
+        try (WholeKafkaNode node = new WholeKafkaNode(KafkaLimits.defaults(), binds)) {
             node.cluster.advertise(KafkaConfig.LISTENER, "inside.example.com", 1);
             node.cluster.advertise(OUTSIDE, "outside.example.com", 2);
             assertThat(

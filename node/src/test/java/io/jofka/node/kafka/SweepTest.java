@@ -19,11 +19,11 @@ import org.junit.jupiter.api.Test;
 
 /** Every announced API in every announced version: what the codec refuses to write in a version kills clients. */
 final class SweepTest {
-    private TestNode node;
+    private WholeKafkaNode node;
 
     @BeforeEach
     void open() throws IOException {
-        node = new TestNode();
+        node = new WholeKafkaNode();
         node.cluster.add("t", 2, Map.of("retention.ms", "1000"));
     }
 

@@ -1,109 +1,83 @@
 package io.jofka.node.kafka;
 
 import io.jofka.node.broker.PartitionServices;
-import io.jofka.node.common.SecureRandomSource;
 import io.jofka.node.common.SystemClock;
-import io.jofka.node.common.TrafficListener;
-import io.jofka.node.controller.MetadataServices;
-import io.jofka.node.kafka.handler.HandlerServices;
-import io.jofka.node.kafka.handler.Handlers;
+import io.jofka.node.controller.TestMetadata;
 import io.jofka.node.metadata.ConfigKey.ValueType;
-import io.jofka.node.metadata.EffectiveConfigs;
-import io.jofka.node.security.AccessControl;
 import io.jofka.node.security.AccessDenial;
-import io.jofka.node.security.AccessPolicy;
 import io.jofka.node.security.AccessPolicy.Enforcement;
 import io.jofka.node.security.Attestations;
-import io.jofka.node.security.Authenticator;
-import io.jofka.node.security.Authorizer;
-import io.jofka.node.security.ClientQuotas;
 import io.jofka.node.security.MemoryUsers;
 import io.jofka.node.security.TestKeys;
-import io.jofka.node.security.UserAccounts;
-import io.jofka.node.sim.SimulatedContext;
-import io.jofka.node.sim.SimulatedSeed;
+import io.jofka.node.server.Extensions;
+import io.jofka.node.server.Platform;
+import io.jofka.node.server.TestPlatform;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** A listener over fakes, on a free port. */
-final class TestNode implements AutoCloseable {
+/** A Kafka listener over fakes, on a free port. It has the APIs of the features that are added in {@link #with}. */
+@SuppressWarnings("NullAway.Init")
+class TestNode implements AutoCloseable {
+    private final TestPlatform parts = new TestPlatform(FakeCluster.NODE);
     final FakeCluster cluster = new FakeCluster();
     final FakeLog log;
     final FakeAdmin admin = new FakeAdmin(cluster);
-    final MeterRegistry registry = new SimpleMeterRegistry();
-    final FakeGroups groups = new FakeGroups(cluster);
-    final FakeTransactions transactions = new FakeTransactions(cluster);
-    final ApiTable apis;
-    final KafkaListener listener;
-    final MemoryUsers users = new MemoryUsers();
-    final List<AccessDenial> denials = new CopyOnWriteArrayList<>();
+    final MeterRegistry registry = parts.registry;
+    final MemoryUsers users = parts.users;
+    final List<AccessDenial> denials = parts.denials;
+    final Platform platform;
+    final Extensions extensions;
+    ApiTable apis;
+    KafkaListener listener;
 
     TestNode() throws IOException {
-        this(KafkaLimits.defaults());
-    }
-
-    TestNode(KafkaLimits limits) throws IOException {
-        this(limits, List.of(new BindAddress(KafkaConfig.LISTENER, "127.0.0.1", 0)));
-    }
-
-    TestNode(KafkaLimits limits, List<BindAddress> binds) throws IOException {
-        this(limits, binds, Enforcement.NONE);
-    }
-
-    TestNode(KafkaLimits limits, List<BindAddress> binds, Enforcement enforcement) throws IOException {
-        this(limits, binds, enforcement, Attestations.NONE);
+        this(
+                KafkaLimits.defaults(),
+                List.of(new BindAddress(KafkaConfig.LISTENER, "127.0.0.1", 0)),
+                Enforcement.NONE,
+                Attestations.NONE);
     }
 
     TestNode(KafkaLimits limits, List<BindAddress> binds, Enforcement enforcement, Attestations attestations)
             throws IOException {
         log = new FakeLog(Files.createTempDirectory("kafka-edge"));
-        KafkaConfig config = KafkaConfig.defaults()
+        parts.enforcement = enforcement;
+        parts.attestations = attestations;
+        parts.kafka = KafkaConfig.defaults()
                 .listeningOn(binds)
                 .withNodeId(FakeCluster.NODE)
                 .withLimits(limits)
                 .startedWith(List.of(
                         new StartConfig("node.id", ValueType.INT, "7", "server.node-id", true, Optional.empty())));
-        HandlerServices services = new HandlerServices(
-                SimulatedContext.of(FakeCluster.NODE, new SystemClock()),
-                new MetadataServices(
-                        cluster,
-                        new EffectiveConfigs(FakeCluster.NODE, Map.of()),
-                        admin,
-                        admin,
-                        new FakeQuorum(),
-                        cluster.access),
+        platform = parts.build(
+                TestMetadata.of(FakeCluster.NODE, cluster, admin, admin, new FakeQuorum(), cluster.access),
                 new PartitionServices(log, log, log, admin),
-                admin,
-                new HandlerServices.Coordinators(groups, transactions),
-                new HandlerServices.Access(new UserAccounts(users, users, new SimulatedSeed(1)), _ -> {}),
-                TrafficListener.UNWATCHED);
-        apis = Handlers.of(config, services);
+                admin);
+        extensions = new Extensions(platform);
+    }
+
+    /** Adds features, and starts to listen. */
+    final TestNode with(Consumer<TestNode> features) throws IOException {
+        features.accept(this);
+        apis = extensions.apiTable();
         listener = new KafkaListener(
-                config,
+                platform.kafka(),
                 apis,
                 new SystemClock(),
                 registry,
                 TestKeys.NODE::engine,
-                new AccessControl(
-                        new Authenticator(users, attestations, new SystemClock(), new SecureRandomSource()),
-                        new Authorizer(
-                                new AccessPolicy(false, enforcement, Set.of("User:root"), false, false),
-                                cluster::current,
-                                denials::add),
-                        new ClientQuotas(() -> cluster.current().access().quotas(), new SystemClock(), registry)));
+                platform.security().control());
         listener.bind();
         cluster.advertise(KafkaConfig.LISTENER, "127.0.0.1", port());
         listener.start();
+        return this;
     }
 
     /** The default limits with some of them changed, by name. */

@@ -39,12 +39,12 @@ import org.junit.jupiter.api.Test;
 
 /** What user interfaces, Terraform, MirrorMaker and Kafka's own tools ask, and take for granted. */
 final class ToolsTest {
-    private TestNode node;
+    private WholeKafkaNode node;
     private Wire wire;
 
     @BeforeEach
     void open() throws IOException {
-        node = new TestNode();
+        node = new WholeKafkaNode();
         node.cluster.add("bills", 3, Map.of("retention.ms", "70000", "segment.ms", "90000", "gone.key", "1"));
         wire = node.connect();
     }

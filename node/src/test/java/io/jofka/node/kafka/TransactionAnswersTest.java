@@ -5,9 +5,9 @@ import static org.hamcrest.Matchers.hasItems;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.nullValue;
 
+import io.jofka.node.common.Outcome;
 import io.jofka.node.coordinator.CoordinatorConfig;
 import io.jofka.node.coordinator.TransactionSim;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.transaction.TransactionAnswer;
 import io.jofka.node.transaction.TransactionHistories;
 import java.io.IOException;
@@ -46,11 +46,11 @@ final class TransactionAnswersTest {
     @Test
     void everyAnswerIsEncodedInEveryVersion() throws IOException {
         Set<Class<?>> seen = new HashSet<>();
-        try (TestNode node = new TestNode()) {
+        try (WholeKafkaNode node = new WholeKafkaNode()) {
             node.cluster.add("t", new UUID(1, 1), 200, Map.of());
             node.cluster.add(CoordinatorConfig.TOPIC, 3, Map.of());
             for (Outcome<?> outcome : outcomes()) {
-                if (outcome instanceof Outcome.Done<?>(Object answer)) {
+                if (outcome instanceof Outcome.Ok<?>(Object answer)) {
                     seen.add(answer.getClass());
                     try (Wire wire = node.connect()) {
                         APIS.getOrDefault(answer.getClass(), List.of())
@@ -80,7 +80,7 @@ final class TransactionAnswersTest {
     }
 
     /** Uses a connection for each request, because some refusals close it. */
-    private static void sendRefusal(TestNode node, Outcome<?> refusal) throws IOException {
+    private static void sendRefusal(WholeKafkaNode node, Outcome<?> refusal) throws IOException {
         for (ApiKeys key : APIS.values().stream().flatMap(List::stream).toList()) {
             for (short version : versions(key)) {
                 try (Wire wire = node.connect()) {
@@ -96,7 +96,7 @@ final class TransactionAnswersTest {
                 .toList();
     }
 
-    private static void send(TestNode node, Wire wire, Outcome<?> outcome, ApiKeys key, short version) {
+    private static void send(WholeKafkaNode node, Wire wire, Outcome<?> outcome, ApiKeys key, short version) {
         node.transactions.next.set(outcome);
         try {
             wire.call(key, version, request(key, version));

@@ -9,6 +9,7 @@ import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Network;
+import io.jofka.node.peer.FaultyNetwork;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -150,7 +151,7 @@ final class LabServiceTest {
     @Test
     void whoStandsStillFollowsNoOrderWhenItGoesOn() {
         List<byte[]> orders = new CopyOnWriteArrayList<>();
-        labs.network.of(2).serve(Network.Call.LAB, (_, order) -> {
+        labs.network.of(2).serve(FaultyNetwork.LAB, (_, order) -> {
             orders.add(order);
             return new CompletableFuture<>();
         });
@@ -165,11 +166,11 @@ final class LabServiceTest {
         byte[] tooLong =
                 LabWire.begin(List.of(InjectedFault.isolated(2)), 3_600_001).toByteArray();
         var report =
-                LabWire.report(net.call(2, Network.Call.LAB, tooLong, 1_000).get());
+                LabWire.report(net.call(2, FaultyNetwork.LAB, tooLong, 1_000).get());
         assertThat(report.orElseThrow().getRefused().isEmpty(), is(false));
         byte[] endless = LabWire.pause(0).toByteArray();
         assertThat(
-                LabWire.report(net.call(2, Network.Call.LAB, endless, 1_000).get())
+                LabWire.report(net.call(2, FaultyNetwork.LAB, endless, 1_000).get())
                         .orElseThrow()
                         .getRefused()
                         .isEmpty(),

@@ -43,7 +43,7 @@ class EventsTest {
 
     private HttpRouting.Builder routing() {
         HttpRouting.Builder routing = HttpRouting.builder().addFilter(OpenAccess.filter());
-        live.register(routing);
+        live.endpoints().forEach(routing::register);
         return routing;
     }
 

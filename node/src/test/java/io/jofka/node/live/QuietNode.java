@@ -5,10 +5,12 @@ import static org.hamcrest.Matchers.instanceOf;
 
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.broker.ReplicaDescriptions;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.QuorumAdmin;
 import io.jofka.node.coordinator.ConsumerGroups;
+import io.jofka.node.coordinator.ShardLocation;
 import io.jofka.node.group.GroupAnswer;
 import io.jofka.node.group.GroupAnswer.CommittedOffset;
 import io.jofka.node.group.GroupAnswer.Listed;
@@ -20,7 +22,6 @@ import io.jofka.node.metadata.BareImage;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.TopicImage;
-import io.jofka.node.shard.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -152,12 +153,12 @@ public final class QuietNode implements MetadataImages, QuorumAdmin, ReplicaDesc
                 .map(one -> new NewOffset(one.getKey(), one.getValue(), OptionalInt.empty(), ""))
                 .map(offset -> new CommittedOffset(offset, 0))
                 .toList();
-        return CompletableFuture.completedFuture(new Outcome.Done<>((A) new GroupAnswer.Offsets(offsets)));
+        return CompletableFuture.completedFuture(new Outcome.Ok<>((A) new GroupAnswer.Offsets(offsets)));
     }
 
     @Override
     public CompletableFuture<Outcome<GroupAnswer.Listing>> list(GroupRequest.ListGroups request, int timeoutMs) {
-        return CompletableFuture.completedFuture(new Outcome.Done<>(new GroupAnswer.Listing(committed.keySet().stream()
+        return CompletableFuture.completedFuture(new Outcome.Ok<>(new GroupAnswer.Listing(committed.keySet().stream()
                 .map(group -> new Listed(group, GroupType.CONSUMER, GroupState.STABLE, "consumer"))
                 .toList())));
     }
@@ -168,8 +169,8 @@ public final class QuietNode implements MetadataImages, QuorumAdmin, ReplicaDesc
     }
 
     @Override
-    public CompletableFuture<Coordinator> coordinator(String group, int timeoutMs) {
-        return CompletableFuture.completedFuture(new Coordinator.At(1));
+    public CompletableFuture<ShardLocation> coordinator(String group, int timeoutMs) {
+        return CompletableFuture.completedFuture(new ShardLocation.At(1));
     }
 
     @Override

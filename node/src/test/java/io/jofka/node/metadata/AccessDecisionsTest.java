@@ -17,6 +17,7 @@ import io.jofka.node.access.QuotaEntity.Match;
 import io.jofka.node.access.QuotaKey;
 import io.jofka.node.access.Resource;
 import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.metadata.MetadataCommand.AddSessionKey;
 import io.jofka.node.metadata.MetadataCommand.AlterQuotas;
 import io.jofka.node.metadata.MetadataCommand.CreateAcls;
@@ -46,11 +47,11 @@ final class AccessDecisionsTest {
                 Permission.ALLOW);
     }
 
-    private ItemResult<Integer> create(AclRule acl) {
+    private Outcome<Integer> create(AclRule acl) {
         return cluster.run(new CreateAcls(List.of(acl))).getFirst();
     }
 
-    private ItemResult<Integer> limit(QuotaEntity entity, QuotaKey key, OptionalDouble rate) {
+    private Outcome<Integer> limit(QuotaEntity entity, QuotaKey key, OptionalDouble rate) {
         return cluster.run(new AlterQuotas(List.of(new QuotaChange(entity, new TreeMap<>(Map.of(key, rate))))))
                 .getFirst();
     }
@@ -69,7 +70,7 @@ final class AccessDecisionsTest {
 
     @Test
     void anInvalidAclIsRefusedAndTheOthersOfTheCommandAreCreated() {
-        List<ItemResult<Integer>> results = cluster.run(new CreateAcls(
+        List<Outcome<Integer>> results = cluster.run(new CreateAcls(
                 List.of(acl("User:ann", "a"), acl("ann", "a"), acl("User:ann", ""), acl("User:b", "b"))));
 
         assertThat(MachineFixture.accepted(results.get(0)), is(1));
@@ -107,7 +108,7 @@ final class AccessDecisionsTest {
     void aQuotaMustFitItsEntityAndBePositive() {
         QuotaEntity address = QuotaEntity.ofAddress(Match.DEFAULT);
         for (double rate : List.of(0.0, -1.0, Double.NaN, Double.POSITIVE_INFINITY)) {
-            ItemResult<Integer> result = limit(ANN, QuotaKey.PRODUCER_BYTE_RATE, OptionalDouble.of(rate));
+            Outcome<Integer> result = limit(ANN, QuotaKey.PRODUCER_BYTE_RATE, OptionalDouble.of(rate));
             assertThat(MachineFixture.faultOf(result), is(Fault.INVALID_PARAMETER));
         }
         assertThat(
@@ -130,7 +131,7 @@ final class AccessDecisionsTest {
                 QuotaEntity.ofClient(Match.named(""), Match.IGNORED),
                 QuotaEntity.ofClient(ann, Match.named("*")),
                 QuotaEntity.ofAddress(Match.named("a.example")))) {
-            ItemResult<Integer> result = limit(entity, QuotaKey.CONNECTION_CREATION_RATE, OptionalDouble.of(1));
+            Outcome<Integer> result = limit(entity, QuotaKey.CONNECTION_CREATION_RATE, OptionalDouble.of(1));
             assertThat(entity.toString(), MachineFixture.faultOf(result), is(Fault.INVALID_PARAMETER));
         }
     }

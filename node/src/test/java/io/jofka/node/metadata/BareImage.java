@@ -63,4 +63,9 @@ public interface BareImage extends ClusterImage {
     default Map<String, Map<String, String>> allNodeConfigs() {
         return Map.of();
     }
+
+    @Override
+    default FeatureTable table(String name) {
+        return FeatureTable.EMPTY;
+    }
 }

@@ -6,6 +6,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.metadata.EffectiveConfig.Source;
 import io.jofka.node.metadata.MetadataCommand.AlterConfigs;
 import io.jofka.node.metadata.MetadataCommand.ConfigChange;
@@ -146,7 +147,7 @@ class ConfigDecisionsTest {
     void anOldExpectationIsRefused() {
         long seen = cluster.image.topic("t").orElseThrow().changedIndex();
         alter(set("flush.ms", "1"));
-        ItemResult<String> verdict = cluster.run(new AlterConfigs(
+        Outcome<String> verdict = cluster.run(new AlterConfigs(
                         List.of(new ConfigChange(true, "t", List.of(set("flush.ms", "2")), Optional.of(seen)))))
                 .getFirst();
         assertThat(faultOf(verdict), is(Fault.PRECONDITION_FAILED));
@@ -226,13 +227,13 @@ class ConfigDecisionsTest {
     }
 
     private Optional<Fault> alter(boolean topic, String name, ConfigOp... ops) {
-        ItemResult<String> verdict = cluster.run(
+        Outcome<String> verdict = cluster.run(
                         new AlterConfigs(List.of(new ConfigChange(topic, name, Arrays.asList(ops), Optional.empty()))))
                 .getFirst();
-        return verdict instanceof ItemResult.Refused<String> no ? Optional.of(no.fault()) : Optional.empty();
+        return verdict instanceof Outcome.Refused<String> no ? Optional.of(no.fault()) : Optional.empty();
     }
 
-    private ItemResult<String> change(boolean topic, String name) {
+    private Outcome<String> change(boolean topic, String name) {
         return cluster.run(new AlterConfigs(
                         List.of(new ConfigChange(topic, name, List.of(set("flush.ms", "1")), Optional.empty()))))
                 .getFirst();

@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.metadata.MetadataCommand.AlterConfigs;
 import io.jofka.node.metadata.MetadataCommand.ConfigChange;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
@@ -28,7 +29,7 @@ final class EligibleTest {
                 kit.create(new NewTopic("t", kit.freshId(), -1, -1, Map.of(0, List.of(1, 2, 3)), configs)));
     }
 
-    private ItemResult<String> set(boolean topic, String resource, String value) {
+    private Outcome<String> set(boolean topic, String resource, String value) {
         ConfigOp op = new ConfigOp(ConfigOp.Kind.SET, MIN_ISR, value);
         return kit.run(new AlterConfigs(List.of(new ConfigChange(topic, resource, List.of(op), Optional.empty()))))
                 .getFirst();
@@ -133,7 +134,7 @@ final class EligibleTest {
         small.run(new FenceNode(2, new UUID(7, 2), true));
         AlterConfigs lower = new AlterConfigs(List.of(
                 new ConfigChange(true, "t", List.of(new ConfigOp(ConfigOp.Kind.SET, MIN_ISR, "1")), Optional.empty())));
-        Decision<List<ItemResult<String>>> first = small.step(lower);
+        Decision<List<Outcome<String>>> first = small.step(lower);
         assertThat(first.unfinished(), is(true));
         assertThat(first.records(), hasSize(3));
         assertThat(small.image.topic("t").orElseThrow().configs().get(MIN_ISR), is("2"));

@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThan;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.metadata.MetadataCommand.CreateTopics;
 import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
@@ -113,7 +114,7 @@ final class MachineFixture {
         return new NewTopic(name, freshId(), -1, -1, assignment, Map.of());
     }
 
-    ItemResult<CreatedTopic> create(NewTopic topic) {
+    Outcome<CreatedTopic> create(NewTopic topic) {
         return run(new CreateTopics(List.of(topic))).getFirst();
     }
 
@@ -126,17 +127,17 @@ final class MachineFixture {
         return image.nodes().stream().collect(Collectors.toMap(NodeImage::id, NodeImage::incarnation));
     }
 
-    static Fault faultOf(ItemResult<?> verdict) {
+    static Fault faultOf(Outcome<?> verdict) {
         return switch (verdict) {
-            case ItemResult.Accepted<?>(Object value) -> throw new AssertionError("accepted: " + value);
-            case ItemResult.Refused<?>(Fault fault, String detail, String pointer) -> fault;
+            case Outcome.Ok<?>(Object value) -> throw new AssertionError("accepted: " + value);
+            case Outcome.Refused<?>(Fault fault, String detail, String pointer) -> fault;
         };
     }
 
-    static <T> T accepted(ItemResult<T> verdict) {
+    static <T> T accepted(Outcome<T> verdict) {
         return switch (verdict) {
-            case ItemResult.Accepted<T>(T value) -> value;
-            case ItemResult.Refused<T>(Fault fault, String detail, String pointer) ->
+            case Outcome.Ok<T>(T value) -> value;
+            case Outcome.Refused<T>(Fault fault, String detail, String pointer) ->
                 throw new AssertionError(fault + ": " + detail);
         };
     }

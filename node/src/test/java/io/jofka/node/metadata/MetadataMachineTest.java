@@ -13,6 +13,7 @@ import static org.hamcrest.Matchers.lessThanOrEqualTo;
 import static org.hamcrest.Matchers.not;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.metadata.MetadataCommand.CreateTopics;
 import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import io.jofka.node.metadata.MetadataCommand.DeleteTopics;
@@ -85,7 +86,7 @@ class MetadataMachineTest {
 
     @Test
     void collisionsWithinOneRequestAreSeen() {
-        List<ItemResult<CreatedTopic>> verdicts = cluster.run(new CreateTopics(
+        List<Outcome<CreatedTopic>> verdicts = cluster.run(new CreateTopics(
                 List.of(cluster.topic("x.y", 1, 1), cluster.topic("x_y", 1, 1), cluster.topic("z", 1, 1))));
         accepted(verdicts.get(0));
         assertThat(faultOf(verdicts.get(1)), is(Fault.INVALID_TOPIC));
@@ -94,7 +95,7 @@ class MetadataMachineTest {
 
     @Test
     void aNameTwiceInOneRequestIsRefusedBothTimes() {
-        List<ItemResult<CreatedTopic>> verdicts = cluster.run(new CreateTopics(
+        List<Outcome<CreatedTopic>> verdicts = cluster.run(new CreateTopics(
                 List.of(cluster.topic("a", 1, 1), cluster.topic("b", 1, 1), cluster.topic("a", 1, 1))));
         assertThat(faultOf(verdicts.get(0)), is(Fault.INVALID_PARAMETER));
         assertThat(faultOf(verdicts.get(2)), is(Fault.INVALID_PARAMETER));
@@ -123,7 +124,7 @@ class MetadataMachineTest {
     @Test
     void theClusterHasALimitOfPartitionsAlsoWithinOneRequest() {
         MachineFixture small = new MachineFixture(new MetadataLimits(10, 15, 3, 100, 1 << 20, 100)).nodes(1);
-        List<ItemResult<CreatedTopic>> verdicts =
+        List<Outcome<CreatedTopic>> verdicts =
                 small.run(new CreateTopics(List.of(small.topic("a", 10, 1), small.topic("b", 6, 1))));
         accepted(verdicts.get(0));
         assertThat(faultOf(verdicts.get(1)), is(Fault.POLICY_VIOLATION));
@@ -136,7 +137,7 @@ class MetadataMachineTest {
     @Test
     void aRequestLargerThanOneBatchIsRefusedItemByItem() {
         MachineFixture small = new MachineFixture(new MetadataLimits(100, 1_000, 3, 100, 10_000, 100)).nodes(1);
-        List<ItemResult<CreatedTopic>> verdicts =
+        List<Outcome<CreatedTopic>> verdicts =
                 small.run(new CreateTopics(List.of(small.topic("a", 100, 1), small.topic("b", 100, 1))));
         accepted(verdicts.get(0));
         assertThat(faultOf(verdicts.get(1)), is(Fault.POLICY_VIOLATION));
@@ -289,7 +290,7 @@ class MetadataMachineTest {
     @CsvSource({"1", "2", "0", "-1", "-2147483648", "1000000000", "2147483647"})
     void topicsDoNotShrinkNorGrowWithoutBounds(int total) {
         accepted(cluster.create(cluster.topic("a", 2, 1)));
-        ItemResult<Integer> verdict = cluster.run(new GrowTopics(List.of(new Growth("a", total, List.of()))))
+        Outcome<Integer> verdict = cluster.run(new GrowTopics(List.of(new Growth("a", total, List.of()))))
                 .getFirst();
         assertThat(faultOf(verdict), is(Fault.INVALID_PARTITIONS));
         assertThat(cluster.image.partitionCount(), is(2));
@@ -361,8 +362,8 @@ class MetadataMachineTest {
 
     @Test
     void refusalsQuoteTheCallerWithoutControlCharacters() {
-        ItemResult<CreatedTopic> verdict = cluster.create(cluster.topic("a\r\nSet-Cookie: x", 1, 1));
-        assertThat(((ItemResult.Refused<CreatedTopic>) verdict).detail(), not(containsString("\n")));
+        Outcome<CreatedTopic> verdict = cluster.create(cluster.topic("a\r\nSet-Cookie: x", 1, 1));
+        assertThat(((Outcome.Refused<CreatedTopic>) verdict).detail(), not(containsString("\n")));
     }
 
     private void setNode(String node, String key, String value) {

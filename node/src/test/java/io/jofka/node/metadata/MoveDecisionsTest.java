@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.MetadataCommand.AlterIsr;
 import io.jofka.node.metadata.MetadataCommand.DecommissionNode;
@@ -151,7 +152,7 @@ final class MoveDecisionsTest {
     @Test
     void internalTopicsKeepTheNumberByWhichNodesFindTheirState() {
         MachineFixture.accepted(kit.create(kit.topic("__consumer_offsets", 3, 1)));
-        ItemResult<Integer> grown = kit.run(new GrowTopics(List.of(new Growth("__consumer_offsets", 4, List.of()))))
+        Outcome<Integer> grown = kit.run(new GrowTopics(List.of(new Growth("__consumer_offsets", 4, List.of()))))
                 .getFirst();
         assertThat(MachineFixture.faultOf(grown), is(Fault.INVALID_TOPIC));
         assertThat(kit.image.topic("__consumer_offsets").orElseThrow().partitions(), hasSize(3));

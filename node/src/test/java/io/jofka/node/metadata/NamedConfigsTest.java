@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.metadata.EffectiveConfig.Source;
 import io.jofka.node.metadata.MetadataCommand.AlterConfigs;
 import io.jofka.node.metadata.MetadataCommand.ConfigChange;
@@ -24,10 +25,10 @@ final class NamedConfigsTest {
     private final MachineFixture cluster = new MachineFixture().nodes(1);
 
     private Optional<Fault> alter(String resource, ConfigOp op) {
-        ItemResult<String> verdict = cluster.run(
+        Outcome<String> verdict = cluster.run(
                         new AlterConfigs(List.of(new ConfigChange(false, resource, List.of(op), Optional.empty()))))
                 .getFirst();
-        return verdict instanceof ItemResult.Refused<String> no ? Optional.of(no.fault()) : Optional.empty();
+        return verdict instanceof Outcome.Refused<String> no ? Optional.of(no.fault()) : Optional.empty();
     }
 
     private static ConfigOp set(String key, String value) {

@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.MetadataCommand.AlterIsr;
 import io.jofka.node.metadata.MetadataCommand.DrainNode;
@@ -70,12 +71,12 @@ final class ReplicaDecisionsTest {
         return kit.image.node(node).orElseThrow().incarnation();
     }
 
-    private ItemResult<Integer> isr(Integer... nodes) {
+    private Outcome<Integer> isr(Integer... nodes) {
         PartitionImage p = partition();
         return isrAt(p.leaderEpoch(), p.partitionEpoch(), nodes);
     }
 
-    private ItemResult<Integer> isrAt(int leaderEpoch, int partitionEpoch, Integer... nodes) {
+    private Outcome<Integer> isrAt(int leaderEpoch, int partitionEpoch, Integer... nodes) {
         int leader = partition().leader();
         return kit.run(new AlterIsr(
                         leader,
@@ -90,12 +91,12 @@ final class ReplicaDecisionsTest {
                 .getFirst();
     }
 
-    private ItemResult<Integer> elect(Election kind) {
+    private Outcome<Integer> elect(Election kind) {
         return kit.run(new ElectLeaders(kind, List.of(new TopicPartition(topic, 0))))
                 .getFirst();
     }
 
-    private ItemResult<List<Integer>> move(Integer... target) {
+    private Outcome<List<Integer>> move(Integer... target) {
         Optional<List<Integer>> to = target.length == 0 ? Optional.empty() : Optional.of(List.of(target));
         return kit.run(new MoveReplicas(List.of(new Move(new TopicPartition(topic, 0), to))))
                 .getFirst();
@@ -105,7 +106,7 @@ final class ReplicaDecisionsTest {
     void aPartitionThatIsNotThereIsNamedAsItsUserKnowsIt() {
         assertThat(
                 kit.run(new ElectLeaders(Election.PREFERRED, List.of(new TopicPartition(topic, 9)))),
-                contains(ItemResult.refused(Fault.UNKNOWN_TOPIC_OR_PARTITION, "Topic 't' has no partition 9")));
+                contains(Outcome.refused(Fault.UNKNOWN_TOPIC_OR_PARTITION, "Topic 't' has no partition 9")));
     }
 
     private void anew(int node, UUID disk) {
@@ -179,7 +180,7 @@ final class ReplicaDecisionsTest {
         assertThat("only itself", MachineFixture.faultOf(isr(3)), is(Fault.INVALID_REPLICA_ASSIGNMENT));
         assertThat(MachineFixture.faultOf(isr(1, 4)), is(Fault.INVALID_REPLICA_ASSIGNMENT));
         assertThat(MachineFixture.faultOf(isr(1, 2, 2)), is(Fault.INVALID_REPLICA_ASSIGNMENT));
-        ItemResult<Integer> byOther = kit.run(new AlterIsr(
+        Outcome<Integer> byOther = kit.run(new AlterIsr(
                         2, incarnation(2), List.of(new IsrChange(topic, 0, 0, 0, List.of(1, 2), Map.of()))))
                 .getFirst();
         assertThat(MachineFixture.faultOf(byOther), is(Fault.FENCED_LEADER_EPOCH));
@@ -187,7 +188,7 @@ final class ReplicaDecisionsTest {
         assertThat(MachineFixture.faultOf(isr(1, 2, 3)), is(Fault.PRECONDITION_FAILED));
     }
 
-    private ItemResult<Integer> resign(int node, Integer... others) {
+    private Outcome<Integer> resign(int node, Integer... others) {
         PartitionImage now = partition();
         IsrChange change = new IsrChange(topic, 0, now.leaderEpoch(), now.partitionEpoch(), List.of(others), Map.of());
         return kit.run(new AlterIsr(node, incarnation(node), List.of(change))).getFirst();
@@ -252,7 +253,7 @@ final class ReplicaDecisionsTest {
         anew(3, new UUID(8, 8));
         unfence(3);
         assertThat("nothing else gives it away", partition().partitionEpoch(), is(before.partitionEpoch()));
-        ItemResult<Integer> verdict =
+        Outcome<Integer> verdict =
                 kit.run(new AlterIsr(1, incarnation(1), List.of(late))).getFirst();
         assertThat(MachineFixture.faultOf(verdict), is(Fault.PRECONDITION_FAILED));
         MachineFixture.accepted(isr(1, 2, 3));
@@ -262,7 +263,7 @@ final class ReplicaDecisionsTest {
     void aLeaderThatWasFencedIsNotHeard() {
         UUID before = incarnation(1);
         fence(1);
-        ItemResult<Integer> late = kit.run(
+        Outcome<Integer> late = kit.run(
                         new AlterIsr(1, before, List.of(new IsrChange(topic, 0, 0, 0, List.of(1), Map.of()))))
                 .getFirst();
         assertThat(MachineFixture.faultOf(late), is(Fault.PRECONDITION_FAILED));
@@ -396,7 +397,7 @@ final class ReplicaDecisionsTest {
         assertThat(kit.image.node(4), is(Optional.empty()));
     }
 
-    private ItemResult<Integer> elect(Election kind, int chosen) {
+    private Outcome<Integer> elect(Election kind, int chosen) {
         return kit.run(new ElectLeaders(kind, List.of(new TopicPartition(topic, 0)), List.of(chosen)))
                 .getFirst();
     }

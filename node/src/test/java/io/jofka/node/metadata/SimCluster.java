@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThan;
 
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.MetadataCommand.AlterIsr;
 import io.jofka.node.metadata.MetadataCommand.ElectLeaders;
@@ -96,7 +97,7 @@ final class SimCluster {
         if (command instanceof AlterIsr alter && decision.answer() instanceof List<?> verdicts) {
             for (int i = 0; i < verdicts.size(); i++) {
                 IsrChange change = alter.changes().get(i);
-                if (verdicts.get(i) instanceof ItemResult.Accepted<?>) {
+                if (verdicts.get(i) instanceof Outcome.Ok<?>) {
                     commits.inSync(new TopicPartition(change.topicId(), change.partition()), change.isr());
                 }
             }

@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.instanceOf;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.MetadataCommand.DecommissionNode;
 import io.jofka.node.metadata.MetadataCommand.DrainNode;
@@ -41,7 +42,7 @@ final class SimDeparture {
             sim.run(new DrainNode(node, false), 1);
         }
         acceptLosses();
-        if (sim.run(new DecommissionNode(leaving), 1) instanceof ItemResult.Refused<?> no) {
+        if (sim.run(new DecommissionNode(leaving), 1) instanceof Outcome.Refused<?> no) {
             assertThat(no.detail(), isStuck(Set.of()), is(true));
             return;
         }
@@ -62,7 +63,7 @@ final class SimDeparture {
         Leaving left = ReassignmentPlanner.leave(kit.image, leaving, 100, gone);
         if (left.held() == 0) {
             sim.fence(leaving, true);
-            assertThat(sim.run(new UnregisterNode(leaving), 1), instanceOf(ItemResult.Accepted.class));
+            assertThat(sim.run(new UnregisterNode(leaving), 1), instanceOf(Outcome.Ok.class));
         } else {
             assertThat(left + " of " + kit.image.topics(), isStuck(gone), is(true));
         }

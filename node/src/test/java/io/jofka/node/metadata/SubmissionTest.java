@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.CommandAnswerCodec.Received;
 import io.jofka.node.metadata.MetadataCommand.AlterConfigs;
@@ -50,12 +51,12 @@ final class SubmissionTest {
     private static final UUID ID = new UUID(-5, 7);
     private static final TopicPartition KEY = new TopicPartition(ID, 3);
 
-    private static <V> List<ItemResult<V>> one(V value) {
-        return List.of(new ItemResult.Accepted<>(value));
+    private static <V> List<Outcome<V>> one(V value) {
+        return List.of(new Outcome.Ok<>(value));
     }
 
-    private static ItemResult<OptionalInt> node(int id) {
-        return new ItemResult.Accepted<>(OptionalInt.of(id));
+    private static Outcome<OptionalInt> node(int id) {
+        return new Outcome.Ok<>(OptionalInt.of(id));
     }
 
     static Stream<Arguments> commands() {
@@ -88,9 +89,9 @@ final class SubmissionTest {
                 Arguments.of(new MoveReplicas(List.of(new Move(KEY, Optional.of(List.of(4, 1))))), one(List.of(4, 1))),
                 Arguments.of(
                         new MoveReplicas(List.of(new Move(KEY, Optional.empty()))),
-                        List.of(ItemResult.refused(Fault.NO_REASSIGNMENT_IN_PROGRESS, "no", "/x"))),
-                Arguments.of(new TakeProducerIds(4, 1000), new ItemResult.Accepted<>(5_000_000_000L)),
-                Arguments.of(new NameCluster("c"), new ItemResult.Accepted<>("c")));
+                        List.of(Outcome.refused(Fault.NO_REASSIGNMENT_IN_PROGRESS, "no", "/x"))),
+                Arguments.of(new TakeProducerIds(4, 1000), new Outcome.Ok<>(5_000_000_000L)),
+                Arguments.of(new NameCluster("c"), new Outcome.Ok<>("c")));
     }
 
     @ParameterizedTest

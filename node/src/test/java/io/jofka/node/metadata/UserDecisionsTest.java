@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.not;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.access.ScramCredential;
 import io.jofka.node.access.ScramMechanism;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.metadata.MetadataCommand.AlterUsers;
 import io.jofka.node.metadata.MetadataCommand.RaiseMetadataLevel;
 import io.jofka.node.metadata.MetadataCommand.RegisterNode;
@@ -24,12 +25,12 @@ final class UserDecisionsTest {
         return ScramCredential.ofKeys(mechanism, new byte[] {1}, new byte[] {2}, new byte[] {3}, iterations);
     }
 
-    private ItemResult<String> set(String user, int iterations) {
+    private Outcome<String> set(String user, int iterations) {
         UserChange change = new UserChange(user, List.of(credential(ScramMechanism.SHA_256, iterations)), List.of());
         return cluster.run(new AlterUsers(List.of(change), "c2VlZA==")).getFirst();
     }
 
-    private ItemResult<String> remove(String user, ScramMechanism mechanism) {
+    private Outcome<String> remove(String user, ScramMechanism mechanism) {
         return cluster.run(new AlterUsers(List.of(new UserChange(user, List.of(), List.of(mechanism))), ""))
                 .getFirst();
     }

@@ -55,7 +55,7 @@ final class EncryptedPeersTest {
         PeerNetwork net = new PeerNetwork(
                 PeerConfig.defaults(id, "c", HOST, 0, 0), node -> Optional.ofNullable(book.get(node)), tls);
         opened.add(net);
-        for (Network.Call call : Network.Call.values()) {
+        for (Network.Call call : List.of(Network.Call.COMMAND, Network.Call.FETCH)) {
             net.serve(
                     call,
                     (from, bytes) -> CompletableFuture.completedFuture(
@@ -119,7 +119,7 @@ final class EncryptedPeersTest {
         PeerNetwork own = node(5, tls(TestKeys.AUTHORITY, "c"));
         List<PeerNetwork> others = List.of(
                 node(2, tls(FOREIGN, "c")), node(3, tls(TestKeys.AUTHORITY, "another")), node(4, Optional.empty()));
-        for (Network.Call call : Network.Call.values()) {
+        for (Network.Call call : List.of(Network.Call.COMMAND, Network.Call.FETCH)) {
             assertThat(call(own, 1, call, 1), is("5:1"));
             for (PeerNetwork other : others) {
                 assertRefused(other, 1, call);

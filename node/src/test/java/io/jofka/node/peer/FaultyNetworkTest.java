@@ -49,7 +49,7 @@ final class FaultyNetworkTest {
     @BeforeAll
     static void open() throws IOException {
         for (Network net : List.of(PLAIN, DISTURBED)) {
-            for (Network.Call call : List.of(Network.Call.COMMAND, Network.Call.FETCH, Network.Call.LAB)) {
+            for (Network.Call call : List.of(Network.Call.COMMAND, Network.Call.FETCH, FaultyNetwork.LAB)) {
                 net.serve(call, (_, request) -> {
                     HANDLED.incrementAndGet();
                     return CompletableFuture.completedFuture(request);
@@ -105,8 +105,8 @@ final class FaultyNetworkTest {
             assertSilent(DISTURBED, 1, call);
         }
         assertThat("nothing arrived anywhere", HANDLED.get(), is(0));
-        assertThat(ask(PLAIN, 2, Network.Call.LAB, 10_000), is(7));
-        assertThat(ask(DISTURBED, 1, Network.Call.LAB, 10_000), is(7));
+        assertThat(ask(PLAIN, 2, FaultyNetwork.LAB, 10_000), is(7));
+        assertThat(ask(DISTURBED, 1, FaultyNetwork.LAB, 10_000), is(7));
         FATES.clear();
         for (Network.Call call : BOTH_PORTS) {
             assertThat(ask(PLAIN, 2, call, 10_000), is(7));
@@ -137,7 +137,7 @@ final class FaultyNetworkTest {
             DISTURBED.healed();
             assertThat("the fault is still at work", lost.get(1).isDone(), is(false));
             // the request of the other node is on its way still
-            ask(PLAIN, 2, Network.Call.LAB, 10_000);
+            ask(PLAIN, 2, FaultyNetwork.LAB, 10_000);
             long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
             FATES.clear();
             while (!lost.stream().allMatch(CompletableFuture::isDone) && System.nanoTime() < deadline) {

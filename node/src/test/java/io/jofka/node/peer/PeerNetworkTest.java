@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class PeerNetworkTest {
+    private static final Network.Call WAITING = new Network.Call("WAITING", Network.Lane.WAITING);
     private static final String HOST = InetAddress.getLoopbackAddress().getHostAddress();
     private static final int TIMEOUT_MS = 10_000;
 
@@ -69,7 +70,7 @@ final class PeerNetworkTest {
                         4),
                 node -> Optional.ofNullable(book.get(node)));
         opened.add(net);
-        for (Network.Call call : List.of(Network.Call.COMMAND, Network.Call.FETCH, Network.Call.GROUP)) {
+        for (Network.Call call : List.of(Network.Call.COMMAND, Network.Call.FETCH, WAITING)) {
             net.serve(call, (from, bytes) -> answer(from, bytes));
         }
         net.open();
@@ -418,11 +419,9 @@ final class PeerNetworkTest {
         PeerNetwork one = node(1, "c", 0, 0, 10, 20);
         node(2, "c", 0, 0, 10, 20);
         for (int i = 0; i < 20; i++) {
-            var _ = one.call(2, Network.Call.GROUP, bytes("never"), TIMEOUT_MS);
+            var _ = one.call(2, WAITING, bytes("never"), TIMEOUT_MS);
         }
-        assertThat(
-                failure(one.call(2, Network.Call.GROUP, bytes("x"), TIMEOUT_MS)),
-                instanceOf(Network.Unreachable.class));
+        assertThat(failure(one.call(2, WAITING, bytes("x"), TIMEOUT_MS)), instanceOf(Network.Unreachable.class));
         assertThat(ask(one, 2, Network.Call.COMMAND, bytes("hello")), is("1:5"));
         assertThat(ask(one, 2, Network.Call.FETCH, bytes("hello")), is("1:5"));
     }

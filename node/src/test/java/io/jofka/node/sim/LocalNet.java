@@ -1,7 +1,7 @@
 package io.jofka.node.sim;
 
 import io.jofka.node.common.Network;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -47,7 +47,7 @@ public final class LocalNet {
 
     private final class Port implements Network {
         private final int self;
-        private final Map<Call, Handler> handlers = new EnumMap<>(Call.class);
+        private final Map<Call, Handler> handlers = new HashMap<>();
 
         Port(int self) {
             this.self = self;

@@ -4,9 +4,9 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.shard.BytesIn;
 import io.jofka.node.shard.BytesOut;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.transaction.TransactionAnswer.Listing;
 import io.jofka.node.transaction.TransactionRequest.Abort;
 import io.jofka.node.transaction.TransactionRequest.Add;
@@ -41,7 +41,7 @@ class TransactionCodecTest {
 
     @Test
     void listsArriveUnchanged() {
-        Outcome<Listing> listing = new Outcome.Done<>(new Listing(List.of(coordinator.head())));
+        Outcome<Listing> listing = new Outcome.Ok<>(new Listing(List.of(coordinator.head())));
         Outcome<Listing> refused = new Outcome.Refused<>(Fault.COORDINATOR_NOT_AVAILABLE, "moved");
         assertThat(TransactionCodec.listing(TransactionCodec.bytes(listing)), is(listing));
         assertThat(TransactionCodec.listing(TransactionCodec.bytes(refused)), is(refused));

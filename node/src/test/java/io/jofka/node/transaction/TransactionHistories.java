@@ -1,6 +1,6 @@
 package io.jofka.node.transaction;
 
-import io.jofka.node.shard.Outcome;
+import io.jofka.node.common.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 

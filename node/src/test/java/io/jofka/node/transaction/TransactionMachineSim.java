@@ -6,12 +6,12 @@ import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.shard.Outcome;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.sim.Seeds;
+import io.jofka.node.transaction.TransactionAction.WriteMarkers;
 import io.jofka.node.transaction.TransactionAnswer.Open;
 import io.jofka.node.transaction.TransactionAnswer.Owner;
-import io.jofka.node.transaction.TransactionOrder.WriteMarkers;
 import io.jofka.node.transaction.TransactionRequest.Add;
 import io.jofka.node.transaction.TransactionRequest.End;
 import io.jofka.node.transaction.TransactionRequest.Init;
@@ -109,16 +109,16 @@ final class TransactionMachineSim {
             private void answered(TransactionRequest<?> request, Outcome<?> answer) {
                 sent = null;
                 switch (answer) {
-                    case Outcome.Done<?>(Open(long open)) -> opened((Add) request, open);
-                    case Outcome.Done<?>(Owner(ProducerEpoch owner)) -> {
+                    case Outcome.Ok<?>(Open(long open)) -> opened((Add) request, open);
+                    case Outcome.Ok<?>(Owner(ProducerEpoch owner)) -> {
                         if (request instanceof End end) {
                             ended(end);
                         }
                         producer = Optional.of(owner);
                         ready = true;
                     }
-                    case Outcome.Done<?> other -> throw new AssertionError("unexpected " + other);
-                    case Outcome.Refused<?>(Fault fault, String _) -> {
+                    case Outcome.Ok<?> other -> throw new AssertionError("unexpected " + other);
+                    case Outcome.Refused<?>(Fault fault, String _, String _) -> {
                         if (fault == Fault.CONCURRENT_TRANSACTIONS) {
                             send(request);
                             return;
@@ -207,7 +207,7 @@ final class TransactionMachineSim {
         sim.coordinator.writeMarkers();
         for (String id : IDS) {
             Outcome<?> answer = sim.coordinator.ask(new Init(id, 1_000, Optional.empty()));
-            sim.check(answer instanceof Outcome.Done<?>, "a new producer must be able to start: " + answer);
+            sim.check(answer instanceof Outcome.Ok<?>, "a new producer must be able to start: " + answer);
         }
         return sim;
     }

@@ -9,8 +9,8 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.transaction.TransactionAnswer.Completed;
 import io.jofka.node.transaction.TransactionRequest.Add;
 import io.jofka.node.transaction.TransactionRequest.End;
@@ -35,14 +35,14 @@ class TransactionMachineTest {
         coordinator.owner(Transactions.end(first, true, false));
         assertThat(
                 coordinator.markers,
-                contains(new TransactionOrder.WriteMarkers(
+                contains(new TransactionAction.WriteMarkers(
                         Transactions.ID,
                         1,
                         first,
                         true,
                         Transactions.partitions(0, 2, 63, 64),
                         Set.of("g"),
-                        TransactionOrder.Cause.PRODUCER)));
+                        TransactionAction.Cause.PRODUCER)));
         coordinator.writeMarkers();
         coordinator.ask(Transactions.add(first, 5));
         coordinator.owner(Transactions.end(first, false, false));
@@ -111,12 +111,12 @@ class TransactionMachineTest {
     }
 
     private List<Completed> completed(Participant member) {
-        return ((TransactionAnswer.Found) ((Outcome.Done<?>) coordinator.ask(new FindOpen(List.of(member)))).answer())
+        return ((TransactionAnswer.Found) ((Outcome.Ok<?>) coordinator.ask(new FindOpen(List.of(member)))).value())
                 .completed();
     }
 
     private static Outcome<?> done(Participant... known) {
-        return new Outcome.Done<>(new TransactionAnswer.Found(List.of(known)));
+        return new Outcome.Ok<>(new TransactionAnswer.Found(List.of(known)));
     }
 
     /** Without a new epoch, it would look like the end of the next transaction. */
@@ -227,7 +227,7 @@ class TransactionMachineTest {
                 is(Optional.of(Fault.CONCURRENT_TRANSACTIONS)));
         int again = coordinator.send(Transactions.add(next, 1));
         coordinator.writeMarkers();
-        assertThat(coordinator.answer(again), is(Optional.of(new Outcome.Done<>(new TransactionAnswer.Open(2)))));
+        assertThat(coordinator.answer(again), is(Optional.of(new Outcome.Ok<>(new TransactionAnswer.Open(2)))));
     }
 
     /** With the last epoch, even the marker could not fence it. */

@@ -4,7 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.shard.Outcome;
+import io.jofka.node.common.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,8 +57,8 @@ final class TransactionTableTest {
             Optional<Outcome<?>> answer = coordinator.answer(coordinator.send(request));
             TransactionRecord.Head after = coordinator.head();
             String result = answer.map(outcome -> switch (outcome) {
-                        case Outcome.Done<?> _ -> "ok";
-                        case Outcome.Refused<?>(Fault fault, String _) -> fault.name();
+                        case Outcome.Ok<?> _ -> "ok";
+                        case Outcome.Refused<?>(Fault fault, String _, String _) -> fault.name();
                     })
                     .orElse("waits");
             return result

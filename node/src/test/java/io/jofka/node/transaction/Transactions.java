@@ -1,15 +1,15 @@
 package io.jofka.node.transaction;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.shard.ClockReading;
 import io.jofka.node.shard.Effects;
 import io.jofka.node.shard.Effects.Reply;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.shard.Topics;
-import io.jofka.node.transaction.TransactionOrder.ObtainProducerIds;
-import io.jofka.node.transaction.TransactionOrder.WriteMarkers;
+import io.jofka.node.transaction.TransactionAction.ObtainProducerIds;
+import io.jofka.node.transaction.TransactionAction.WriteMarkers;
 import io.jofka.node.transaction.TransactionRecord.Head;
 import io.jofka.node.transaction.TransactionRequest.Add;
 import io.jofka.node.transaction.TransactionRequest.End;
@@ -85,8 +85,8 @@ final class Transactions {
                 throw new AssertionError("two answers for " + reply.ticket());
             }
         }
-        effects.orders().forEach(order -> {
-            switch ((TransactionOrder) order) {
+        effects.actions().forEach(order -> {
+            switch ((TransactionAction) order) {
                 case WriteMarkers write -> markers.add(write);
                 case ObtainProducerIds(int count)
                 when assigns -> {
@@ -119,7 +119,7 @@ final class Transactions {
     }
 
     static ProducerEpoch owner(Outcome<?> outcome) {
-        if (outcome instanceof Outcome.Done<?>(TransactionAnswer.Owner(ProducerEpoch producer))) {
+        if (outcome instanceof Outcome.Ok<?>(TransactionAnswer.Owner(ProducerEpoch producer))) {
             return producer;
         }
         throw new AssertionError("unexpected " + outcome);
@@ -127,7 +127,7 @@ final class Transactions {
 
     Fault refusal(TransactionRequest<?> request) {
         Outcome<?> outcome = ask(request);
-        if (outcome instanceof Outcome.Refused<?>(Fault fault, String _)) {
+        if (outcome instanceof Outcome.Refused<?>(Fault fault, String _, String _)) {
             return fault;
         }
         throw new AssertionError("unexpected " + outcome);
@@ -227,7 +227,7 @@ final class Transactions {
                 markers.commit(),
                 markers.partitions(),
                 markers.groups(),
-                TransactionOrder.Cause.EARLIER_DECISION);
+                TransactionAction.Cause.EARLIER_DECISION);
     }
 
     static Add add(ProducerEpoch producer, int... partitions) {

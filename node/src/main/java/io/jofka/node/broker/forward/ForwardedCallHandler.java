@@ -9,7 +9,6 @@ import io.jofka.node.broker.FetchService.FetchRequest;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.OffsetService;
 import io.jofka.node.broker.OffsetService.Query;
-import io.jofka.node.broker.OffsetService.Result;
 import io.jofka.node.broker.ProduceService;
 import io.jofka.node.broker.ProduceService.Acks;
 import io.jofka.node.broker.ProduceService.ProduceOptions;
@@ -31,6 +30,7 @@ import io.jofka.node.broker.forward.proto.Replica;
 import io.jofka.node.broker.forward.proto.SegmentFile;
 import io.jofka.node.broker.forward.proto.Timestamped;
 import io.jofka.node.common.Network;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.ProtoIds;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.common.proto.PartitionId;
@@ -217,11 +217,11 @@ final class ForwardedCallHandler {
         LookupResponse.Builder set(LookupResponse.Builder builder, T value);
     }
 
-    private static <T> byte[] answer(Result<T> result, Setter<T> setter) {
+    private static <T> byte[] answer(Outcome<T> result, Setter<T> setter) {
         LookupResponse.Builder answer = LookupResponse.newBuilder();
         switch (result) {
-            case Result.Ok<T>(T value) -> setter.set(answer, value);
-            case Result.Refused<T>(Fault fault, String detail) ->
+            case Outcome.Ok<T>(T value) -> setter.set(answer, value);
+            case Outcome.Refused<T>(Fault fault, String detail, String _) ->
                 answer.setRefused(ForwardCodec.refusal(fault, detail));
         }
         return answer.build().toByteArray();

@@ -11,6 +11,7 @@ import io.jofka.node.broker.forward.proto.LookupResponse;
 import io.jofka.node.broker.forward.proto.Nothing;
 import io.jofka.node.common.LeaderCall;
 import io.jofka.node.common.Network;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.ProtoIds;
 import io.jofka.node.common.SafeRetries;
 import io.jofka.node.common.SafeRetries.Proof;
@@ -42,7 +43,7 @@ final class ForwardingLookups implements OffsetService {
     }
 
     @Override
-    public Result<PartitionOffsets> offsets(TopicPartition partition, int currentLeaderEpoch) {
+    public Outcome<PartitionOffsets> offsets(TopicPartition partition, int currentLeaderEpoch) {
         LookupRequest request = about(partition, currentLeaderEpoch)
                 .setOffsets(Nothing.getDefaultInstance())
                 .build();
@@ -54,7 +55,7 @@ final class ForwardingLookups implements OffsetService {
     }
 
     @Override
-    public Result<TimestampedOffset> find(
+    public Outcome<TimestampedOffset> find(
             TopicPartition partition, Query query, Isolation isolation, int currentLeaderEpoch) {
         Find.Builder find = Find.newBuilder().setCommitted(isolation == Isolation.READ_COMMITTED);
         switch (query) {
@@ -81,7 +82,7 @@ final class ForwardingLookups implements OffsetService {
     }
 
     @Override
-    public Result<EpochEnd> endOffsetFor(TopicPartition partition, int leaderEpoch, int currentLeaderEpoch) {
+    public Outcome<EpochEnd> endOffsetFor(TopicPartition partition, int leaderEpoch, int currentLeaderEpoch) {
         LookupRequest request =
                 about(partition, currentLeaderEpoch).setEndOfEpoch(leaderEpoch).build();
         return await(
@@ -92,7 +93,7 @@ final class ForwardingLookups implements OffsetService {
     }
 
     @Override
-    public CompletableFuture<Result<Long>> deleteRecords(TopicPartition partition, long beforeOffset) {
+    public CompletableFuture<Outcome<Long>> deleteRecords(TopicPartition partition, long beforeOffset) {
         if (leaders.isSelf(leaders.of(partition))) {
             return local.deleteRecords(partition, beforeOffset);
         }
@@ -110,9 +111,9 @@ final class ForwardingLookups implements OffsetService {
         return LookupRequest.newBuilder().setPartition(ProtoIds.id(partition)).setLeaderEpoch(leaderEpoch);
     }
 
-    private <T> Result<T> await(
+    private <T> Outcome<T> await(
             TopicPartition partition,
-            Supplier<Result<T>> localCall,
+            Supplier<Outcome<T>> localCall,
             LookupRequest request,
             Function<LookupResponse, T> value) {
         try {
@@ -125,9 +126,9 @@ final class ForwardingLookups implements OffsetService {
     }
 
     /** Retries while the leader changes; all these requests can safely be repeated. */
-    private <T> LeaderCall<Result<T>> call(
+    private <T> LeaderCall<Outcome<T>> call(
             TopicPartition partition,
-            Supplier<Result<T>> localCall,
+            Supplier<Outcome<T>> localCall,
             LookupRequest request,
             Function<LookupResponse, T> value) {
         long patienceNanos = leaders.deadline(PATIENCE_MS);
@@ -140,48 +141,48 @@ final class ForwardingLookups implements OffsetService {
                 new SafeRetries<>(ForwardingLookups::proof, true, result -> result),
                 new LeaderCall.Pacing<>() {
                     @Override
-                    public boolean hasTime(Result<T> last) {
+                    public boolean hasTime(Outcome<T> last) {
                         return leaders.hasTime(patienceNanos);
                     }
 
                     @Override
-                    public void pause(Result<T> last, Runnable retry) {
+                    public void pause(Outcome<T> last, Runnable retry) {
                         leaders.pause(patienceNanos, retry, threads);
                     }
                 });
     }
 
-    private static Proof proof(Result<?> result) {
+    private static Proof proof(Outcome<?> result) {
         return switch (result) {
-            case Result.Ok<?> _ -> Proof.EXECUTED;
-            case Result.Refused<?>(Fault fault, var _) ->
+            case Outcome.Ok<?> _ -> Proof.EXECUTED;
+            case Outcome.Refused<?>(Fault fault, var _, String _) ->
                 LeaderLookup.isTransient(fault) ? Proof.TRANSIENT : Proof.REJECTED;
         };
     }
 
-    private static <T> Result<T> interrupted() {
+    private static <T> Outcome<T> interrupted() {
         Thread.currentThread().interrupt();
-        return new Result.Refused<>(Fault.OUTCOME_UNKNOWN, "The request was interrupted.");
+        return new Outcome.Refused<>(Fault.OUTCOME_UNKNOWN, "The request was interrupted.");
     }
 
-    private <T> Result<T> send(int leader, LookupRequest request, Function<LookupResponse, T> value) {
+    private <T> Outcome<T> send(int leader, LookupRequest request, Function<LookupResponse, T> value) {
         try {
             byte[] bytes = net.call(leader, Network.Call.LOOKUP, request.toByteArray(), TIMEOUT_MS)
                     .get();
             LookupResponse answer = LookupResponse.parseFrom(bytes);
             return answer.hasRefused()
-                    ? new Result.Refused<>(
+                    ? new Outcome.Refused<>(
                             ForwardCodec.fault(answer.getRefused()),
                             answer.getRefused().getDetail())
-                    : new Result.Ok<>(value.apply(answer));
+                    : new Outcome.Ok<>(value.apply(answer));
         } catch (InterruptedException e) {
             return interrupted();
         } catch (ExecutionException e) {
-            return new Result.Refused<>(
+            return new Outcome.Refused<>(
                     Fault.LEADER_NOT_AVAILABLE,
                     "The leader, node " + leader + ", cannot be reached: " + LeaderLookup.reason(e));
         } catch (InvalidProtocolBufferException e) {
-            return new Result.Refused<>(Fault.INTERNAL, "The leader's response cannot be read.");
+            return new Outcome.Refused<>(Fault.INTERNAL, "The leader's response cannot be read.");
         }
     }
 }

@@ -87,7 +87,7 @@ final class LeaderLookup {
     }
 
     private boolean isIsolated() {
-        return images.touch() == MetadataImages.Touch.LOST;
+        return images.contact() == MetadataImages.ControllerContact.LOST;
     }
 
     /**

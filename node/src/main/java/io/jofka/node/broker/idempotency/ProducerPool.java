@@ -1,9 +1,9 @@
 package io.jofka.node.broker.idempotency;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.broker.OffsetService.Result;
 import io.jofka.node.broker.ProducerIds;
 import io.jofka.node.broker.idempotency.KeyShard.Unavailable;
+import io.jofka.node.common.Outcome;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
@@ -40,8 +40,9 @@ public final class ProducerPool {
         }
         try {
             return switch (ids.next().get(timeoutMs, TimeUnit.MILLISECONDS)) {
-                case Result.Ok<Long>(Long id) -> new Lease(id, (short) 0);
-                case Result.Refused<Long>(Fault fault, String detail) -> throw new Unavailable(fault, detail);
+                case Outcome.Ok<Long>(Long id) -> new Lease(id, (short) 0);
+                case Outcome.Refused<Long>(Fault fault, String detail, String _) ->
+                    throw new Unavailable(fault, detail);
             };
         } catch (TimeoutException late) {
             throw new Unavailable(Fault.NOT_CONTROLLER, "The controller did not assign a producer id in time.");

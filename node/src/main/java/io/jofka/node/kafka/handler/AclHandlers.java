@@ -1,5 +1,10 @@
 package io.jofka.node.kafka.handler;
 
+import static io.jofka.node.access.AclOperation.ALTER;
+import static io.jofka.node.access.AclOperation.DESCRIBE;
+import static io.jofka.node.access.ResourceType.CLUSTER;
+import static io.jofka.node.kafka.ApiRights.needs;
+
 import io.jofka.node.access.AclFilter;
 import io.jofka.node.access.AclFilter.NameMatch;
 import io.jofka.node.access.AclOperation;
@@ -59,14 +64,19 @@ final class AclHandlers {
         AclHandlers acls = new AclHandlers(admin, images, limits);
         return List.of(
                 new ServedApi<DescribeAclsRequestData>(
-                        ApiKeys.DESCRIBE_ACLS, DescribeAclsRequestData::new, acls::describe, ""),
+                        ApiKeys.DESCRIBE_ACLS,
+                        needs(CLUSTER, DESCRIBE),
+                        DescribeAclsRequestData::new,
+                        acls::describe,
+                        ""),
                 new ServedApi<CreateAclsRequestData>(
                         ApiKeys.CREATE_ACLS,
+                        needs(CLUSTER, ALTER),
                         CreateAclsRequestData::new,
                         acls::create,
                         "hosts must be IP addresses or *"),
                 new ServedApi<DeleteAclsRequestData>(
-                        ApiKeys.DELETE_ACLS, DeleteAclsRequestData::new, acls::delete, ""));
+                        ApiKeys.DELETE_ACLS, needs(CLUSTER, ALTER), DeleteAclsRequestData::new, acls::delete, ""));
     }
 
     /** A filter as Kafka's requests have it; empty if a code is unknown. */

@@ -1,7 +1,7 @@
 package io.jofka.node.kafka.handler;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.controller.TopicAdmin.Outcome;
+import io.jofka.node.common.Outcome;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;

@@ -3,10 +3,12 @@ package io.jofka.node.kafka.handler;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
+import io.jofka.node.kafka.ServedApi;
+import io.jofka.node.metadata.MetadataLevel;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.ApiMessageType.ListenerType;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
@@ -29,27 +31,28 @@ final class ApiVersionsHandler {
     /** Feature levels of Kafka 4.4, from which tools derive the capabilities of a cluster. They cannot be changed. */
     private static final Map<String, Short> LEVELS =
             Map.of("metadata.version", (short) 33, "group.version", (short) 1, "transaction.version", (short) 2);
-    /** Announced when all nodes know streams groups, like their APIs. */
-    private static final String STREAMS = "streams.version";
-
-    private static final Set<ApiKeys> STREAMS_APIS =
-            Set.of(ApiKeys.STREAMS_GROUP_HEARTBEAT, ApiKeys.STREAMS_GROUP_DESCRIBE);
 
     /** The levels of the cluster's features by name. */
-    static Map<String, Short> levels(MetadataImages images) {
-        if (!StreamsFeature.isAvailable(images)) {
-            return LEVELS;
-        }
+    static Map<String, Short> levels(List<ServedApi<?>> apis, MetadataImages images) {
         Map<String, Short> levels = new HashMap<>(LEVELS);
-        levels.put(STREAMS, (short) 1);
+        apis.stream()
+                .filter(api -> isAnnounced(api, images))
+                .flatMap(api -> api.feature().stream())
+                .forEach(feature -> levels.put(feature.name(), (short) 1));
         return levels;
     }
 
-    private final List<ApiKeys> served;
+    private static boolean isAnnounced(ServedApi<?> api, MetadataImages images) {
+        return api.feature()
+                .flatMap(feature -> MetadataLevel.obstacle(images.current(), feature.metadataLevel()))
+                .isEmpty();
+    }
+
+    private final List<ServedApi<?>> served;
     private final int nodeId;
     private final MetadataImages images;
 
-    ApiVersionsHandler(List<ApiKeys> served, int nodeId, MetadataImages images) {
+    ApiVersionsHandler(List<ServedApi<?>> served, int nodeId, MetadataImages images) {
         this.served = List.copyOf(served);
         this.nodeId = nodeId;
         this.images = images;
@@ -80,7 +83,7 @@ final class ApiVersionsHandler {
 
     private SupportedFeatureKeyCollection supported() {
         SupportedFeatureKeyCollection features = new SupportedFeatureKeyCollection();
-        levels(images)
+        levels(served, images)
                 .forEach((name, level) -> features.add(new SupportedFeatureKey()
                         .setName(name)
                         .setMinVersion(level)
@@ -90,7 +93,7 @@ final class ApiVersionsHandler {
 
     private FinalizedFeatureKeyCollection finalized() {
         FinalizedFeatureKeyCollection features = new FinalizedFeatureKeyCollection();
-        levels(images)
+        levels(served, images)
                 .forEach((name, level) -> features.add(new FinalizedFeatureKey()
                         .setName(name)
                         .setMinVersionLevel(level)
@@ -99,14 +102,12 @@ final class ApiVersionsHandler {
     }
 
     private ApiVersionCollection keys() {
-        ApiVersionCollection keys = new ApiVersionCollection(served.size());
-        boolean streams = StreamsFeature.isAvailable(images);
-        for (ApiKeys key : served) {
-            if (!streams && STREAMS_APIS.contains(key)) {
-                continue;
-            }
-            keys.add(key.toApiVersionForApiResponse(false, ListenerType.BROKER).orElseThrow());
-        }
+        ApiVersionCollection keys = new ApiVersionCollection(served.size() + 1);
+        Stream.concat(
+                        served.stream().filter(api -> isAnnounced(api, images)).map(ServedApi::key),
+                        Stream.of(ApiKeys.API_VERSIONS))
+                .forEach(key -> keys.add(key.toApiVersionForApiResponse(false, ListenerType.BROKER)
+                        .orElseThrow()));
         return keys;
     }
 

@@ -35,7 +35,7 @@ final class ConsumerGroupDescribeHandler {
     }
 
     HandlerReply handle(ConsumerGroupDescribeRequestData request, RequestContext call) {
-        return GroupService.together(
+        return HandlerReply.together(
                 request.groupIds().stream()
                         .map(group -> describe(group, request.includeAuthorizedOperations(), call))
                         .toList(),

@@ -1,11 +1,11 @@
 package io.jofka.node.kafka.handler;
 
 import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.MetadataServices;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.controller.TopicAdmin.Created;
-import io.jofka.node.controller.TopicAdmin.Outcome;
 import io.jofka.node.controller.TopicAdmin.TopicSpec;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.KafkaLimits;

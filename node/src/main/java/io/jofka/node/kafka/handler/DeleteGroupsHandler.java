@@ -20,7 +20,7 @@ final class DeleteGroupsHandler {
     }
 
     HandlerReply handle(DeleteGroupsRequestData request, RequestContext call) {
-        return GroupService.together(
+        return HandlerReply.together(
                 request.groupsNames().stream()
                         .distinct()
                         .map(group -> delete(group, call))

@@ -3,7 +3,7 @@ package io.jofka.node.kafka.handler;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.broker.OffsetService;
-import io.jofka.node.broker.OffsetService.Result;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.kafka.HandlerReply;
@@ -38,7 +38,7 @@ final class DeleteRecordsHandler {
         this.images = images;
     }
 
-    private record Slot(DeleteRecordsPartitionResult answer, CompletableFuture<Result<Long>> result) {}
+    private record Slot(DeleteRecordsPartitionResult answer, CompletableFuture<Outcome<Long>> result) {}
 
     HandlerReply handle(DeleteRecordsRequestData request, RequestContext call) {
         DeleteRecordsResponseData response = new DeleteRecordsResponseData();
@@ -85,7 +85,7 @@ final class DeleteRecordsHandler {
         return topics;
     }
 
-    private CompletableFuture<Result<Long>> delete(
+    private CompletableFuture<Outcome<Long>> delete(
             Optional<TopicImage> topic, DeleteRecordsPartition partition, int timeoutMs) {
         if (topic.filter(TopicImage::internal).isPresent()) {
             return refused(Fault.INVALID_TOPIC, "records of internal topics cannot be deleted");
@@ -100,20 +100,20 @@ final class DeleteRecordsHandler {
         return service.deleteRecords(where.get(), partition.offset())
                 .copy()
                 .completeOnTimeout(
-                        new Result.Refused<>(Fault.OUTCOME_UNKNOWN, "the deletion was not confirmed in time"),
+                        new Outcome.Refused<>(Fault.OUTCOME_UNKNOWN, "the deletion was not confirmed in time"),
                         timeoutMs,
                         TimeUnit.MILLISECONDS);
     }
 
-    private static CompletableFuture<Result<Long>> refused(Fault fault, String detail) {
-        return CompletableFuture.completedFuture(new Result.Refused<>(fault, detail));
+    private static CompletableFuture<Outcome<Long>> refused(Fault fault, String detail) {
+        return CompletableFuture.completedFuture(new Outcome.Refused<>(fault, detail));
     }
 
     private static void fill(Slot slot) {
         switch (slot.result().resultNow()) {
-            case Result.Ok<Long>(Long start) ->
+            case Outcome.Ok<Long>(Long start) ->
                 slot.answer().setLowWatermark(start).setErrorCode(Errors.NONE.code());
-            case Result.Refused<Long>(Fault fault, String detail) ->
+            case Outcome.Refused<Long>(Fault fault, String detail, String _) ->
                 slot.answer()
                         .setLowWatermark(UNKNOWN)
                         .setErrorCode(KafkaErrors.forProduce(fault).code());

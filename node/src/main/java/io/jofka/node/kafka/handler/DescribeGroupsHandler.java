@@ -29,7 +29,7 @@ final class DescribeGroupsHandler {
     }
 
     HandlerReply handle(DescribeGroupsRequestData request, RequestContext call) {
-        return GroupService.together(
+        return HandlerReply.together(
                 request.groups().stream()
                         .map(group -> describe(group, request.includeAuthorizedOperations(), call))
                         .toList(),

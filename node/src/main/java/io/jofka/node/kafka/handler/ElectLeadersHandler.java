@@ -2,11 +2,11 @@ package io.jofka.node.kafka.handler;
 
 import io.jofka.node.broker.LeaderElections;
 import io.jofka.node.broker.LeaderElections.Elected;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.ClusterAdmin.Ballot;
 import io.jofka.node.controller.ClusterAdmin.Election;
 import io.jofka.node.controller.ClusterAdmin.Place;
 import io.jofka.node.controller.MetadataImages;
-import io.jofka.node.controller.TopicAdmin.Outcome;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.KafkaLimits;
 import io.jofka.node.kafka.RequestContext;

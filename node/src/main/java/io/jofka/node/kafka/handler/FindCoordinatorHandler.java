@@ -3,12 +3,12 @@ package io.jofka.node.kafka.handler;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.controller.MetadataImages;
-import io.jofka.node.coordinator.ConsumerGroups;
-import io.jofka.node.coordinator.TransactionalProducers;
+import io.jofka.node.coordinator.ShardLocation;
 import io.jofka.node.kafka.AccessDenied;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
@@ -20,25 +20,22 @@ import org.apache.kafka.common.protocol.Errors;
  */
 final class FindCoordinatorHandler {
     private static final short FIRST_BATCHED_VERSION = 4;
-    private static final byte GROUP = 0;
-    private static final byte TRANSACTION = 1;
     private static final byte SHARE = 2;
     private static final int NONE = -1;
+    private static final int TIMEOUT_MS = 25_000;
 
-    private final ConsumerGroups groups;
-    private final TransactionalProducers transactions;
+    private final Map<Byte, CoordinatorKeyType> types;
     private final MetadataImages images;
 
-    FindCoordinatorHandler(ConsumerGroups groups, TransactionalProducers transactions, MetadataImages images) {
-        this.groups = groups;
-        this.transactions = transactions;
+    FindCoordinatorHandler(Map<Byte, CoordinatorKeyType> types, MetadataImages images) {
+        this.types = Map.copyOf(types);
         this.images = images;
     }
 
     HandlerReply handle(FindCoordinatorRequestData request, RequestContext call) {
         boolean batched = call.version() >= FIRST_BATCHED_VERSION;
         List<String> keys = batched ? request.coordinatorKeys() : List.of(request.key());
-        return GroupService.together(
+        return HandlerReply.together(
                 keys.stream().map(key -> find(request.keyType(), key, call)).toList(),
                 found -> batched ? new FindCoordinatorResponseData().setCoordinators(found) : single(found.getFirst()));
     }
@@ -53,29 +50,29 @@ final class FindCoordinatorHandler {
     }
 
     private CompletableFuture<Coordinator> find(byte keyType, String key, RequestContext call) {
-        ResourceType type = keyType == TRANSACTION ? ResourceType.TRANSACTIONAL_ID : ResourceType.GROUP;
+        CoordinatorKeyType known = types.get(keyType);
+        ResourceType type = known == null ? ResourceType.GROUP : known.resource();
         if (!call.permits(type, key)) {
             Errors error = AccessDenied.error(type);
             return now(refused(key, error, error.message()));
         }
+        if (known == null) {
+            return now(refused(
+                    key,
+                    Errors.INVALID_REQUEST,
+                    keyType == SHARE ? "share groups are not supported" : "unknown key type: " + keyType));
+        }
         String listener = call.client().listener();
-        return switch (keyType) {
-            case GROUP ->
-                groups.coordinator(key, GroupService.TIMEOUT_MS).thenApply(place -> answer(key, place, listener));
-            case TRANSACTION ->
-                transactions.coordinator(key, GroupService.TIMEOUT_MS).thenApply(place -> answer(key, place, listener));
-            case SHARE -> now(refused(key, Errors.INVALID_REQUEST, "share groups are not supported"));
-            default -> now(refused(key, Errors.INVALID_REQUEST, "unknown key type: " + keyType));
-        };
+        return known.lookup().apply(key, TIMEOUT_MS).thenApply(place -> answer(key, place, listener));
     }
 
     private static CompletableFuture<Coordinator> now(Coordinator coordinator) {
         return CompletableFuture.completedFuture(coordinator);
     }
 
-    private Coordinator answer(String key, ConsumerGroups.Coordinator place, String listener) {
+    private Coordinator answer(String key, ShardLocation place, String listener) {
         return switch (place) {
-            case ConsumerGroups.Coordinator.At(int node) ->
+            case ShardLocation.At(int node) ->
                 new BrokerEndpoints(images.current(), listener)
                         .alive(node)
                         .map(broker -> new Coordinator()
@@ -87,8 +84,7 @@ final class FindCoordinatorHandler {
                                 key,
                                 Errors.COORDINATOR_NOT_AVAILABLE,
                                 "the coordinator, node " + node + ", is not available on listener " + listener));
-            case ConsumerGroups.Coordinator.Nowhere(Fault fault, String detail) ->
-                refused(key, GroupErrors.of(fault), detail);
+            case ShardLocation.Nowhere(Fault fault, String detail) -> refused(key, GroupErrors.of(fault), detail);
         };
     }
 

@@ -1,15 +1,14 @@
 package io.jofka.node.kafka.handler;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.coordinator.ConsumerGroups;
 import io.jofka.node.group.GroupAnswer;
 import io.jofka.node.group.GroupRequest;
 import io.jofka.node.group.GroupRequest.Client;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
-import io.jofka.node.shard.Outcome;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -44,16 +43,10 @@ record GroupService(ConsumerGroups groups) {
     static <A extends GroupAnswer, R> R map(
             Outcome<A> outcome, Function<A, ? extends R> done, BiFunction<Errors, String, ? extends R> refused) {
         return switch (outcome) {
-            case Outcome.Done<A>(A answer) -> done.apply(answer);
-            case Outcome.Refused<A>(Fault fault, String detail) -> refused.apply(GroupErrors.of(fault), detail);
+            case Outcome.Ok<A>(A answer) -> done.apply(answer);
+            case Outcome.Refused<A>(Fault fault, String detail, String _) ->
+                refused.apply(GroupErrors.of(fault), detail);
         };
-    }
-
-    /** Combines the parts, in order, into one response once all are complete. */
-    static <R> HandlerReply together(List<CompletableFuture<R>> parts, Function<List<R>, ? extends ApiMessage> all) {
-        return new HandlerReply.Later(CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
-                .thenApply(_ -> new HandlerReply.Now(all.apply(
-                        parts.stream().map(CompletableFuture::resultNow).toList()))));
     }
 
     static Client client(RequestContext call) {

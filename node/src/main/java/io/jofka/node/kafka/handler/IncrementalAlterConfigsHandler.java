@@ -1,6 +1,7 @@
 package io.jofka.node.kafka.handler;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.ChangeAuthor;
 import io.jofka.node.controller.ClientChange;
 import io.jofka.node.controller.MetadataImages;
@@ -9,7 +10,6 @@ import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.controller.TopicAdmin.Altered;
 import io.jofka.node.controller.TopicAdmin.ConfigChange;
 import io.jofka.node.controller.TopicAdmin.ConfigOp;
-import io.jofka.node.controller.TopicAdmin.Outcome;
 import io.jofka.node.controller.TopicAdmin.Resource;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.KafkaConfig;

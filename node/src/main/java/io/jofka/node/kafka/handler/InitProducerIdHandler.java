@@ -2,12 +2,11 @@ package io.jofka.node.kafka.handler;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.access.ResourceType;
-import io.jofka.node.broker.OffsetService.Result;
 import io.jofka.node.broker.ProducerIds;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.coordinator.TransactionalProducers;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.transaction.ProducerEpoch;
 import io.jofka.node.transaction.TransactionAnswer.Owner;
 import io.jofka.node.transaction.TransactionRequest.Init;
@@ -62,21 +61,21 @@ final class InitProducerIdHandler {
         return new HandlerReply.Later(transactions
                 .ask(init, GroupService.TIMEOUT_MS)
                 .thenApply(outcome -> switch (outcome) {
-                    case Outcome.Done<Owner>(Owner(ProducerEpoch owner)) ->
+                    case Outcome.Ok<Owner>(Owner(ProducerEpoch owner)) ->
                         new HandlerReply.Now(new InitProducerIdResponseData()
                                 .setProducerId(owner.id())
                                 .setProducerEpoch(owner.epoch()));
-                    case Outcome.Refused<Owner>(Fault fault, String _) ->
+                    case Outcome.Refused<Owner>(Fault fault, String _, String _) ->
                         refused(TransactionErrors.of(fault, call.api(), call.version()));
                 }));
     }
 
-    private static HandlerReply answer(Result<Long> next) {
+    private static HandlerReply answer(Outcome<Long> next) {
         return switch (next) {
-            case Result.Ok<Long>(Long id) ->
+            case Outcome.Ok<Long>(Long id) ->
                 new HandlerReply.Now(
                         new InitProducerIdResponseData().setProducerId(id).setProducerEpoch((short) 0));
-            case Result.Refused<Long>(Fault fault, String detail) -> refused(retriable(fault));
+            case Outcome.Refused<Long>(Fault fault, String detail, String _) -> refused(retriable(fault));
         };
     }
 

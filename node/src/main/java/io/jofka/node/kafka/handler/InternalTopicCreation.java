@@ -2,9 +2,9 @@ package io.jofka.node.kafka.handler;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.controller.TopicAdmin.Created;
-import io.jofka.node.controller.TopicAdmin.Outcome;
 import io.jofka.node.controller.TopicAdmin.TopicSpec;
 import io.jofka.node.group.GroupAnswer.Notice;
 import io.jofka.node.group.streams.Topology.InternalTopic;

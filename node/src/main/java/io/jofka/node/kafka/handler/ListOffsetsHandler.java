@@ -5,6 +5,7 @@ import io.jofka.node.access.ResourceType;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.OffsetService;
 import io.jofka.node.broker.OffsetService.Query;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.kafka.HandlerReply;
@@ -100,14 +101,14 @@ final class ListOffsetsHandler {
         Optional<Query> query = query(partition.timestamp());
         int epoch = Math.max(-1, partition.currentLeaderEpoch());
         switch (service.find(where.get(), query.orElseGet(Query.Earliest::new), isolation.get(), epoch)) {
-            case OffsetService.Result.Ok<TimestampedOffset> _ when query.isEmpty() -> {}
-            case OffsetService.Result.Ok<TimestampedOffset>(TimestampedOffset found) -> {
+            case Outcome.Ok<TimestampedOffset> _ when query.isEmpty() -> {}
+            case Outcome.Ok<TimestampedOffset>(TimestampedOffset found) -> {
                 answer.setOffset(found.offset()).setTimestamp(shownTime(query.get(), found));
                 if (version >= FIRST_VERSION_WITH_EPOCH && found.offset() >= 0) {
                     answer.setLeaderEpoch(found.leaderEpoch());
                 }
             }
-            case OffsetService.Result.Refused<TimestampedOffset>(Fault fault, String detail) ->
+            case Outcome.Refused<TimestampedOffset>(Fault fault, String detail, String _) ->
                 answer.setErrorCode(KafkaErrors.forFetch(fault).code());
         }
         return answer;

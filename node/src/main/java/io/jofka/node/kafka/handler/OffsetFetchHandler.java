@@ -54,7 +54,7 @@ final class OffsetFetchHandler {
     HandlerReply handle(OffsetFetchRequestData request, RequestContext call) {
         if (call.version() >= FIRST_BATCHED_VERSION) {
             boolean byId = call.version() >= FIRST_VERSION_BY_ID;
-            return GroupService.together(
+            return HandlerReply.together(
                     request.groups().stream()
                             .map(group -> fetch(group, byId, request.requireStable(), call))
                             .toList(),

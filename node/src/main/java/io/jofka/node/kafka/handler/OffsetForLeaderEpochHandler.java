@@ -3,7 +3,7 @@ package io.jofka.node.kafka.handler;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.broker.OffsetService;
-import io.jofka.node.broker.OffsetService.Result;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.kafka.HandlerReply;
@@ -62,9 +62,9 @@ final class OffsetForLeaderEpochHandler {
         }
         int current = Math.max(-1, partition.currentLeaderEpoch());
         switch (service.endOffsetFor(where.get(), partition.leaderEpoch(), current)) {
-            case Result.Ok<Log.EpochEnd>(Log.EpochEnd(int epoch, long endOffset)) ->
+            case Outcome.Ok<Log.EpochEnd>(Log.EpochEnd(int epoch, long endOffset)) ->
                 answer.setLeaderEpoch(epoch).setEndOffset(endOffset);
-            case Result.Refused<Log.EpochEnd>(Fault fault, String detail) ->
+            case Outcome.Refused<Log.EpochEnd>(Fault fault, String detail, String _) ->
                 answer.setErrorCode(KafkaErrors.forFetch(fault).code());
         }
         return answer;

@@ -1,5 +1,10 @@
 package io.jofka.node.kafka.handler;
 
+import static io.jofka.node.access.AclOperation.ALTER_CONFIGS;
+import static io.jofka.node.access.AclOperation.DESCRIBE_CONFIGS;
+import static io.jofka.node.access.ResourceType.CLUSTER;
+import static io.jofka.node.kafka.ApiRights.needs;
+
 import io.jofka.node.access.QuotaEntity;
 import io.jofka.node.access.QuotaEntity.Kind;
 import io.jofka.node.access.QuotaEntity.Match;
@@ -100,9 +105,14 @@ final class QuotaHandlers {
         QuotaHandlers quotas = new QuotaHandlers(admin, images, limits);
         return List.of(
                 new ServedApi<DescribeClientQuotasRequestData>(
-                        ApiKeys.DESCRIBE_CLIENT_QUOTAS, DescribeClientQuotasRequestData::new, quotas::describe, ""),
+                        ApiKeys.DESCRIBE_CLIENT_QUOTAS,
+                        needs(CLUSTER, DESCRIBE_CONFIGS),
+                        DescribeClientQuotasRequestData::new,
+                        quotas::describe,
+                        ""),
                 new ServedApi<AlterClientQuotasRequestData>(
                         ApiKeys.ALTER_CLIENT_QUOTAS,
+                        needs(CLUSTER, ALTER_CONFIGS),
                         AlterClientQuotasRequestData::new,
                         quotas::alter,
                         "entities of type ip must be IP addresses"));

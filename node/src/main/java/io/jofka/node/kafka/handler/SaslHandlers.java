@@ -1,5 +1,7 @@
 package io.jofka.node.kafka.handler;
 
+import static io.jofka.node.kafka.ApiRights.NOTHING;
+
 import io.jofka.node.access.AuthenticationFailure;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
@@ -26,11 +28,13 @@ final class SaslHandlers {
         return List.of(
                 new ServedApi<SaslHandshakeRequestData>(
                         ApiKeys.SASL_HANDSHAKE,
+                        NOTHING,
                         SaslHandshakeRequestData::new,
                         SaslHandlers::handshake,
                         "SCRAM-SHA-256 and SCRAM-SHA-512; with TLS also PLAIN and OAUTHBEARER"),
                 new ServedApi<SaslAuthenticateRequestData>(
                         ApiKeys.SASL_AUTHENTICATE,
+                        NOTHING,
                         SaslAuthenticateRequestData::new,
                         SaslHandlers::authenticate,
                         "a session ends with its token; a new password ends it, too"));

@@ -1,8 +1,8 @@
 package io.jofka.node.kafka.handler;
 
+import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.ClusterAdmin;
 import io.jofka.node.controller.MetadataImages;
-import io.jofka.node.controller.TopicAdmin.Outcome;
 import io.jofka.node.metadata.MetadataLevel;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -12,10 +12,6 @@ import java.util.concurrent.CompletableFuture;
  * earlier versions must not join, since they could not read the groups.
  */
 record StreamsFeature(MetadataImages images, ClusterAdmin cluster) {
-    static boolean isAvailable(MetadataImages images) {
-        return MetadataLevel.obstacle(images.current(), MetadataLevel.STREAMS_GROUPS)
-                .isEmpty();
-    }
 
     /** Returns why there cannot be streams groups now; empty: there can. */
     CompletableFuture<Optional<String>> begin(int timeoutMs) {

@@ -42,7 +42,7 @@ final class StreamsGroupDescribeHandler {
     }
 
     HandlerReply handle(StreamsGroupDescribeRequestData request, RequestContext call) {
-        return GroupService.together(
+        return HandlerReply.together(
                 request.groupIds().stream()
                         .map(group -> describe(group, request, call))
                         .toList(),

@@ -1,6 +1,7 @@
 package io.jofka.node.kafka.handler;
 
 import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.group.GroupAnswer.EndpointTasks;
 import io.jofka.node.group.GroupAnswer.StreamsBeat;
@@ -12,7 +13,6 @@ import io.jofka.node.group.GroupRequest.TaskLists;
 import io.jofka.node.group.GroupRequest.TaskOffset;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.PartitionSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +73,7 @@ final class StreamsGroupHeartbeatHandler {
 
     private CompletableFuture<StreamsGroupHeartbeatResponseData> ask(StreamsHeartbeat heartbeat, RequestContext call) {
         return service.groups().ask(heartbeat, GroupService.TIMEOUT_MS).thenCompose(outcome -> switch (outcome) {
-            case Outcome.Done<StreamsBeat>(StreamsBeat beat) ->
+            case Outcome.Ok<StreamsBeat>(StreamsBeat beat) ->
                 creation.create(beat.missing(), beat.notices(), call)
                         .thenApply(notices -> answer(beat)
                                 .setStatus(notices.stream()

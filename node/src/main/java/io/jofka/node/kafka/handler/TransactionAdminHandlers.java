@@ -1,10 +1,16 @@
 package io.jofka.node.kafka.handler;
 
+import static io.jofka.node.access.AclOperation.DESCRIBE;
+import static io.jofka.node.access.ResourceType.TOPIC;
+import static io.jofka.node.access.ResourceType.TRANSACTIONAL_ID;
+import static io.jofka.node.kafka.ApiRights.needs;
+
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.coordinator.CoordinatorConfig;
@@ -13,7 +19,6 @@ import io.jofka.node.group.TopicPattern;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.kafka.ServedApi;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.transaction.TransactionAnswer.Description;
 import io.jofka.node.transaction.TransactionAnswer.Listing;
 import io.jofka.node.transaction.TransactionFilter;
@@ -54,9 +59,17 @@ record TransactionAdminHandlers(TransactionalProducers transactions, MetadataIma
     List<ServedApi<?>> all() {
         return List.of(
                 new ServedApi<DescribeTransactionsRequestData>(
-                        ApiKeys.DESCRIBE_TRANSACTIONS, DescribeTransactionsRequestData::new, this::describe, ""),
+                        ApiKeys.DESCRIBE_TRANSACTIONS,
+                        needs(TRANSACTIONAL_ID, DESCRIBE).and(TOPIC, DESCRIBE),
+                        DescribeTransactionsRequestData::new,
+                        this::describe,
+                        ""),
                 new ServedApi<ListTransactionsRequestData>(
-                        ApiKeys.LIST_TRANSACTIONS, ListTransactionsRequestData::new, this::list, ""));
+                        ApiKeys.LIST_TRANSACTIONS,
+                        needs(TRANSACTIONAL_ID, DESCRIBE),
+                        ListTransactionsRequestData::new,
+                        this::list,
+                        ""));
     }
 
     private static String folded(String state) {
@@ -64,7 +77,7 @@ record TransactionAdminHandlers(TransactionalProducers transactions, MetadataIma
     }
 
     private HandlerReply describe(DescribeTransactionsRequestData request, RequestContext call) {
-        return GroupService.together(
+        return HandlerReply.together(
                 request.transactionalIds().stream()
                         .map(id -> describe(id, call))
                         .toList(),
@@ -79,8 +92,8 @@ record TransactionAdminHandlers(TransactionalProducers transactions, MetadataIma
                     state.setErrorCode(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.code()));
         }
         return transactions.ask(new Describe(id), GroupService.TIMEOUT_MS).thenApply(outcome -> switch (outcome) {
-            case Outcome.Done<Description>(Description found) -> described(state, found, call);
-            case Outcome.Refused<Description>(Fault fault, String _) ->
+            case Outcome.Ok<Description>(Description found) -> described(state, found, call);
+            case Outcome.Refused<Description>(Fault fault, String _, String _) ->
                 state.setErrorCode(GroupErrors.of(fault).code());
         });
     }
@@ -151,7 +164,7 @@ record TransactionAdminHandlers(TransactionalProducers transactions, MetadataIma
                 .listHere(TransactionFilter.ALL, GroupService.TIMEOUT_MS)
                 .thenApply(outcome -> new HandlerReply.Now(
                         switch (outcome) {
-                            case Outcome.Done<Listing>(Listing listing) ->
+                            case Outcome.Ok<Listing>(Listing listing) ->
                                 response.setTransactionStates(listing.heads().stream()
                                         .filter(head -> states.isEmpty() || states.contains(folded(name(head))))
                                         .filter(head -> producers.isEmpty()
@@ -164,7 +177,7 @@ record TransactionAdminHandlers(TransactionalProducers transactions, MetadataIma
                                                 call.shows(ResourceType.TRANSACTIONAL_ID, head.transactionalId()))
                                         .map(TransactionAdminHandlers::listed)
                                         .toList());
-                            case Outcome.Refused<Listing>(Fault fault, String _) ->
+                            case Outcome.Refused<Listing>(Fault fault, String _, String _) ->
                                 response.setErrorCode(GroupErrors.of(fault).code());
                         })));
     }

@@ -1,7 +1,15 @@
 package io.jofka.node.kafka.handler;
 
+import static io.jofka.node.access.AclOperation.READ;
+import static io.jofka.node.access.AclOperation.WRITE;
+import static io.jofka.node.access.ResourceType.GROUP;
+import static io.jofka.node.access.ResourceType.TOPIC;
+import static io.jofka.node.access.ResourceType.TRANSACTIONAL_ID;
+import static io.jofka.node.kafka.ApiRights.needs;
+
 import io.jofka.api.fault.Fault;
 import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.coordinator.TransactionalProducers;
@@ -10,7 +18,6 @@ import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.kafka.ServedApi;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.TopicImage;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.transaction.ProducerEpoch;
 import io.jofka.node.transaction.TransactionAnswer.Owner;
@@ -49,10 +56,19 @@ record TransactionHandlers(TransactionalProducers transactions, MetadataImages i
     List<ServedApi<?>> all() {
         return List.of(
                 new ServedApi<AddPartitionsToTxnRequestData>(
-                        ApiKeys.ADD_PARTITIONS_TO_TXN, AddPartitionsToTxnRequestData::new, this::addPartitions, ""),
+                        ApiKeys.ADD_PARTITIONS_TO_TXN,
+                        needs(TRANSACTIONAL_ID, WRITE).and(TOPIC, WRITE),
+                        AddPartitionsToTxnRequestData::new,
+                        this::addPartitions,
+                        ""),
                 new ServedApi<AddOffsetsToTxnRequestData>(
-                        ApiKeys.ADD_OFFSETS_TO_TXN, AddOffsetsToTxnRequestData::new, this::addOffsets, ""),
-                new ServedApi<EndTxnRequestData>(ApiKeys.END_TXN, EndTxnRequestData::new, this::end, ""));
+                        ApiKeys.ADD_OFFSETS_TO_TXN,
+                        needs(TRANSACTIONAL_ID, WRITE).and(GROUP, READ),
+                        AddOffsetsToTxnRequestData::new,
+                        this::addOffsets,
+                        ""),
+                new ServedApi<EndTxnRequestData>(
+                        ApiKeys.END_TXN, needs(TRANSACTIONAL_ID, WRITE), EndTxnRequestData::new, this::end, ""));
     }
 
     private HandlerReply addOffsets(AddOffsetsToTxnRequestData request, RequestContext call) {
@@ -71,7 +87,7 @@ record TransactionHandlers(TransactionalProducers transactions, MetadataImages i
     }
 
     private static Errors error(Outcome<?> outcome, RequestContext call) {
-        if (!(outcome instanceof Outcome.Refused<?>(Fault fault, String detail))) {
+        if (!(outcome instanceof Outcome.Refused<?>(Fault fault, String detail, String _))) {
             return Errors.NONE;
         }
         if (fault == Fault.PRECONDITION_FAILED) {
@@ -95,12 +111,12 @@ record TransactionHandlers(TransactionalProducers transactions, MetadataImages i
                 .ask(end, GroupService.TIMEOUT_MS)
                 .thenApply(outcome -> new HandlerReply.Now(
                         switch (outcome) {
-                            case Outcome.Done<Owner>(Owner(ProducerEpoch next))
+                            case Outcome.Ok<Owner>(Owner(ProducerEpoch next))
                             when raises ->
                                 new EndTxnResponseData()
                                         .setProducerId(next.id())
                                         .setProducerEpoch(next.epoch());
-                            case Outcome.Done<Owner> _ -> new EndTxnResponseData();
+                            case Outcome.Ok<Owner> _ -> new EndTxnResponseData();
                             case Outcome.Refused<Owner> refused ->
                                 new EndTxnResponseData()
                                         .setErrorCode(error(refused, call).code());
@@ -130,7 +146,7 @@ record TransactionHandlers(TransactionalProducers transactions, MetadataImages i
                             .setTransactionalId(one.transactionalId())
                             .setTopicResults(topics)));
         }
-        return GroupService.together(
+        return HandlerReply.together(
                 results,
                 all -> new AddPartitionsToTxnResponseData()
                         .setResultsByTransaction(new AddPartitionsToTxnResultCollection(all.iterator())));

@@ -4,6 +4,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.broker.TransactionAdmission.Answer;
 import io.jofka.node.broker.TransactionAdmission.Producer;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.coordinator.TransactionalProducers;
@@ -15,7 +16,6 @@ import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.TopicImage;
-import io.jofka.node.shard.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -87,7 +87,7 @@ final class TxnOffsetCommitHandler {
         return new HandlerReply.Later(commit(request, call, offsets).thenApply(outcome -> {
             for (int i = 0; i < asked.size(); i++) {
                 Optional<Fault> fault = switch (outcome) {
-                    case Outcome.Done<Committed>(Committed committed) ->
+                    case Outcome.Ok<Committed>(Committed committed) ->
                         committed.results().get(i);
                     case Outcome.Refused<Committed> refused -> Optional.of(refused.fault());
                 };

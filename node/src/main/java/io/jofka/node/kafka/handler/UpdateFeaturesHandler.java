@@ -1,11 +1,11 @@
 package io.jofka.node.kafka.handler;
 
-import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.FeatureUpdate.UpgradeType;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData.FeatureUpdateKey;
@@ -25,10 +25,10 @@ final class UpdateFeaturesHandler {
     private static final Set<String> OFF =
             Set.of("kraft.version", "eligible.leader.replicas.version", "share.version", "streams.version");
 
-    private final MetadataImages images;
+    private final Supplier<Map<String, Short>> announced;
 
-    UpdateFeaturesHandler(MetadataImages images) {
-        this.images = images;
+    UpdateFeaturesHandler(Supplier<Map<String, Short>> announced) {
+        this.announced = announced;
     }
 
     HandlerReply handle(UpdateFeaturesRequestData request, RequestContext call) {
@@ -51,7 +51,7 @@ final class UpdateFeaturesHandler {
     }
 
     private Optional<String> problem(FeatureUpdateKey update) {
-        Map<String, Short> levels = ApiVersionsHandler.levels(images);
+        Map<String, Short> levels = announced.get();
         if (!levels.containsKey(update.feature()) && !OFF.contains(update.feature())) {
             return Optional.of("There is no feature '" + update.feature() + "'.");
         }

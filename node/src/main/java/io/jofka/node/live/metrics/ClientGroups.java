@@ -1,13 +1,13 @@
 package io.jofka.node.live.metrics;
 
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.coordinator.ConsumerGroups;
 import io.jofka.node.group.GroupAnswer.Description;
 import io.jofka.node.group.GroupAnswer.Listing;
 import io.jofka.node.group.GroupRequest.DescribeGroup;
 import io.jofka.node.group.GroupRequest.ListGroups;
 import io.jofka.node.group.GroupState;
-import io.jofka.node.shard.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -54,7 +54,7 @@ public final class ClientGroups {
         refreshedNanos = now;
         Set<GroupState> busy = Set.of(GroupState.STABLE, GroupState.RECONCILING);
         var _ = groups.list(new ListGroups(busy, Set.of()), TIMEOUT_MS).thenAccept(outcome -> {
-            if (outcome instanceof Outcome.Done<Listing>(Listing listing)) {
+            if (outcome instanceof Outcome.Ok<Listing>(Listing listing)) {
                 describe(listing);
             }
         });
@@ -69,7 +69,7 @@ public final class ClientGroups {
                 .thenRun(() -> {
                     Map<String, String> found = new HashMap<>();
                     for (CompletableFuture<Outcome<Description>> answer : requests) {
-                        if (answer.join() instanceof Outcome.Done<Description>(Description group)) {
+                        if (answer.join() instanceof Outcome.Ok<Description>(Description group)) {
                             group.members()
                                     .forEach(member -> found.merge(
                                             member.client().id(),

@@ -2,6 +2,7 @@ package io.jofka.node.live.metrics;
 
 import io.jofka.node.broker.ReplicaDescriptions;
 import io.jofka.node.broker.ReplicaDescriptions.Led;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.coordinator.ConsumerGroups;
 import io.jofka.node.coordinator.CoordinatorConfig;
@@ -17,7 +18,6 @@ import io.jofka.node.live.proto.GroupLag;
 import io.jofka.node.live.proto.NodeStats;
 import io.jofka.node.live.proto.TopicGroups;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.PartitionSet;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -113,7 +113,7 @@ public final class LagMeter {
     private static <A extends GroupAnswer> Optional<A> answer(CompletableFuture<Outcome<A>> request)
             throws InterruptedException {
         try {
-            return request.get() instanceof Outcome.Done<A>(A answer) ? Optional.of(answer) : Optional.empty();
+            return request.get() instanceof Outcome.Ok<A>(A answer) ? Optional.of(answer) : Optional.empty();
         } catch (ExecutionException bug) {
             throw new IllegalStateException("a coordinator must answer with an outcome", bug.getCause());
         }

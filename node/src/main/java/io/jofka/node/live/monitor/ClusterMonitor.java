@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  * results into samples. One thread owns all state; responses of other nodes are passed to it.
  */
 public final class ClusterMonitor implements AutoCloseable {
+    /** Live events of a node, for monitoring the cluster. The response is held back until there are some. */
+    public static final Network.Call CALL = new Network.Call("LIVE", Network.Lane.CONTROL);
+
     private static final System.Logger LOGGER = System.getLogger(ClusterMonitor.class.getName());
     private static final int TICK_MS = 250;
 
@@ -251,7 +254,7 @@ public final class ClusterMonitor implements AutoCloseable {
     private void poll(int node, PeerPoller peer) {
         peer.nextRequest(clock.nanos(), isRead(), isFlowWatched()).ifPresent(request -> {
             int number = peer.latestRequest();
-            var _ = net.call(node, Network.Call.LIVE, request.toByteArray(), peer.timeoutMs())
+            var _ = net.call(node, CALL, request.toByteArray(), peer.timeoutMs())
                     .whenComplete((bytes, failure) -> execute(() -> {
                         if (number == peer.latestRequest()) {
                             onResponse(node, peer, bytes, failure);

@@ -14,10 +14,10 @@ import io.jofka.node.access.Permission;
 import io.jofka.node.access.Resource;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.access.Verdict;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.AccessAdmin;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.TopicAdmin.Answer;
-import io.jofka.node.controller.TopicAdmin.Outcome;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.MetadataIndexFilter;
 import io.jofka.node.rest.Paging;
@@ -27,6 +27,7 @@ import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.security.AccessPolicy;
 import io.jofka.node.security.AccessPolicy.Enforcement;
+import io.jofka.node.server.Platform;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -50,10 +51,10 @@ public final class AclsResource {
     private final AccessAdmin admin;
     private final MetadataChanges changes;
 
-    AclsResource(AdminServices services) {
-        this.images = services.metadata().images();
-        this.admin = services.metadata().access().rules();
-        this.changes = new MetadataChanges(services.node().config());
+    public AclsResource(Platform platform) {
+        this.images = platform.images();
+        this.admin = platform.metadata().access();
+        this.changes = new MetadataChanges();
     }
 
     @GET

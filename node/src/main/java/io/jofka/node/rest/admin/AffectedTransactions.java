@@ -2,12 +2,13 @@ package io.jofka.node.rest.admin;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.TransactionMarkers;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.coordinator.ClusterTransactions;
 import io.jofka.node.coordinator.CoordinatorConfig;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.GroupCalls;
-import io.jofka.node.shard.Outcome;
+import io.jofka.node.server.LossListener;
 import io.jofka.node.transaction.TransactionAnswer.Description;
 import io.jofka.node.transaction.TransactionFilter;
 import io.jofka.node.transaction.TransactionRecord.Head;
@@ -19,9 +20,10 @@ import java.util.List;
 import java.util.Set;
 
 /** The open transactions that may have records among the lost offsets of a partition. Blocks. */
-record AffectedTransactions(ClusterTransactions transactions) {
+public record AffectedTransactions(ClusterTransactions transactions) implements LossListener {
     /** Aborts them in all their partitions, so that none is committed with a part of its records. */
-    void abort(TopicImage topic, TopicPartition partition) {
+    @Override
+    public void beforeLoss(TopicImage topic, TopicPartition partition) {
         if (topic.name().equals(TransactionMarkers.COORDINATOR_TOPIC)) {
             // its coordinator aborts them when it loads
             return;

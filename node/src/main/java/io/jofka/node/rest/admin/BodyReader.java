@@ -15,13 +15,10 @@ import java.util.Optional;
 
 /** Reads an administrative request body into its record, within limits. Thread-safe. */
 final class BodyReader implements MessageBodyReader<Record> {
-    private final JsonBodies json;
-    private final int maxBytes;
+    private static final int MAX_BYTES = 1 << 20;
+    private static final int MAX_DEPTH = 32;
 
-    BodyReader(AdminConfig config) {
-        this.json = new JsonBodies(config.maxDepth());
-        this.maxBytes = config.maxBodyBytes();
-    }
+    private final JsonBodies json = new JsonBodies(MAX_DEPTH);
 
     @Override
     public boolean isReadable(Class<?> type, Type genericType, Annotation[] annotations, MediaType mediaType) {
@@ -46,16 +43,16 @@ final class BodyReader implements MessageBodyReader<Record> {
     }
 
     private <T extends Record> T read(Class<T> type, byte[] bytes) {
-        if (bytes.length > maxBytes) {
+        if (bytes.length > MAX_BYTES) {
             throw new ProblemException(
-                    Fault.BODY_TOO_LARGE, "The body is larger than the limit of " + maxBytes + " bytes.");
+                    Fault.BODY_TOO_LARGE, "The body is larger than the limit of " + MAX_BYTES + " bytes.");
         }
         return json.read(type, bytes, bytes.length);
     }
 
     private byte[] bytes(InputStream entity) {
         try {
-            return entity.readNBytes(maxBytes + 1);
+            return entity.readNBytes(MAX_BYTES + 1);
         } catch (BadEncoding e) {
             throw new ProblemException(e.fault(), e.detail());
         } catch (IOException e) {

@@ -5,10 +5,10 @@ import io.jofka.api.model.DamageReport;
 import io.jofka.api.model.DamagedOffsets;
 import io.jofka.api.model.RepairSpec;
 import io.jofka.api.model.ReplicaDamage;
-import io.jofka.node.broker.OffsetService.Result;
 import io.jofka.node.broker.PartitionDamage;
 import io.jofka.node.broker.PartitionDamage.Action;
 import io.jofka.node.broker.PartitionDamage.Report;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
@@ -16,6 +16,8 @@ import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.server.LossListener;
+import io.jofka.node.server.Platform;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -34,12 +36,12 @@ import java.util.concurrent.CompletableFuture;
 public final class DamageResource {
     private final PartitionDamage damage;
     private final TopicViews views;
-    private final AffectedTransactions affected;
+    private final LossListener affected;
 
-    DamageResource(AdminServices services) {
-        this.damage = services.monitoring().damage();
-        this.views = new TopicViews(services);
-        this.affected = new AffectedTransactions(services.coordinators().transactions());
+    public DamageResource(Platform platform, PartitionDamage damage, LossListener affected) {
+        this.damage = damage;
+        this.views = new TopicViews(platform);
+        this.affected = affected;
     }
 
     @GET
@@ -78,13 +80,13 @@ public final class DamageResource {
                     "The partition has no leader. Start its nodes, or elect a leader with acceptLoss."));
         }
         TopicPartition id = new TopicPartition(topic.id(), partition.partition());
-        if (damage.ask(partition.leader(), id, Action.DESCRIBE).join() instanceof Result.Ok<Report>(Report found)
+        if (damage.ask(partition.leader(), id, Action.DESCRIBE).join() instanceof Outcome.Ok<Report>(Report found)
                 && !found.damaged().isEmpty()) {
-            affected.abort(topic, id);
+            affected.beforeLoss(topic, id);
         }
         return switch (damage.ask(partition.leader(), id, Action.ACCEPT_LOSS).join()) {
-            case Result.Ok<Report> ok -> ok.value().givenUp();
-            case Result.Refused<Report> refused ->
+            case Outcome.Ok<Report> ok -> ok.value().givenUp();
+            case Outcome.Refused<Report> refused ->
                 throw new ProblemException(Problem.of(refused.fault(), refused.detail()));
         };
     }
@@ -102,16 +104,16 @@ public final class DamageResource {
                 givenUp);
     }
 
-    private static ReplicaDamage view(int node, Result<Report> result) {
+    private static ReplicaDamage view(int node, Outcome<Report> result) {
         return switch (result) {
-            case Result.Ok<Report>(Report report) ->
+            case Outcome.Ok<Report>(Report report) ->
                 new ReplicaDamage(
                         node,
                         report.damaged(),
                         report.scrubbing(),
                         report.scrubbedMs() > 0 ? report.scrubbedMs() : null,
                         null);
-            case Result.Refused<Report> refused -> new ReplicaDamage(node, List.of(), false, null, refused.detail());
+            case Outcome.Refused<Report> refused -> new ReplicaDamage(node, List.of(), false, null, refused.detail());
         };
     }
 }

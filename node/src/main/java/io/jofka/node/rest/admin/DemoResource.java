@@ -35,11 +35,10 @@ public final class DemoResource {
     private static final int RETRY_SECONDS = 10;
 
     private final DemoLoads loads;
-    private final BodyReader bodies;
+    private final BodyReader bodies = new BodyReader();
 
-    DemoResource(AdminServices services, BodyReader bodies) {
-        this.loads = services.experiments().demo();
-        this.bodies = bodies;
+    public DemoResource(DemoLoads loads) {
+        this.loads = loads;
     }
 
     @GET

@@ -18,8 +18,8 @@ import java.util.List;
 public final class DenialsResource {
     private final ClusterDenials denials;
 
-    DenialsResource(AdminServices services) {
-        this.denials = services.metadata().access().denials();
+    public DenialsResource(ClusterDenials denials) {
+        this.denials = denials;
     }
 
     @GET

@@ -15,6 +15,7 @@ import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.MetadataIndexFilter;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.server.Platform;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -32,19 +33,19 @@ import org.jspecify.annotations.Nullable;
 @Path("/topics/{topic}/partitions/{partition}/elect-leader")
 @Produces(MediaType.APPLICATION_JSON)
 public final class ElectionsResource {
-    private final AdminServices services;
+    private final Platform platform;
     private final TopicViews views;
     private final MetadataChanges changes;
     private final LeaderElections elections;
 
-    ElectionsResource(AdminServices services) {
-        this.services = services;
-        this.views = new TopicViews(services);
-        this.changes = new MetadataChanges(services.node().config());
+    public ElectionsResource(Platform platform) {
+        this.platform = platform;
+        this.views = new TopicViews(platform);
+        this.changes = new MetadataChanges();
         this.elections = new LeaderElections(
-                services.metadata().cluster(),
-                services.metadata().images(),
-                services.partitions().replicas());
+                platform.metadata().cluster(),
+                platform.images(),
+                platform.partitions().replicas());
     }
 
     @POST
@@ -64,8 +65,7 @@ public final class ElectionsResource {
                 changes.await(elections.elect(kind(spec), List.of(ballot), dryRun, timeoutMs), timeoutMs, "");
         Optional<Integer> epoch = dryRun
                 ? Optional.empty()
-                : services.metadata()
-                        .images()
+                : platform.images()
                         .current()
                         .topic(topic.id())
                         .flatMap(now -> now.partition(number))

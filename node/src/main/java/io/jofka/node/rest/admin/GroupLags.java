@@ -12,6 +12,7 @@ import io.jofka.node.group.GroupRequest.DescribeGroup;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.GroupCalls;
 import io.jofka.node.rest.data.read.RecordTimes;
+import io.jofka.node.server.Platform;
 import io.jofka.node.shard.PartitionSet;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,13 +44,13 @@ final class GroupLags {
     private final RecordTimes times;
     private final Clock clock;
 
-    GroupLags(AdminServices services, GroupOffsets offsets) {
-        this.groups = new GroupCalls(services.groups());
+    GroupLags(Platform platform, GroupCalls groups, GroupOffsets offsets) {
+        this.groups = groups;
         this.offsets = offsets;
-        this.images = services.metadata().images();
-        this.replicas = services.partitions().replicas();
-        this.times = new RecordTimes(services.partitions().fetch());
-        this.clock = services.node().clock();
+        this.images = platform.images();
+        this.replicas = platform.partitions().replicas();
+        this.times = new RecordTimes(platform.partitions().fetch());
+        this.clock = platform.clock();
     }
 
     /** Intermediate result for one partition; -1 means unknown. */

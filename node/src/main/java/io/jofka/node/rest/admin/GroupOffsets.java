@@ -21,6 +21,7 @@ import io.jofka.node.rest.Paging;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.PartitionNames;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.server.Platform;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,10 +33,10 @@ final class GroupOffsets {
     private final GroupViews views;
     private final MetadataImages images;
 
-    GroupOffsets(AdminServices services) {
-        this.groups = new GroupCalls(services.groups());
-        this.views = new GroupViews(services.metadata().images());
-        this.images = services.metadata().images();
+    GroupOffsets(Platform platform, GroupCalls groups) {
+        this.groups = groups;
+        this.views = new GroupViews(platform.images());
+        this.images = platform.images();
     }
 
     /** Throws a problem if the group does not exist. */

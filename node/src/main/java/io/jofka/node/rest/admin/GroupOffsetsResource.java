@@ -8,6 +8,7 @@ import io.jofka.node.rest.GroupCalls;
 import io.jofka.node.rest.Paging;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.server.Platform;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -31,9 +32,9 @@ public final class GroupOffsetsResource {
     private final GroupOffsets offsets;
     private final OffsetResets resets;
 
-    GroupOffsetsResource(AdminServices services) {
-        this.offsets = new GroupOffsets(services);
-        this.resets = new OffsetResets(services);
+    public GroupOffsetsResource(Platform platform, GroupCalls groups) {
+        this.offsets = new GroupOffsets(platform, groups);
+        this.resets = new OffsetResets(platform, groups);
     }
 
     @GET

@@ -9,6 +9,7 @@ import io.jofka.api.model.Member;
 import io.jofka.api.model.MemberPage;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.group.GroupAnswer.Description;
 import io.jofka.node.group.GroupAnswer.Listed;
 import io.jofka.node.group.GroupAnswer.MemberDescription;
@@ -23,7 +24,7 @@ import io.jofka.node.rest.GroupCalls;
 import io.jofka.node.rest.Paging;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
-import io.jofka.node.shard.Outcome;
+import io.jofka.node.server.Platform;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -53,12 +54,12 @@ public final class GroupsResource {
     private final GroupLags lags;
     private final ClusterMetrics figures;
 
-    GroupsResource(AdminServices services) {
-        this.groups = new GroupCalls(services.groups());
-        this.views = new GroupViews(services.metadata().images());
-        this.offsets = new GroupOffsets(services);
-        this.lags = new GroupLags(services, offsets);
-        this.figures = services.figures();
+    public GroupsResource(Platform platform, GroupCalls groups) {
+        this.groups = groups;
+        this.views = new GroupViews(platform.images());
+        this.offsets = new GroupOffsets(platform, groups);
+        this.lags = new GroupLags(platform, groups, offsets);
+        this.figures = platform.stats();
     }
 
     @GET
@@ -115,7 +116,7 @@ public final class GroupsResource {
         List<Group> described = new ArrayList<>();
         for (int i = 0; i < pending.size(); i++) {
             Optional<Description> description =
-                    GroupCalls.await(pending.get(i), 0) instanceof Outcome.Done<Description>(Description group)
+                    GroupCalls.await(pending.get(i), 0) instanceof Outcome.Ok<Description>(Description group)
                             ? Optional.of(group)
                             : Optional.empty();
             Listed group = listed.get(i);

@@ -24,6 +24,7 @@ import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.Optional;
 
 /**
  * The failure lab. It can end processes, and clients are not authenticated, so it serves only clients on the node's own
@@ -37,21 +38,17 @@ public final class LabResource {
     private static final int MAX_DELAY_MS = 60_000;
     private static final int ALL_PERCENT = 100;
 
-    private final AdminServices services;
-    private final BodyReader bodies;
+    private final Optional<LabService> enabled;
+    private final BodyReader bodies = new BodyReader();
 
-    LabResource(AdminServices services, BodyReader bodies) {
-        this.services = services;
-        this.bodies = bodies;
+    public LabResource(Optional<LabService> enabled) {
+        this.enabled = enabled;
     }
 
     @GET
     public Lab get(@Context UriInfo uri) {
         new Parameters(uri.getQueryParameters());
-        return services.experiments()
-                .lab()
-                .map(lab -> LabViews.of(lab, lab.state()))
-                .orElseGet(LabViews::off);
+        return enabled.map(lab -> LabViews.of(lab, lab.state())).orElseGet(LabViews::off);
     }
 
     @POST
@@ -142,9 +139,7 @@ public final class LabResource {
     }
 
     private LabService open() {
-        LabService lab = services.experiments()
-                .lab()
-                .orElseThrow(() -> new ProblemException(Fault.FEATURE_OFF, LabViews.HOW_TO_OPEN));
+        LabService lab = enabled.orElseThrow(() -> new ProblemException(Fault.FEATURE_OFF, LabViews.HOW_TO_OPEN));
         ServerRequest request = CurrentRequest.get();
         if (!isSameMachine(request.remotePeer().address(), request.localPeer().address())) {
             throw new ProblemException(

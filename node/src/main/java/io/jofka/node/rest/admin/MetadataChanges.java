@@ -1,8 +1,8 @@
 package io.jofka.node.rest.admin;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.TopicAdmin.Answer;
-import io.jofka.node.controller.TopicAdmin.Outcome;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
@@ -16,11 +16,8 @@ final class MetadataChanges {
     private static final int DEFAULT_TIMEOUT_MS = 15_000;
     private static final int MAX_TIMEOUT_MS = 60_000;
 
-    private final int slackMs;
-
-    MetadataChanges(AdminConfig config) {
-        this.slackMs = config.answerSlackMs();
-    }
+    /** Waited beyond the timeout of a change, before its outcome is reported as unknown. */
+    private static final int SLACK_MS = 2_000;
 
     /** The result of a change and the metadata index that contains it. */
     record Done<T>(T value, long index) {}
@@ -49,7 +46,7 @@ final class MetadataChanges {
     /** Waits for a future that should complete within the timeout. */
     <T> T join(CompletableFuture<T> future, int timeoutMs) {
         try {
-            return future.get((long) timeoutMs + slackMs, TimeUnit.MILLISECONDS);
+            return future.get((long) timeoutMs + SLACK_MS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             throw new ProblemException(
                     Fault.OUTCOME_UNKNOWN,

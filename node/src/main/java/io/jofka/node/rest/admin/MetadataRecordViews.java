@@ -17,6 +17,7 @@ import io.jofka.node.metadata.MetadataRecord.RemoveNode;
 import io.jofka.node.metadata.MetadataRecord.RemoveTopic;
 import io.jofka.node.metadata.MetadataRecord.RemoveUserCredential;
 import io.jofka.node.metadata.MetadataRecord.SessionKey;
+import io.jofka.node.metadata.MetadataRecord.TableChange;
 import io.jofka.node.metadata.MetadataRecord.Topic;
 import io.jofka.node.metadata.MetadataRecord.TopicConfig;
 import io.jofka.node.metadata.MetadataRecord.UserCredential;
@@ -54,6 +55,7 @@ final class MetadataRecordViews {
             case RemoveAcl _ -> "removeAcl";
             case Quota _ -> "quota";
             case SessionKey _ -> "sessionKey";
+            case TableChange _ -> "tableChange";
         };
     }
 
@@ -103,6 +105,11 @@ final class MetadataRecordViews {
                 details.put("first", block.first());
                 details.put("next", block.next());
                 yield "Node " + block.node() + " allocates producer ids from " + block.first();
+            }
+            case TableChange change -> { // rows may be secrets
+                details.put("table", change.table());
+                details.put("revision", change.revision());
+                yield "Table " + change.table() + " has revision " + change.revision();
             }
             case Cluster cluster -> {
                 details.put("clusterId", cluster.clusterId());

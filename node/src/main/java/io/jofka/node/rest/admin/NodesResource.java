@@ -26,6 +26,7 @@ import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.security.ModeChange;
+import io.jofka.node.server.Platform;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PATCH;
@@ -53,21 +54,21 @@ public final class NodesResource {
     /** Stands in place of a node id for settings that apply to all nodes. */
     private static final String DEFAULT = "default";
 
-    private final AdminServices services;
+    private final Platform platform;
     private final MetadataChanges changes;
 
-    NodesResource(AdminServices services) {
-        this.services = services;
-        this.changes = new MetadataChanges(services.node().config());
+    public NodesResource(Platform platform) {
+        this.platform = platform;
+        this.changes = new MetadataChanges();
     }
 
     @GET
     public NodePage list(@Context UriInfo uri) {
         Paging paging = Paging.of(new Parameters(uri.getQueryParameters(), "limit", "pageToken"));
-        ClusterImage image = services.metadata().images().current();
+        ClusterImage image = platform.images().current();
         Map<Integer, Load> loads = loads(image);
         Paging.Slice<NodeImage> slice = paging.byNumber(image.nodes(), n -> (long) n.id());
-        int leader = services.metadata().quorum().status().quorum().leader();
+        int leader = platform.metadata().quorum().status().quorum().leader();
         return new NodePage(
                 slice.map(node -> view(node, loads.getOrDefault(node.id(), new Load(0, 0)))),
                 slice.nextPageToken().orElse(null),
@@ -80,12 +81,12 @@ public final class NodesResource {
     @Path("/{node}")
     public Node get(@PathParam("node") String id, @Context UriInfo uri) {
         new Parameters(uri.getQueryParameters());
-        NodeImage before = find(services.metadata().images().current(), id);
+        NodeImage before = find(platform.images().current(), id);
         Optional<List<ReplicaDescriptions.LogDirectory>> directories = before.fenced()
                 ? Optional.empty()
-                : services.partitions().replicas().directories(before.id()).join();
+                : platform.partitions().replicas().directories(before.id()).join();
         // Read the image again: the node may have been fenced while it did not answer, and others elected leaders.
-        ClusterImage image = services.metadata().images().current();
+        ClusterImage image = platform.images().current();
         NodeImage node = find(image, id);
         return view(node, loads(image).getOrDefault(node.id(), new Load(0, 0)), directories);
     }
@@ -118,11 +119,11 @@ public final class NodesResource {
 
     /** Built without a request to the node itself. */
     private Node view(NodeImage node, Load load) {
-        boolean isThisNode = node.id() == services.node().id();
+        boolean isThisNode = node.id() == platform.nodeId();
         return view(
                 node,
                 load,
-                isThisNode ? Optional.of(services.partitions().replicas().directories()) : Optional.empty());
+                isThisNode ? Optional.of(platform.partitions().replicas().directories()) : Optional.empty());
     }
 
     private Node view(NodeImage node, Load load, Optional<List<ReplicaDescriptions.LogDirectory>> directories) {
@@ -150,7 +151,7 @@ public final class NodesResource {
                 load.leaders(),
                 load.replicas(),
                 directories.map(NodesResource::view).orElse(null),
-                node.id() == services.node().id() ? services.node().version() : null);
+                node.id() == platform.nodeId() ? platform.version() : null);
     }
 
     private static List<LogDirectory> view(List<ReplicaDescriptions.LogDirectory> directories) {
@@ -179,11 +180,11 @@ public final class NodesResource {
     private Response drain(String id, boolean draining, Parameters parameters) {
         boolean dryRun = parameters.flag("dryRun").orElse(false);
         int timeoutMs = MetadataChanges.timeoutMs(parameters);
-        int number = find(services.metadata().images().current(), id).id();
+        int number = find(platform.images().current(), id).id();
         long index = changes.await(
-                        services.metadata().cluster().drain(number, draining, dryRun, timeoutMs), timeoutMs, "")
+                        platform.metadata().cluster().drain(number, draining, dryRun, timeoutMs), timeoutMs, "")
                 .index();
-        ClusterImage image = services.metadata().images().current();
+        ClusterImage image = platform.images().current();
         Response.ResponseBuilder answer =
                 Response.ok(view(find(image, id), loads(image).getOrDefault(number, new Load(0, 0))));
         return dryRun
@@ -198,10 +199,10 @@ public final class NodesResource {
         Parameters parameters = new Parameters(uri.getQueryParameters(), "dryRun", "timeoutMs");
         boolean dryRun = parameters.flag("dryRun").orElse(false);
         int timeoutMs = MetadataChanges.timeoutMs(parameters);
-        int number = find(services.metadata().images().current(), id).id();
-        long index = changes.await(services.metadata().cluster().decommission(number, dryRun, timeoutMs), timeoutMs, "")
+        int number = find(platform.images().current(), id).id();
+        long index = changes.await(platform.metadata().cluster().decommission(number, dryRun, timeoutMs), timeoutMs, "")
                 .index();
-        Decommission progress = Decommissions.of(services.metadata().images().current(), number, dryRun);
+        Decommission progress = Decommissions.of(platform.images().current(), number, dryRun);
         return dryRun
                 ? Response.ok(progress).build()
                 : Response.status(Response.Status.ACCEPTED)
@@ -215,7 +216,7 @@ public final class NodesResource {
     @Path("/{node}/decommission")
     public Decommission decommissioning(@PathParam("node") String id, @Context UriInfo uri) {
         new Parameters(uri.getQueryParameters());
-        ClusterImage image = services.metadata().images().current();
+        ClusterImage image = platform.images().current();
         NodeImage node = find(image, id);
         if (!node.decommissioning()) {
             throw new ProblemException(Fault.NOT_FOUND, "Node " + node.id() + " is not being decommissioned.");
@@ -254,7 +255,7 @@ public final class NodesResource {
         }
         ConfigChange change = new ConfigChange(Resource.NODE, name, ConfigText.ops(patch.configs()), Optional.empty());
         long index = changes.await(
-                        services.metadata().topics().alterConfigs(List.of(change), dryRun, timeoutMs),
+                        platform.metadata().topics().alterConfigs(List.of(change), dryRun, timeoutMs),
                         timeoutMs,
                         "/configs")
                 .index();
@@ -270,13 +271,13 @@ public final class NodesResource {
         if (id.equals(DEFAULT)) {
             return "";
         }
-        return Integer.toString(find(services.metadata().images().current(), id).id());
+        return Integer.toString(find(platform.images().current(), id).id());
     }
 
     private ConfigPage page(String name) {
         EffectiveConfig.Source own = name.isEmpty() ? EffectiveConfig.Source.CLUSTER : EffectiveConfig.Source.NODE;
         List<ConfigEntry> entries = TopicViews.configs(
-                services.metadata().configs().node(services.metadata().images().current(), name), own);
+                platform.metadata().configs().node(platform.images().current(), name), own);
         @Nullable String onePage = null;
         return new ConfigPage(entries, onePage, entries.size());
     }

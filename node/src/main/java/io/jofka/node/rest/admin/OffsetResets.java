@@ -8,6 +8,7 @@ import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.OffsetService;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.group.GroupAnswer.Description;
@@ -22,7 +23,7 @@ import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.rest.data.read.OffsetSpec;
-import io.jofka.node.shard.Outcome;
+import io.jofka.node.server.Platform;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -39,10 +40,10 @@ final class OffsetResets {
     private final MetadataImages images;
     private final OffsetService offsets;
 
-    OffsetResets(AdminServices services) {
-        this.groups = new GroupCalls(services.groups());
-        this.images = services.metadata().images();
-        this.offsets = services.partitions().offsets();
+    OffsetResets(Platform platform, GroupCalls groups) {
+        this.groups = groups;
+        this.images = platform.images();
+        this.offsets = platform.partitions().offsets();
     }
 
     /** A partition, its committed offset (-1 if there is none), and the new offset. */
@@ -76,7 +77,7 @@ final class OffsetResets {
      */
     private boolean checkEmpty(String group) {
         return switch (groups.outcome(new DescribeGroup(group))) {
-            case Outcome.Done<Description>(Description found) -> {
+            case Outcome.Ok<Description>(Description found) -> {
                 if (!found.members().isEmpty()) {
                     throw new ProblemException(
                             Fault.NON_EMPTY_GROUP,
@@ -85,7 +86,7 @@ final class OffsetResets {
                 }
                 yield true;
             }
-            case Outcome.Refused<Description>(Fault fault, String detail) -> {
+            case Outcome.Refused<Description>(Fault fault, String detail, String _) -> {
                 if (fault != Fault.GROUP_ID_NOT_FOUND) {
                     throw new ProblemException(fault, GroupCalls.sentence(detail));
                 }
@@ -189,7 +190,8 @@ final class OffsetResets {
                 .toList();
         Outcome<io.jofka.node.group.GroupAnswer.Committed> outcome =
                 groups.outcome(new CommitOffsets(group, "", -1, Optional.empty(), wanted, false));
-        if (outcome instanceof Outcome.Refused<?>(Fault fault, String detail) && fault == Fault.UNKNOWN_MEMBER_ID) {
+        if (outcome instanceof Outcome.Refused<?>(Fault fault, String detail, String _)
+                && fault == Fault.UNKNOWN_MEMBER_ID) {
             throw new ProblemException(Fault.NON_EMPTY_GROUP, GroupCalls.sentence(detail));
         }
         GroupCalls.value(outcome).results().stream()

@@ -14,6 +14,7 @@ import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.Paging;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.server.Platform;
 import io.jofka.node.storage.Log.SegmentInfo;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -30,12 +31,12 @@ import java.util.List;
 @Path("/topics/{topic}/partitions")
 @Produces(MediaType.APPLICATION_JSON)
 public final class PartitionsResource {
-    private final AdminServices services;
+    private final Platform platform;
     private final TopicViews views;
 
-    PartitionsResource(AdminServices services) {
-        this.services = services;
-        this.views = new TopicViews(services);
+    public PartitionsResource(Platform platform) {
+        this.platform = platform;
+        this.views = new TopicViews(platform);
     }
 
     @GET
@@ -65,7 +66,7 @@ public final class PartitionsResource {
             @PathParam("topic") String name, @PathParam("partition") String partition, @Context UriInfo uri) {
         Paging paging = Paging.of(new Parameters(uri.getQueryParameters(), "limit", "pageToken"));
         TopicPartition id = localReplica(name, partition).partition();
-        List<ReplicaDescriptions.ProducerEntry> sorted = services.partitions().replicas().producers(id).stream()
+        List<ReplicaDescriptions.ProducerEntry> sorted = platform.partitions().replicas().producers(id).stream()
                 .sorted(Comparator.comparingLong(ReplicaDescriptions.ProducerEntry::producerId))
                 .toList();
         Paging.Slice<ReplicaDescriptions.ProducerEntry> slice =
@@ -88,12 +89,12 @@ public final class PartitionsResource {
     private ReplicaDescriptions.Replica localReplica(String name, String partition) {
         TopicImage topic = views.find(name);
         int number = views.find(topic, partition).partition();
-        return services.partitions()
+        return platform.partitions()
                 .replicas()
                 .replica(new TopicPartition(topic.id(), number))
                 .orElseThrow(() -> new ProblemException(
                         Fault.NOT_LEADER,
-                        "Node " + services.node().id() + " has no replica of partition " + number + " of topic '" + name
+                        "Node " + platform.nodeId() + " has no replica of partition " + number + " of topic '" + name
                                 + "'."));
     }
 

@@ -13,6 +13,7 @@ import io.jofka.node.rest.MetadataIndexFilter;
 import io.jofka.node.rest.Paging;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.server.Platform;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PATCH;
@@ -39,10 +40,10 @@ public final class QuotasResource {
     private final AccessAdmin admin;
     private final MetadataChanges changes;
 
-    QuotasResource(AdminServices services) {
-        this.images = services.metadata().images();
-        this.admin = services.metadata().access().rules();
-        this.changes = new MetadataChanges(services.node().config());
+    public QuotasResource(Platform platform) {
+        this.images = platform.images();
+        this.admin = platform.metadata().access();
+        this.changes = new MetadataChanges();
     }
 
     @GET

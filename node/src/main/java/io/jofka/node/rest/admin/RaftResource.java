@@ -16,6 +16,7 @@ import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.server.Platform;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -49,12 +50,12 @@ public final class RaftResource {
     private static final int MAX_TYPES = 32;
     private static final int MAX_TYPE_LENGTH = 32;
 
-    private final AdminServices services;
+    private final Platform platform;
     private final MetadataChanges changes;
 
-    RaftResource(AdminServices services) {
-        this.services = services;
-        this.changes = new MetadataChanges(services.node().config());
+    public RaftResource(Platform platform) {
+        this.platform = platform;
+        this.changes = new MetadataChanges();
     }
 
     @GET
@@ -65,8 +66,8 @@ public final class RaftResource {
 
     /** This node's own status, with voter details that only the leader has. */
     private RaftStatus view() {
-        QuorumAdmin.Status status = services.metadata().quorum().status();
-        QuorumAdmin.Quorum quorum = changes.join(services.metadata().quorum().quorum(), QUORUM_TIMEOUT_MS);
+        QuorumAdmin.Status status = platform.metadata().quorum().status();
+        QuorumAdmin.Quorum quorum = changes.join(platform.metadata().quorum().quorum(), QUORUM_TIMEOUT_MS);
         return new RaftStatus(
                 status.nodeId(),
                 status.quorum().term(),
@@ -88,7 +89,7 @@ public final class RaftResource {
         if (spec.node() < 0) {
             throw BodyFields.invalid("/node", "'node' must be the id of a voter, not " + spec.node() + ".");
         }
-        return result(changes.join(services.metadata().quorum().transfer(spec.node(), timeoutMs), timeoutMs));
+        return result(changes.join(platform.metadata().quorum().transfer(spec.node(), timeoutMs), timeoutMs));
     }
 
     private RaftStatus result(QuorumAdmin.Handled outcome) {
@@ -106,7 +107,7 @@ public final class RaftResource {
     public Response finishUpgrade(@Context UriInfo uri) {
         int timeoutMs = MetadataChanges.timeoutMs(new Parameters(uri.getQueryParameters(), "timeoutMs"));
         MetadataChanges.Done<Integer> done =
-                changes.await(services.metadata().cluster().finishUpgrade(timeoutMs), timeoutMs, "");
+                changes.await(platform.metadata().cluster().finishUpgrade(timeoutMs), timeoutMs, "");
         return Response.ok(new MetadataLevel(done.value()))
                 .header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), done.index())
                 .build();
@@ -129,7 +130,7 @@ public final class RaftResource {
                 .flag("dryRun")
                 .orElse(false);
         int node = Math.toIntExact(Parameters.whole("node", id, 0, Integer.MAX_VALUE));
-        return result(changes.join(services.metadata().quorum().setVoter(node, votes, dryRun), VOTER_TIMEOUT_MS));
+        return result(changes.join(platform.metadata().quorum().setVoter(node, votes, dryRun), VOTER_TIMEOUT_MS));
     }
 
     @GET
@@ -149,7 +150,7 @@ public final class RaftResource {
                     "type",
                     "'type' can list at most " + MAX_TYPES + " names of at most " + MAX_TYPE_LENGTH + " characters.");
         }
-        MetadataHistory.Page page = services.metadata()
+        MetadataHistory.Page page = platform.metadata()
                 .history()
                 .read(from, limit, entry -> types.isEmpty() || types.contains(MetadataRecordViews.type(entry)));
         return new MetadataRecordPage(
@@ -163,7 +164,7 @@ public final class RaftResource {
     @Path("/snapshots")
     public RaftSnapshotPage snapshots(@Context UriInfo uri) {
         new Parameters(uri.getQueryParameters());
-        List<RaftSnapshot> all = services.metadata().quorum().snapshots().stream()
+        List<RaftSnapshot> all = platform.metadata().quorum().snapshots().stream()
                 .map(RaftResource::snapshot)
                 .toList();
         return new RaftSnapshotPage(all, all.size());
@@ -173,8 +174,8 @@ public final class RaftResource {
     @Path("/snapshots")
     public Response createSnapshot(@Context UriInfo uri) {
         new Parameters(uri.getQueryParameters());
-        long index = changes.join(services.metadata().quorum().snapshot(), SNAPSHOT_TIMEOUT_MS);
-        QuorumAdmin.Status status = services.metadata().quorum().status();
+        long index = changes.join(platform.metadata().quorum().snapshot(), SNAPSHOT_TIMEOUT_MS);
+        QuorumAdmin.Status status = platform.metadata().quorum().status();
         RaftSnapshot written = status.snapshot()
                 .map(RaftResource::snapshot)
                 .orElseGet(() -> new RaftSnapshot(index, status.quorum().term(), 0, "", null));

@@ -15,6 +15,7 @@ import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.MetadataIndexFilter;
 import io.jofka.node.rest.Paging;
 import io.jofka.node.rest.Parameters;
+import io.jofka.node.server.Platform;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -38,16 +39,16 @@ import org.jspecify.annotations.Nullable;
 public final class ReassignmentsResource {
     private static final String ADDRESS = "/api/v1/reassignments";
 
-    private final AdminServices services;
+    private final Platform platform;
     private final TopicViews views;
     private final MetadataChanges changes;
     private final ReplicaMoves moves;
 
-    ReassignmentsResource(AdminServices services) {
-        this.services = services;
-        this.views = new TopicViews(services);
-        this.changes = new MetadataChanges(services.node().config());
-        this.moves = new ReplicaMoves(services, changes);
+    public ReassignmentsResource(Platform platform) {
+        this.platform = platform;
+        this.views = new TopicViews(platform);
+        this.changes = new MetadataChanges();
+        this.moves = new ReplicaMoves(platform, changes);
     }
 
     private record Moving(TopicImage topic, PartitionImage partition) {
@@ -65,14 +66,14 @@ public final class ReassignmentsResource {
     public ReassignmentPage list(@Context UriInfo uri) {
         Paging paging = Paging.of(new Parameters(uri.getQueryParameters(), "limit", "pageToken"));
         List<Moving> all = new ArrayList<>();
-        ClusterImage image = services.metadata().images().current();
+        ClusterImage image = platform.images().current();
         for (TopicImage topic : image.topics()) {
             topic.partitions().stream()
                     .filter(PartitionImage::isMoving)
                     .forEach(partition -> all.add(new Moving(topic, partition)));
         }
         Paging.Slice<Moving> slice = paging.byText(all, Moving::key);
-        List<Optional<Led>> led = services.partitions()
+        List<Optional<Led>> led = platform.partitions()
                 .replicas()
                 .led(slice.items().stream().map(Moving::id).toList());
         List<Reassignment> items = new ArrayList<>();
@@ -134,7 +135,7 @@ public final class ReassignmentsResource {
         moves.check(planned, timeoutMs);
         if (dryRun) {
             Long rate = spec.throttleBytesPerSecond();
-            Long now = throttle(services.metadata().images().current());
+            Long now = throttle(platform.images().current());
             return Response.ok(new ReassignmentPage(plan, null, plan.size(), rate == null ? now : unlimited(rate)))
                     .build();
         }
@@ -143,10 +144,7 @@ public final class ReassignmentsResource {
                 .header(HttpHeaders.LOCATION, ADDRESS)
                 .header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), index)
                 .entity(new ReassignmentPage(
-                        plan,
-                        null,
-                        plan.size(),
-                        throttle(services.metadata().images().current())))
+                        plan, null, plan.size(), throttle(platform.images().current())))
                 .build();
     }
 
@@ -156,8 +154,7 @@ public final class ReassignmentsResource {
 
     /** The effect of a move, compared with the current replicas. */
     private Reassignment plan(ReplicaMove move) {
-        List<Integer> now = services.metadata()
-                .images()
+        List<Integer> now = platform.images()
                 .current()
                 .topic(move.topic())
                 .flatMap(topic -> topic.partition(move.partition()))
@@ -185,7 +182,7 @@ public final class ReassignmentsResource {
         int number = views.find(topic, partition).partition();
         Move cancelled = new Move(new Place(topic.name(), number), Optional.empty());
         long index = changes.await(
-                        services.metadata().cluster().moveReplicas(List.of(cancelled), false, timeoutMs), timeoutMs, "")
+                        platform.metadata().cluster().moveReplicas(List.of(cancelled), false, timeoutMs), timeoutMs, "")
                 .index();
         return Response.noContent()
                 .header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), index)

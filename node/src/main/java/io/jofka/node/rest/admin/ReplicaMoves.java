@@ -3,12 +3,12 @@ package io.jofka.node.rest.admin;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.ReassignmentSpec;
 import io.jofka.api.model.ReplicaMove;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.ClusterAdmin.Move;
 import io.jofka.node.controller.ClusterAdmin.Place;
 import io.jofka.node.controller.TopicAdmin.Answer;
 import io.jofka.node.controller.TopicAdmin.ConfigChange;
 import io.jofka.node.controller.TopicAdmin.ConfigOp;
-import io.jofka.node.controller.TopicAdmin.Outcome;
 import io.jofka.node.controller.TopicAdmin.Resource;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.NodeConfigKeys;
@@ -17,6 +17,7 @@ import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.server.Platform;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -30,11 +31,11 @@ final class ReplicaMoves {
     private static final int DEFAULT_MOVES = 1_000;
     private static final String BALANCE = "balance";
 
-    private final AdminServices services;
+    private final Platform platform;
     private final MetadataChanges changes;
 
-    ReplicaMoves(AdminServices services, MetadataChanges changes) {
-        this.services = services;
+    ReplicaMoves(Platform platform, MetadataChanges changes) {
+        this.platform = platform;
         this.changes = changes;
     }
 
@@ -65,7 +66,7 @@ final class ReplicaMoves {
         if (most < 1 || most > MAX_MOVES) {
             throw BodyFields.invalid("/maxMoves", "'maxMoves' must be from 1 to " + MAX_MOVES + ", not " + most + ".");
         }
-        ClusterImage image = services.metadata().images().current();
+        ClusterImage image = platform.images().current();
         Set<String> wanted = topics(image, spec.topics());
         return ReassignmentPlanner.plan(image, topic -> wanted.isEmpty() || wanted.contains(topic.name()), most)
                 .stream()
@@ -105,7 +106,7 @@ final class ReplicaMoves {
         if (!planned.isEmpty()) {
             refuse(
                     changes.join(
-                            services.metadata().cluster().moveReplicas(moves(planned), true, timeoutMs), timeoutMs),
+                            platform.metadata().cluster().moveReplicas(moves(planned), true, timeoutMs), timeoutMs),
                     "");
         }
     }
@@ -115,14 +116,14 @@ final class ReplicaMoves {
      * contains all changes.
      */
     long begin(List<ReplicaMove> planned, @Nullable Long rate, int timeoutMs) {
-        long index = services.metadata().images().current().index();
+        long index = platform.images().current().index();
         if (rate != null) {
             ConfigOp op = rate == 0
                     ? new ConfigOp(ConfigOp.Kind.DELETE, NodeConfigKeys.MOVE_RATE, "")
                     : new ConfigOp(ConfigOp.Kind.SET, NodeConfigKeys.MOVE_RATE, Long.toString(rate));
             ConfigChange change = new ConfigChange(Resource.NODE, "", List.of(op), Optional.empty());
             index = changes.await(
-                            services.metadata().topics().alterConfigs(List.of(change), false, timeoutMs),
+                            platform.metadata().topics().alterConfigs(List.of(change), false, timeoutMs),
                             timeoutMs,
                             "/throttleBytesPerSecond")
                     .index();
@@ -131,7 +132,7 @@ final class ReplicaMoves {
             return index;
         }
         Answer<List<Integer>> answer =
-                changes.join(services.metadata().cluster().moveReplicas(moves(planned), false, timeoutMs), timeoutMs);
+                changes.join(platform.metadata().cluster().moveReplicas(moves(planned), false, timeoutMs), timeoutMs);
         refuse(answer, " The other moves in the request have started.");
         return answer.index();
     }

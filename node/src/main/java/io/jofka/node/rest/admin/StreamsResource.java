@@ -52,8 +52,8 @@ public final class StreamsResource {
 
     private final ClusterApplications applications;
 
-    StreamsResource(AdminServices services) {
-        this.applications = services.applications();
+    public StreamsResource(ClusterApplications applications) {
+        this.applications = applications;
     }
 
     @GET

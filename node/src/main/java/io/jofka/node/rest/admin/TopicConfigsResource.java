@@ -8,6 +8,7 @@ import io.jofka.node.metadata.EffectiveConfig;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.MetadataIndexFilter;
 import io.jofka.node.rest.Parameters;
+import io.jofka.node.server.Platform;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
@@ -28,14 +29,14 @@ import org.jspecify.annotations.Nullable;
 @Path("/topics/{topic}/configs")
 @Produces(MediaType.APPLICATION_JSON)
 public final class TopicConfigsResource {
-    private final AdminServices services;
+    private final Platform platform;
     private final TopicViews views;
     private final MetadataChanges changes;
 
-    TopicConfigsResource(AdminServices services) {
-        this.services = services;
-        this.views = new TopicViews(services);
-        this.changes = new MetadataChanges(services.node().config());
+    public TopicConfigsResource(Platform platform) {
+        this.platform = platform;
+        this.views = new TopicViews(platform);
+        this.changes = new MetadataChanges();
     }
 
     @GET
@@ -58,7 +59,7 @@ public final class TopicConfigsResource {
         Optional<Long> expected = TopicVersions.expected(ifMatch, topic);
         TopicPatch asTopic = new TopicPatch(null, patch.configs());
         TopicChange change =
-                new TopicChange(services.metadata().topics(), changes, topic, asTopic, expected, timeoutMs);
+                new TopicChange(platform.metadata().topics(), changes, topic, asTopic, expected, timeoutMs);
         if (dryRun) {
             change.check();
             return answer(topic).build();
@@ -73,8 +74,7 @@ public final class TopicConfigsResource {
 
     private Response.ResponseBuilder answer(TopicImage topic) {
         List<ConfigEntry> entries = TopicViews.configs(
-                services.metadata().configs().topic(services.metadata().images().current(), topic),
-                EffectiveConfig.Source.TOPIC);
+                platform.metadata().configs().topic(platform.images().current(), topic), EffectiveConfig.Source.TOPIC);
         return Response.ok(new ConfigPage(entries, null, entries.size()))
                 .header(HttpHeaders.ETAG, TopicVersions.tag(topic));
     }

@@ -16,6 +16,7 @@ import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.TopicLookup;
+import io.jofka.node.server.Platform;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,14 +29,14 @@ import org.jspecify.annotations.Nullable;
 final class TopicViews {
     private static final Led NOTHING = new Led(PartitionOffsets.UNKNOWN, -1, "", List.of());
 
-    private final AdminServices services;
+    private final Platform platform;
 
-    TopicViews(AdminServices services) {
-        this.services = services;
+    TopicViews(Platform platform) {
+        this.platform = platform;
     }
 
     TopicImage find(String name) {
-        return TopicLookup.find(services.metadata().images(), name);
+        return TopicLookup.find(platform.images(), name);
     }
 
     PartitionImage find(TopicImage topic, String partition) {
@@ -87,13 +88,13 @@ final class TopicViews {
         List<TopicPartition> ids = images.stream()
                 .map(image -> new TopicPartition(topic.id(), image.partition()))
                 .toList();
-        List<Optional<Led>> led = services.partitions().replicas().led(ids);
+        List<Optional<Led>> led = platform.partitions().replicas().led(ids);
         List<Partition> views = new ArrayList<>(images.size());
         for (int i = 0; i < images.size(); i++) {
             TopicPartition id = ids.get(i);
             PartitionImage image = images.get(i);
             Optional<Led> leaders = led.get(i);
-            int holder = leaders.isPresent() ? image.leader() : services.node().id();
+            int holder = leaders.isPresent() ? image.leader() : platform.nodeId();
             views.add(view(topic, image, holder, leaders.orElseGet(() -> here(id, image.leader()))));
         }
         return views;
@@ -106,10 +107,10 @@ final class TopicViews {
 
     /** State of the local replica, used if the leader does not answer. Never contacts another node. */
     private Led here(TopicPartition id, int leader) {
-        if (leader >= 0 && leader != services.node().id()) {
-            return services.partitions()
+        if (leader >= 0 && leader != platform.nodeId()) {
+            return platform.partitions()
                     .replicas()
-                    .logEnd(services.node().id(), id)
+                    .logEnd(platform.nodeId(), id)
                     .join()
                     .map(end -> new Led(
                             new PartitionOffsets(
@@ -119,7 +120,7 @@ final class TopicViews {
                             List.of()))
                     .orElse(NOTHING);
         }
-        return services.partitions()
+        return platform.partitions()
                 .replicas()
                 .replica(id)
                 .map(r -> new Led(r.offsets(), r.sizeBytes(), r.offlineReason(), List.of()))

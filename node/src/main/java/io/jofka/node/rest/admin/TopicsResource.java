@@ -24,6 +24,7 @@ import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.server.Platform;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -55,14 +56,14 @@ public final class TopicsResource {
 
     private static final int MAX_NAME = 249;
 
-    private final AdminServices services;
+    private final Platform platform;
     private final TopicViews views;
     private final MetadataChanges changes;
 
-    TopicsResource(AdminServices services) {
-        this.services = services;
-        this.views = new TopicViews(services);
-        this.changes = new MetadataChanges(services.node().config());
+    public TopicsResource(Platform platform) {
+        this.platform = platform;
+        this.views = new TopicViews(platform);
+        this.changes = new MetadataChanges();
     }
 
     @GET
@@ -82,7 +83,7 @@ public final class TopicsResource {
         boolean complete = parameters.flag("complete").orElse(false);
         boolean withFigures = parameters.flag("figures").orElse(false);
         Paging paging = Paging.of(parameters);
-        ClusterImage image = services.metadata().images().current();
+        ClusterImage image = platform.images().current();
         CallerAccess access = CallerAccess.current();
         access.requireLoginForList(AclOperation.DESCRIBE, ResourceType.TOPIC);
         List<TopicImage> matching = image.topics().stream()
@@ -92,7 +93,7 @@ public final class TopicsResource {
                 .toList();
         Paging.Slice<TopicImage> slice = paging.byText(matching, TopicImage::name);
         List<Topic> items = slice.map(
-                topic -> views.topic(topic, withFigures ? services.figures().topic(image, topic) : null));
+                topic -> views.topic(topic, withFigures ? platform.stats().topic(image, topic) : null));
         return new TopicPage(items, slice.nextPageToken().orElse(null), slice.total());
     }
 
@@ -111,7 +112,7 @@ public final class TopicsResource {
                 assignment(spec.assignment()),
                 spec.configs() == null ? Map.of() : ConfigText.values(spec.configs()));
         MetadataChanges.Done<TopicAdmin.Created> done = changes.await(
-                services.metadata().topics().createTopics(List.of(wanted), dryRun, timeoutMs), timeoutMs, "");
+                platform.metadata().topics().createTopics(List.of(wanted), dryRun, timeoutMs), timeoutMs, "");
         TopicAdmin.Created created = done.value();
         if (dryRun) {
             return Response.ok(new TopicPlan(
@@ -124,8 +125,7 @@ public final class TopicsResource {
                     .build();
         }
         CallerAccess.current().use(QuotaKey.CONTROLLER_MUTATION_RATE, created.partitions());
-        Topic topic = services.metadata()
-                .images()
+        Topic topic = platform.images()
                 .current()
                 .topic(created.id())
                 .map(views::topic)
@@ -201,7 +201,7 @@ public final class TopicsResource {
         }
         TopicImage topic = views.find(name);
         Optional<Long> expected = TopicVersions.expected(ifMatch, topic);
-        TopicChange change = new TopicChange(services.metadata().topics(), changes, topic, patch, expected, timeoutMs);
+        TopicChange change = new TopicChange(platform.metadata().topics(), changes, topic, patch, expected, timeoutMs);
         change.check();
         if (dryRun) {
             return answer(topic).build();
@@ -232,7 +232,7 @@ public final class TopicsResource {
         CallerAccess.current().requireQuota(QuotaKey.CONTROLLER_MUTATION_RATE);
         TopicAdmin.TopicRef ref = new TopicAdmin.TopicRef(Optional.of(name), Optional.empty(), expected);
         MetadataChanges.Done<TopicAdmin.Deleted> done = changes.await(
-                services.metadata().topics().deleteTopics(List.of(ref), dryRun, timeoutMs), timeoutMs, "");
+                platform.metadata().topics().deleteTopics(List.of(ref), dryRun, timeoutMs), timeoutMs, "");
         if (dryRun) {
             return Response.ok(loss(topic)).build();
         }
@@ -248,7 +248,7 @@ public final class TopicsResource {
         long bytes = 0;
         for (PartitionImage partition : topic.partitions()) {
             Optional<ReplicaDescriptions.Replica> replica =
-                    services.partitions().replicas().replica(new TopicPartition(topic.id(), partition.partition()));
+                    platform.partitions().replicas().replica(new TopicPartition(topic.id(), partition.partition()));
             if (replica.isPresent()) {
                 records += Math.max(
                         0,

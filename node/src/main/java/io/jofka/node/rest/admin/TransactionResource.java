@@ -8,7 +8,9 @@ import io.jofka.api.model.TransactionSpec;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.Resource;
 import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.coordinator.ClusterCoordinators;
 import io.jofka.node.coordinator.ClusterTransactions;
 import io.jofka.node.rest.ApiNames;
 import io.jofka.node.rest.CallerAccess;
@@ -18,7 +20,7 @@ import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.rest.data.exchange.TransactionCursor;
 import io.jofka.node.rest.data.group.GroupOffsetsInTransaction;
-import io.jofka.node.shard.Outcome;
+import io.jofka.node.server.Platform;
 import io.jofka.node.transaction.ProducerEpoch;
 import io.jofka.node.transaction.TransactionAnswer;
 import io.jofka.node.transaction.TransactionAnswer.Owner;
@@ -56,15 +58,13 @@ public final class TransactionResource {
     private final TransactionViews views;
     private final GroupOffsetsInTransaction offsets;
     private final MetadataImages images;
-    private final BodyReader bodies;
+    private final BodyReader bodies = new BodyReader();
 
-    TransactionResource(AdminServices services, BodyReader bodies) {
-        this.transactions = services.coordinators().transactions();
-        this.images = services.metadata().images();
+    public TransactionResource(Platform platform, ClusterCoordinators coordinators) {
+        this.transactions = coordinators.transactions();
+        this.images = platform.images();
         this.views = new TransactionViews(transactions, images);
-        this.offsets = new GroupOffsetsInTransaction(
-                services.coordinators(), images, services.node().clock());
-        this.bodies = bodies;
+        this.offsets = new GroupOffsetsInTransaction(coordinators, images, platform.clock());
     }
 
     private <A extends TransactionAnswer> Outcome<A> outcome(TransactionRequest<A> request) {

@@ -11,6 +11,7 @@ import io.jofka.node.rest.GroupCalls;
 import io.jofka.node.rest.Paging;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.server.Platform;
 import io.jofka.node.transaction.TransactionFilter;
 import io.jofka.node.transaction.TransactionRecord.Head;
 import io.jofka.node.transaction.TransactionState;
@@ -37,10 +38,10 @@ public final class TransactionsResource {
     private final TransactionViews views;
     private final Clock clock;
 
-    TransactionsResource(AdminServices services) {
-        this.transactions = services.coordinators().transactions();
-        this.views = new TransactionViews(transactions, services.metadata().images());
-        this.clock = services.node().clock();
+    public TransactionsResource(Platform platform, ClusterTransactions transactions) {
+        this.transactions = transactions;
+        this.views = new TransactionViews(transactions, platform.images());
+        this.clock = platform.clock();
     }
 
     @GET

@@ -23,6 +23,7 @@ import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.security.Sessions;
 import io.jofka.node.security.UserAccounts;
+import io.jofka.node.server.Platform;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -50,9 +51,9 @@ public final class UsersResource {
     private final UserAccounts accounts;
     private final MetadataChanges changes;
 
-    UsersResource(AdminServices services) {
-        this.accounts = services.metadata().access().users();
-        this.changes = new MetadataChanges(services.node().config());
+    public UsersResource(Platform platform) {
+        this.accounts = platform.security().users();
+        this.changes = new MetadataChanges();
     }
 
     @GET

@@ -6,12 +6,8 @@ import io.jofka.api.model.StreamsQuestions;
 import io.jofka.api.model.StreamsReport;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Network;
+import io.jofka.node.rest.JsonBroadcast;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import jakarta.json.bind.Jsonb;
-import jakarta.json.bind.JsonbBuilder;
-import jakarta.json.bind.JsonbException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -23,19 +19,15 @@ import org.jspecify.annotations.Nullable;
 
 /** The members of stream-processing applications on all nodes. Thread-safe. */
 public final class ClusterApplications {
+    /** Asks a node for the members of stream-processing applications that are connected to it, and for their rows. */
+    private static final Network.Call CALL = new Network.Call("STREAMS", Network.Lane.CONTROL);
+
     private static final int LIST_MS = 2_500;
     /** More than a member gets for its answer. */
     private static final int ASK_MS = 4_000;
 
-    private final int self;
+    private final JsonBroadcast<Findings> others;
     private final MemberExchanges here;
-    private final Network net;
-    private final Supplier<List<Integer>> nodes;
-
-    /** Created on first use. */
-    private static final class Codec {
-        private static final Jsonb JSON = JsonbBuilder.create();
-    }
 
     /**
      * What one node wants to know from another.
@@ -46,9 +38,7 @@ public final class ClusterApplications {
     public record Inquiry(String application, @Nullable StreamsQuestion question) {}
 
     /** What a node knows. */
-    public record Findings(List<SeenMember> members, List<StreamsAnswer> answers) {
-        private static final Findings NONE = new Findings(List.of(), List.of());
-    }
+    public record Findings(List<SeenMember> members, List<StreamsAnswer> answers) {}
 
     /**
      * @param nodes ids of all registered nodes
@@ -56,19 +46,11 @@ public final class ClusterApplications {
      */
     public ClusterApplications(
             int self, Clock clock, Network net, Supplier<List<Integer>> nodes, PrometheusRegistry metrics) {
-        this.self = self;
-        this.here = new MemberExchanges(self, clock);
-        this.net = net;
-        this.nodes = nodes;
-        metrics.register(new StreamsGauges(() -> here.members("")));
-        net.serve(
-                Network.Call.STREAMS,
-                (_, request) -> CompletableFuture.completedFuture(
-                        bytes(here(Codec.JSON.fromJson(new String(request, StandardCharsets.UTF_8), Inquiry.class)))));
-    }
 
-    private static byte[] bytes(Object value) {
-        return Codec.JSON.toJson(value).getBytes(StandardCharsets.UTF_8);
+        this.here = new MemberExchanges(self, clock);
+        metrics.register(new StreamsGauges(() -> here.members("")));
+        this.others = new JsonBroadcast<>(self, net, CALL, nodes, Findings.class);
+        others.serve(request -> here(JsonBroadcast.read(request, Inquiry.class)));
     }
 
     /** Takes the report of a member, and waits for questions. */
@@ -94,32 +76,10 @@ public final class ClusterApplications {
     }
 
     private Findings ask(Inquiry inquiry, int timeoutMs) {
-        byte[] request = bytes(inquiry);
-        List<CompletableFuture<byte[]>> asked = nodes.get().stream()
-                .filter(node -> node != self)
-                .map(node ->
-                        net.call(node, Network.Call.STREAMS, request, timeoutMs).exceptionally(_ -> new byte[0]))
-                .toList();
-        Findings own = here(inquiry);
-        List<SeenMember> members = new ArrayList<>(own.members());
-        List<StreamsAnswer> answers = new ArrayList<>(own.answers());
-        for (CompletableFuture<byte[]> other : asked) {
-            Findings found = parse(other.join());
-            members.addAll(found.members());
-            answers.addAll(found.answers());
-        }
-        return new Findings(members, answers);
-    }
-
-    /** Nothing from a node that does not answer or has another version. */
-    private static Findings parse(byte[] answer) {
-        try {
-            return answer.length == 0
-                    ? Findings.NONE
-                    : Codec.JSON.fromJson(new String(answer, StandardCharsets.UTF_8), Findings.class);
-        } catch (JsonbException e) {
-            return Findings.NONE;
-        }
+        List<Findings> all = others.ask(JsonBroadcast.bytes(inquiry), timeoutMs, () -> here(inquiry));
+        return new Findings(
+                all.stream().flatMap(one -> one.members().stream()).toList(),
+                all.stream().flatMap(one -> one.answers().stream()).toList());
     }
 
     private Findings here(Inquiry inquiry) {

@@ -12,19 +12,12 @@ import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
-import io.jofka.node.rest.data.DataAddress.Kind;
-import io.jofka.node.rest.data.RouteTable.Handler;
 import io.jofka.node.rest.data.RouteTable.Route;
 import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.exchange.DataMetrics;
-import io.jofka.node.rest.data.exchange.DataMetrics.Operation;
 import io.jofka.node.rest.data.exchange.ResponseSender;
-import io.jofka.node.rest.data.group.MemberId;
-import io.jofka.node.rest.data.group.MemberRoutes;
-import io.jofka.node.rest.data.produce.ProduceRoutes;
-import io.jofka.node.rest.data.produce.TransactionRoutes;
-import io.jofka.node.rest.data.read.ReadRoutes;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 
 /**
  * The REST data path: produce, read and live tails. Register it at {@code /api/v1}, before JAX-RS; requests for other
@@ -35,63 +28,14 @@ public final class DataService implements HttpService {
     private final ResponseSender answers;
     private final DataMetrics metrics;
 
-    public DataService(
-            DataContext context, ProduceRoutes produce, ReadRoutes read, MemberRoutes members, TransactionRoutes once) {
-        this.routes = table(produce, read, members, once);
+    /** Requests with an unsupported method or an invalid address. */
+    private final DataMetrics.Requests unrouted;
+
+    public DataService(DataContext context, RouteTable routes) {
+        this.routes = routes;
         this.answers = context.answers();
         this.metrics = context.metrics();
-    }
-
-    private static RouteTable table(
-            ProduceRoutes produce, ReadRoutes read, MemberRoutes members, TransactionRoutes once) {
-        return new RouteTable()
-                .get(Kind.RECORDS, Operation.READ_TOPIC, (in, out, at) -> read.topic(in, out, at.topic()))
-                .post(
-                        Kind.RECORDS,
-                        Operation.PRODUCE_RECORDS,
-                        (in, out, at) -> produce.records(in, out, at.topic(), at.partition()))
-                .post(Kind.RAW, Operation.PRODUCE_BYTES, (in, out, at) -> produce.raw(in, out, at.topic()))
-                .get(Kind.OFFSETS, Operation.LIST_OFFSETS, (in, out, at) -> read.offsets(in, out, at.topic()))
-                .get(
-                        Kind.PARTITION_RECORDS,
-                        Operation.READ_PARTITION,
-                        (in, out, at) -> read.partition(in, out, at.topic(), at.partition()))
-                .post(
-                        Kind.PARTITION_RECORDS,
-                        Operation.PRODUCE_PARTITION_RECORDS,
-                        (in, out, at) -> produce.records(in, out, at.topic(), at.partition()))
-                .get(
-                        Kind.PARTITION_BATCHES,
-                        Operation.READ_BATCHES,
-                        (in, out, at) -> read.batches(in, out, at.topic(), at.partition()))
-                .post(
-                        Kind.PARTITION_BATCHES,
-                        Operation.PRODUCE_BATCHES,
-                        (in, out, at) -> produce.batches(in, out, at.topic(), at.partition()))
-                .post(
-                        Kind.TRUNCATE,
-                        Operation.TRUNCATE_PARTITION,
-                        (in, out, at) -> read.truncate(in, out, at.topic(), at.partition()))
-                .post(Kind.FETCH, Operation.FETCH_RECORDS, (in, out, _) -> read.fetch(in, out))
-                .post(Kind.PRODUCERS, Operation.CREATE_PRODUCER, (in, out, _) -> produce.producers(in, out))
-                .elsewhere(Kind.TRANSACTIONS, Method.GET)
-                .post(Kind.TRANSACTIONS, Operation.PRODUCE_IN_TRANSACTION, (in, out, _) -> once.produce(in, out))
-                .elsewhere(Kind.MEMBER, Method.GET)
-                .put(Kind.MEMBER, Operation.JOIN_GROUP, member(members::join))
-                .delete(Kind.MEMBER, Operation.LEAVE_GROUP, member(members::leave))
-                .get(Kind.MEMBER_RECORDS, Operation.STREAM_MEMBER_RECORDS, member(members::tail))
-                .post(Kind.POLL, Operation.POLL_RECORDS, member(members::poll))
-                .post(Kind.HEARTBEAT, Operation.SEND_HEARTBEAT, member(members::heartbeat))
-                .post(Kind.COMMIT, Operation.COMMIT_OFFSETS, member(members::commit))
-                .post(Kind.SEEK, Operation.SEEK_OFFSETS, member(members::seek));
-    }
-
-    private interface MemberHandler {
-        void serve(ServerRequest request, ServerResponse response, MemberId member);
-    }
-
-    private static Handler member(MemberHandler handler) {
-        return (in, out, at) -> handler.serve(in, out, at.member().orElseThrow());
+        this.unrouted = metrics.requests("none");
     }
 
     @Override
@@ -101,39 +45,43 @@ public final class DataService implements HttpService {
 
     private void handle(ServerRequest request, ServerResponse response) {
         Method method = request.prologue().method();
-        Operation operation = Operation.NONE;
+        DataMetrics.Requests operation = unrouted;
         try {
-            DataAddress address = DataAddress.of(request.prologue().uriPath().rawPath());
-            if (address.kind() == Kind.FOREIGN || method.equals(Method.OPTIONS)) {
+            RouteTable.Match match =
+                    routes.find(request.prologue().uriPath().rawPath()).orElse(null);
+            if (match == null || method.equals(Method.OPTIONS)) {
                 response.next();
                 return;
             }
-            Route route = routes.find(address.kind(), method).orElseThrow(() -> notAllowed(address.kind(), response));
-            if (route.handler().isEmpty()) {
+            Optional<Route> route = match.address().byMethod().get(method.text());
+            if (route == null) {
+                throw notAllowed(match.address(), response);
+            }
+            if (route.isEmpty()) {
                 response.next();
                 return;
             }
-            operation = route.operation();
-            route.handler().get().serve(request, response, address);
-            metrics.answered(operation, response.status().code());
+            operation = route.get().requests();
+            route.get().handler().serve(request, response, match.parameters());
+            operation.answered(response.status().code());
         } catch (ProblemException refusal) {
             metrics.refused(refusal.problem().fault());
             answers.refuse(request, response, refusal);
-            metrics.answered(operation, response.status().code());
+            operation.answered(response.status().code());
         } catch (UncheckedIOException | ServerConnectionException gone) {
-            metrics.gone(operation);
+            operation.gone();
             throw gone;
         } catch (RequestException broken) {
-            metrics.answered(operation, broken.status().code());
+            operation.answered(broken.status().code());
             throw broken;
         } catch (RuntimeException bug) {
-            metrics.answered(operation, Status.INTERNAL_SERVER_ERROR_500.code());
+            operation.answered(Status.INTERNAL_SERVER_ERROR_500.code());
             throw bug;
         }
     }
 
-    private ProblemException notAllowed(Kind kind, ServerResponse response) {
-        String methods = routes.methods(kind);
+    private ProblemException notAllowed(RouteTable.Address address, ServerResponse response) {
+        String methods = String.join(", ", address.byMethod().keySet());
         response.header(HeaderNames.ALLOW, methods);
         return new ProblemException(Problem.of(Fault.METHOD_NOT_ALLOWED, "This path supports " + methods + "."));
     }

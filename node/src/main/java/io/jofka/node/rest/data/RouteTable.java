@@ -3,63 +3,97 @@ package io.jofka.node.rest.data;
 import io.helidon.http.Method;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
-import io.jofka.node.rest.data.DataAddress.Kind;
-import io.jofka.node.rest.data.exchange.DataMetrics.Operation;
-import java.util.EnumMap;
+import io.jofka.node.common.Invariant;
+import io.jofka.node.rest.data.exchange.DataMetrics;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The operations of the data path by address and method. Immutable once it is built. */
-final class RouteTable {
-    private final Map<Kind, Map<String, Route>> routes = new EnumMap<>(Kind.class);
+/**
+ * The operations of the data path by address and method. It matches raw paths itself, because it sees every request of
+ * the listener. Thread-safe.
+ */
+public final class RouteTable {
+    private static final String ROOT = "/api/v1/";
 
-    /** Answers a request or throws a problem. */
+    private final DataMetrics metrics;
+    private final List<Address> addresses = new CopyOnWriteArrayList<>();
+
+    /** Answers a request or throws a problem. Runs on a virtual thread, and may block. */
     @FunctionalInterface
-    interface Handler {
+    public interface Handler {
         void serve(ServerRequest request, ServerResponse response, DataAddress address);
     }
 
-    /** @param handler empty if the request is served by the administrative resources */
-    record Route(Operation operation, Optional<Handler> handler) {}
+    record Route(DataMetrics.Requests requests, Handler handler) {}
 
-    RouteTable get(Kind kind, Operation operation, Handler handler) {
-        return add(kind, Method.GET, operation, handler);
+    /** @param byMethod sorted; an empty route is served by a JAX-RS resource */
+    record Address(List<String> template, Map<String, Optional<Route>> byMethod) {
+        boolean matches(String[] segments) {
+            if (segments.length != template.size()) {
+                return false;
+            }
+            for (int i = 0; i < segments.length; i++) {
+                String part = template.get(i);
+                if (DataAddress.isParameter(part) ? segments[i].isEmpty() : !part.equals(segments[i])) {
+                    return false;
+                }
+            }
+            return true;
+        }
     }
 
-    RouteTable post(Kind kind, Operation operation, Handler handler) {
-        return add(kind, Method.POST, operation, handler);
+    record Match(Address address, DataAddress parameters) {}
+
+    public RouteTable(DataMetrics metrics) {
+        this.metrics = metrics;
     }
 
-    RouteTable put(Kind kind, Operation operation, Handler handler) {
-        return add(kind, Method.PUT, operation, handler);
+    /**
+     * @param template below {@code /api/v1/}, such as {@code topics/{topic}/records}
+     * @param operation its id in the OpenAPI document, which also has its rights
+     */
+    public RouteTable add(Method method, String template, String operation, Handler handler) {
+        return add(method, template, Optional.of(new Route(metrics.requests(operation), handler)));
     }
 
-    RouteTable delete(Kind kind, Operation operation, Handler handler) {
-        return add(kind, Method.DELETE, operation, handler);
+    /** Leaves a method of an address to a JAX-RS resource. */
+    public RouteTable passOn(Method method, String template) {
+        return add(method, template, Optional.empty());
     }
 
-    /** Leaves the method to the administrative resources. */
-    RouteTable elsewhere(Kind kind, Method method) {
-        return add(kind, method, new Route(Operation.NONE, Optional.empty()));
-    }
-
-    private RouteTable add(Kind kind, Method method, Operation operation, Handler handler) {
-        return add(kind, method, new Route(operation, Optional.of(handler)));
-    }
-
-    private RouteTable add(Kind kind, Method method, Route route) {
-        routes.computeIfAbsent(kind, _ -> new TreeMap<>()).put(method.text(), route);
+    private synchronized RouteTable add(Method method, String template, Optional<Route> route) {
+        List<String> parts = List.of(template.split("/", -1));
+        Address address = addresses.stream()
+                .filter(known -> known.template().equals(parts))
+                .findFirst()
+                .orElse(null);
+        if (address == null) {
+            address = new Address(parts, new ConcurrentSkipListMap<>());
+            addresses.add(address);
+        }
+        Invariant.check(
+                address.byMethod().putIfAbsent(method.text(), route) == null,
+                "%s %s is registered twice",
+                method,
+                template);
         return this;
     }
 
-    /** Empty if the address does not support the method. */
-    Optional<Route> find(Kind kind, Method method) {
-        return Optional.ofNullable(routes.getOrDefault(kind, Map.of()).get(method.text()));
-    }
-
-    /** The methods of an address in the format of an {@code Allow} header. */
-    String methods(Kind kind) {
-        return String.join(", ", routes.getOrDefault(kind, Map.of()).keySet());
+    /** Empty if the path is not one of the data path. Throws a problem if its parameters are invalid. */
+    Optional<Match> find(String rawPath) {
+        if (!rawPath.startsWith(ROOT)) {
+            return Optional.empty();
+        }
+        // drops the empty segments of trailing slashes
+        String[] segments = rawPath.substring(ROOT.length()).split("/", 0);
+        for (Address address : addresses) {
+            if (address.matches(segments)) {
+                return Optional.of(new Match(address, DataAddress.of(address.template(), segments)));
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -17,7 +17,6 @@ import io.jofka.node.broker.FetchService.FetchPosition;
 import io.jofka.node.broker.FetchService.FetchRequest;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.OffsetService.Query;
-import io.jofka.node.broker.OffsetService.Result;
 import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceService.Acks;
@@ -26,6 +25,7 @@ import io.jofka.node.broker.ProduceService.Transaction;
 import io.jofka.node.broker.ReplicaDescriptions;
 import io.jofka.node.broker.ReplicaDescriptions.LogDirectory;
 import io.jofka.node.common.Network;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.SystemClock;
 import io.jofka.node.common.TopicPartition;
 import java.nio.ByteBuffer;
@@ -35,7 +35,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,7 +63,7 @@ final class ClusterServicesTest {
     /** Carries what node 1 asks to the answers of node 2, unless a failure is next. */
     private final class Link implements Network {
         final Deque<NetFailure> failures = new ArrayDeque<>();
-        final Map<Call, Handler> answers = new EnumMap<>(Call.class);
+        final Map<Call, Handler> answers = new HashMap<>();
         final CountDownLatch asked = new CountDownLatch(1);
         volatile boolean cutOff;
         /** Once the failures have been, nobody is reached any more. */
@@ -356,15 +356,15 @@ final class ClusterServicesTest {
     @Test
     void lookUpsAreAnsweredByTheLeader() {
         images.leaders(2);
-        assertThat(node.offsets().offsets(LedByTwo.partition(0), -1), is(new Result.Ok<>(ScriptedNode.OFFSETS)));
+        assertThat(node.offsets().offsets(LedByTwo.partition(0), -1), is(new Outcome.Ok<>(ScriptedNode.OFFSETS)));
         assertThat(
                 node.offsets().offsets(LedByTwo.partition(0), 8),
-                is(new Result.Refused<>(Fault.FENCED_LEADER_EPOCH, "fenced")));
-        assertThat(node.offsets().endOffsetFor(LedByTwo.partition(0), 6, -1), is(new Result.Ok<>(ScriptedNode.END)));
+                is(new Outcome.Refused<>(Fault.FENCED_LEADER_EPOCH, "fenced")));
+        assertThat(node.offsets().endOffsetFor(LedByTwo.partition(0), 6, -1), is(new Outcome.Ok<>(ScriptedNode.END)));
         var found = node.offsets().find(LedByTwo.partition(0), new Query.AtTime(123), Isolation.READ_UNCOMMITTED, -1);
         assertThat(
                 found, equalTo(there.find(LedByTwo.partition(0), new Query.AtTime(123), Isolation.READ_COMMITTED, -1)));
-        assertThat(node.offsets().deleteRecords(LedByTwo.partition(0), 17).join(), is(new Result.Ok<>(17L)));
+        assertThat(node.offsets().deleteRecords(LedByTwo.partition(0), 17).join(), is(new Outcome.Ok<>(17L)));
         assertThat(there.deletedBefore, is(17L));
         assertThat(node.replicas().replica(LedByTwo.partition(0)), is(there.replica(LedByTwo.partition(0))));
         assertThat(node.replicas().producers(LedByTwo.partition(0)), is(there.producers(LedByTwo.partition(0))));

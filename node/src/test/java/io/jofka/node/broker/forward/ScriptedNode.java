@@ -8,6 +8,7 @@ import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceService;
 import io.jofka.node.broker.ReplicaDescriptions;
 import io.jofka.node.broker.forward.proto.Data;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.storage.Log.EpochEnd;
 import io.jofka.node.storage.Log.TimestampedOffset;
@@ -58,27 +59,27 @@ final class ScriptedNode implements ProduceService, FetchService, OffsetService,
     }
 
     @Override
-    public Result<PartitionOffsets> offsets(TopicPartition partition, int currentLeaderEpoch) {
+    public Outcome<PartitionOffsets> offsets(TopicPartition partition, int currentLeaderEpoch) {
         return currentLeaderEpoch > OFFSETS.leaderEpoch()
-                ? new Result.Refused<>(Fault.FENCED_LEADER_EPOCH, "fenced")
-                : new Result.Ok<>(OFFSETS);
+                ? new Outcome.Refused<>(Fault.FENCED_LEADER_EPOCH, "fenced")
+                : new Outcome.Ok<>(OFFSETS);
     }
 
     @Override
-    public Result<TimestampedOffset> find(
+    public Outcome<TimestampedOffset> find(
             TopicPartition partition, Query query, Isolation isolation, int currentLeaderEpoch) {
-        return new Result.Ok<>(new TimestampedOffset(query instanceof Query.AtTime at ? at.timestampMs() : -1, 9, 7));
+        return new Outcome.Ok<>(new TimestampedOffset(query instanceof Query.AtTime at ? at.timestampMs() : -1, 9, 7));
     }
 
     @Override
-    public Result<EpochEnd> endOffsetFor(TopicPartition partition, int leaderEpoch, int currentLeaderEpoch) {
-        return new Result.Ok<>(END);
+    public Outcome<EpochEnd> endOffsetFor(TopicPartition partition, int leaderEpoch, int currentLeaderEpoch) {
+        return new Outcome.Ok<>(END);
     }
 
     @Override
-    public CompletableFuture<Result<Long>> deleteRecords(TopicPartition partition, long beforeOffset) {
+    public CompletableFuture<Outcome<Long>> deleteRecords(TopicPartition partition, long beforeOffset) {
         deletedBefore = beforeOffset;
-        return CompletableFuture.completedFuture(new Result.Ok<>(beforeOffset));
+        return CompletableFuture.completedFuture(new Outcome.Ok<>(beforeOffset));
     }
 
     @Override

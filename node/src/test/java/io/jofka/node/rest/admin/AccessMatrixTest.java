@@ -16,13 +16,13 @@ import io.jofka.node.access.PatternType;
 import io.jofka.node.access.Permission;
 import io.jofka.node.access.Resource;
 import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.group.GroupRequest.CommitOffsets;
 import io.jofka.node.group.GroupRequest.NewOffset;
 import io.jofka.node.rest.OpenApiContract;
 import io.jofka.node.rest.OpenApiContract.Operation;
 import io.jofka.node.rest.OperationRight;
-import io.jofka.node.shard.Outcome;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpClient;
@@ -64,7 +64,7 @@ final class AccessMatrixTest {
     private static final String ANN = basic("ann");
     private static final String ROOT = basic("root");
 
-    private final RestNode node = new RestNode();
+    private final WholeRestNode node = new WholeRestNode();
 
     @BeforeEach
     void enforce() {
@@ -228,7 +228,7 @@ final class AccessMatrixTest {
                 node.cluster.current().topic("old").orElseThrow().id(), 0);
         NewOffset offset = new NewOffset(old, 0, OptionalInt.empty(), "");
         CommitOffsets commit = new CommitOffsets("g", "", -1, Optional.empty(), List.of(offset), false);
-        assertThat(node.groups.ask(commit, 10_000).join(), instanceOf(Outcome.Done.class));
+        assertThat(node.groups.ask(commit, 10_000).join(), instanceOf(Outcome.Ok.class));
         assertThat(call("DELETE", "/api/v1/topics/old", "", ROOT).statusCode(), is(204));
         permit(AclOperation.DELETE, ResourceType.GROUP, "g");
 

@@ -17,7 +17,7 @@ class ConsoleServiceTest {
 
     @BeforeAll
     static void start() {
-        node = new RestNode();
+        node = new RestNode(false).with(_ -> {});
     }
 
     @AfterAll

@@ -64,7 +64,7 @@ class ContractFuzzTest {
             "stopDemoLoad");
 
     @SuppressWarnings("NullAway.Init")
-    private static RestNode node;
+    private static WholeRestNode node;
 
     private final Random random = new Random(SEED);
     private final Samples samples = new Samples(CONTRACT, random);
@@ -72,7 +72,7 @@ class ContractFuzzTest {
 
     @BeforeAll
     static void start() {
-        node = new RestNode();
+        node = new WholeRestNode();
     }
 
     @AfterAll

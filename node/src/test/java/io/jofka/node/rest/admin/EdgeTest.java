@@ -34,11 +34,11 @@ class EdgeTest {
     private static final ContractCheck CONTRACT = ContractCheck.SHARED;
 
     @SuppressWarnings("NullAway.Init")
-    private static RestNode node;
+    private static WholeRestNode node;
 
     @BeforeAll
     static void start() {
-        node = new RestNode();
+        node = new WholeRestNode();
         assertThat(node.post("/api/v1/topics", "{\"name\":\"t\"}").statusCode(), is(201));
     }
 

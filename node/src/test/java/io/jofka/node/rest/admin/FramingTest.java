@@ -29,11 +29,11 @@ class FramingTest {
                     + NEW_TOPIC.length() + "\r\n\r\n" + NEW_TOPIC;
 
     @SuppressWarnings("NullAway.Init")
-    private static RestNode node;
+    private static WholeRestNode node;
 
     @BeforeAll
     static void start() {
-        node = new RestNode();
+        node = new WholeRestNode();
         assertThat(node.post("/api/v1/topics", "{\"name\":\"t\"}").statusCode(), is(201));
     }
 

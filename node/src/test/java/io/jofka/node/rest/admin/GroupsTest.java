@@ -8,11 +8,11 @@ import static org.hamcrest.Matchers.is;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.group.GroupAnswer.Committed;
 import io.jofka.node.group.GroupRequest.CommitOffsets;
 import io.jofka.node.group.GroupRequest.NewOffset;
-import io.jofka.node.shard.Outcome;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -28,11 +28,11 @@ class GroupsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @SuppressWarnings("NullAway.Init")
-    private static RestNode node;
+    private static WholeRestNode node;
 
     @BeforeAll
     static void start() {
-        node = new RestNode();
+        node = new WholeRestNode();
         assertThat(
                 call(201, "POST", "/topics", "{\"name\":\"t\",\"partitions\":2}")
                         .has("name"),
@@ -197,7 +197,7 @@ class GroupsTest {
                     node.groups
                             .ask(new CommitOffsets(group, "", -1, Optional.empty(), List.of(offset), false), 10_000)
                             .join(),
-                    is(new Outcome.Done<>(new Committed(List.of(Optional.empty())))));
+                    is(new Outcome.Ok<>(new Committed(List.of(Optional.empty())))));
         }
         assertThat(get("/groups").path("items").path(0).path("name").asText().isEmpty(), is(false));
         assertThat(get("/groups/reset/offsets").path("total").asInt(), is(0));

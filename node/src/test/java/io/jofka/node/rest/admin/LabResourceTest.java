@@ -21,11 +21,11 @@ class LabResourceTest {
     private static final String LAB = "/api/v1/lab";
 
     @SuppressWarnings("NullAway.Init")
-    private static RestNode node;
+    private static WholeRestNode node;
 
     @BeforeAll
     static void start() {
-        node = new RestNode();
+        node = new WholeRestNode();
     }
 
     @AfterAll
@@ -102,7 +102,7 @@ class LabResourceTest {
 
     @Test
     void aLabThatIsSwitchedOffSaysHowToSwitchItOn() throws Exception {
-        try (RestNode off = new RestNode(Optional.empty())) {
+        try (WholeRestNode off = new WholeRestNode(Optional.empty(), false)) {
             JsonNode lab = json(off.get(LAB));
             assertThat(lab.path("enabled").asBoolean(), is(false));
             assertThat(lab.path("note").asText(), containsString("jofka.lab.enabled=true"));

@@ -22,7 +22,7 @@ final class OwnTransactionsTest {
     private static final Pattern CURSOR = Pattern.compile("\"cursor\":\"([^\"]+)\"");
     private static final String PATH = "/api/v1/transactions/mine";
 
-    private final RestNode node = new RestNode();
+    private final WholeRestNode node = new WholeRestNode();
 
     @BeforeEach
     void createTopic() {

@@ -25,7 +25,7 @@ final class QuotasResourceTest {
 
     @BeforeAll
     static void start() {
-        node = new RestNode();
+        node = new WholeRestNode();
     }
 
     @AfterAll

@@ -25,11 +25,11 @@ final class SessionTest {
     private static final String TOPIC = "{\"name\":\"t\",\"partitions\":1}";
 
     @SuppressWarnings("NullAway.Init")
-    private static RestNode node;
+    private static WholeRestNode node;
 
     @BeforeAll
     static void start() {
-        node = new RestNode(Optional.empty(), true);
+        node = new WholeRestNode(Optional.empty(), true);
         node.users.set("ann", "secret of ann");
     }
 

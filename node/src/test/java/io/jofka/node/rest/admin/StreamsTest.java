@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 final class StreamsTest {
     private static final String EXCHANGE = "/api/v1/streams/app/members/m/exchange";
 
-    private final RestNode node = new RestNode();
+    private final WholeRestNode node = new WholeRestNode();
 
     @AfterEach
     void stop() {

@@ -21,11 +21,11 @@ class TextTest {
     private static final byte[] MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
 
     @SuppressWarnings("NullAway.Init")
-    private static RestNode node;
+    private static WholeRestNode node;
 
     @BeforeAll
     static void start() {
-        node = new RestNode();
+        node = new WholeRestNode();
         assertThat(node.post("/api/v1/topics", "{\"name\":\"t\"}").statusCode(), is(201));
     }
 

@@ -4,24 +4,23 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
-import static org.hamcrest.Matchers.lessThan;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.startsWith;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.jofka.node.admin.TestAdmin;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class TopicsTest {
     private static final ContractCheck CONTRACT = ContractCheck.SHARED;
 
-    private final RestNode node = new RestNode();
+    private final RestNode node = new RestNode(false).with(it -> TestAdmin.serve(it.platform, it.extensions));
 
     @AfterEach
     void stop() {
@@ -117,19 +116,6 @@ class TopicsTest {
             }
         } while (!token.isEmpty());
         assertThat(seen.toString(), is("[t0, t1, t2, t3, t4, t5, t6]"));
-    }
-
-    @Test
-    void figuresAreToldWhereTheyAreAskedFor() {
-        create("t");
-        assertThat(json(send(200, "GET", "/api/v1/topics", "")).at("/items/0").has("figures"), is(false));
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        JsonNode figures;
-        do {
-            assertThat("measured in time", System.nanoTime() - deadline, lessThan(0L));
-            figures = json(send(200, "GET", "/api/v1/topics?figures=true", "")).at("/items/0/figures");
-        } while (!figures.has("recordsPerSecond"));
-        assertThat(figures.toString(), is("{\"groups\":0,\"recordsPerSecond\":0.0,\"sizeBytes\":2400}"));
     }
 
     @Test

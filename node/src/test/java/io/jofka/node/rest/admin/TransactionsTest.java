@@ -7,8 +7,8 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 
 import io.jofka.node.broker.TransactionAdmission.Producer;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.transaction.ProducerEpoch;
 import io.jofka.node.transaction.TransactionAnswer.Owner;
 import io.jofka.node.transaction.TransactionRequest.Init;
@@ -22,7 +22,7 @@ final class TransactionsTest {
     private static final String ID = "a/b";
     private static final String PATH = "/api/v1/transactions/a%2Fb";
 
-    private final RestNode node = new RestNode();
+    private final WholeRestNode node = new WholeRestNode();
 
     @BeforeEach
     void begin() {
@@ -45,7 +45,7 @@ final class TransactionsTest {
 
     private Producer own(String id) {
         Init init = new Init(id, 60_000, Optional.empty());
-        if (node.transactions.ask(init, 1).join() instanceof Outcome.Done<Owner>(Owner(ProducerEpoch owner))) {
+        if (node.transactions.ask(init, 1).join() instanceof Outcome.Ok<Owner>(Owner(ProducerEpoch owner))) {
             return new Producer(id, owner.id(), owner.epoch(), true);
         }
         throw new AssertionError("not initialized");

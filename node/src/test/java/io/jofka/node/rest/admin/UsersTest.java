@@ -8,11 +8,11 @@ import static org.hamcrest.Matchers.not;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.jofka.node.admin.TestAdmin;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ final class UsersTest {
 
     @BeforeAll
     static void start() {
-        node = new RestNode(Optional.empty(), true);
+        node = new RestNode(true).with(it -> TestAdmin.serve(it.platform, it.extensions));
         node.users.set("ann", "s:cret ä");
     }
 

@@ -5,31 +5,21 @@ import static org.hamcrest.Matchers.empty;
 
 import io.helidon.http.Status;
 import io.helidon.webserver.WebServer;
-import io.helidon.webserver.WebServerConfig;
-import io.jofka.node.broker.OffsetService.Result;
+import io.helidon.webserver.http.HttpRouting;
 import io.jofka.node.broker.PartitionServices;
-import io.jofka.node.broker.ProducerIds;
 import io.jofka.node.broker.idempotency.IdempotencyConfig;
 import io.jofka.node.broker.idempotency.IdempotencyService;
-import io.jofka.node.common.SecureRandomSource;
-import io.jofka.node.common.SystemClock;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.common.TrafficListener;
-import io.jofka.node.coordinator.ClusterCoordinators;
-import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.controller.TestMetadata;
+import io.jofka.node.records.Records;
 import io.jofka.node.rest.OpenAccess;
-import io.jofka.node.rest.ProblemWriter;
-import io.jofka.node.rest.RequestIds;
-import io.jofka.node.rest.TransportFaults;
 import io.jofka.node.rest.admin.ContractCheck;
 import io.jofka.node.rest.data.exchange.DataLimits;
-import io.jofka.node.rest.data.exchange.DataMetrics;
-import io.jofka.node.rest.transport.ConnectionGuard;
-import io.jofka.node.rest.transport.Transport;
-import io.jofka.node.rest.transport.TransportConfig;
+import io.jofka.node.server.Extensions;
+import io.jofka.node.server.Platform;
+import io.jofka.node.server.TestPlatform;
 import io.jofka.node.sim.AdvancingClock;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -41,28 +31,25 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A real server on a free port with the data path over a log in memory. Every answer that it gives to its own calls is
  * held against the OpenAPI document.
  */
-final class DataServer implements AutoCloseable {
+class DataServer implements AutoCloseable {
     private static final ContractCheck CONTRACT = ContractCheck.SHARED;
 
+    private final TestPlatform parts = new TestPlatform(1);
     final MemoryImages images;
     final MemoryLog log;
-    final IdempotencyService idempotency;
-    final MemoryGroups groups;
-    final MemoryTransactions transactions;
-    private final ClusterCoordinators coordinators;
     final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    final MeterRegistry metrics = new SimpleMeterRegistry();
+    final MeterRegistry metrics = parts.registry;
     final AdvancingClock clock = new AdvancingClock();
-
-    private final DataPath path;
+    final Platform platform;
+    final Extensions extensions;
+    final Records records;
+    final IdempotencyService idempotency;
     private final WebServer server;
 
     DataServer() {
@@ -73,73 +60,32 @@ final class DataServer implements AutoCloseable {
         this(limits, new MemoryImages(), new MemoryLog(), IdempotencyConfig.defaults());
     }
 
-    /** A node after a restart, or another one: it shares the log and the metadata, and nothing else. */
-    DataServer(DataLimits limits, MemoryImages images, MemoryLog log, IdempotencyConfig keys) {
-        this(
-                limits,
-                images,
-                log,
-                keys,
-                new ClusterCoordinators(new MemoryGroups(images), new MemoryTransactions(images)));
-    }
-
     /** Another node of the same cluster. */
     DataServer(DataServer other) {
-        this(DataLimits.defaults(), other.images, other.log, IdempotencyConfig.defaults(), other.coordinators);
+        this(DataLimits.defaults(), other.images, other.log, IdempotencyConfig.defaults());
     }
 
-    private DataServer(
-            DataLimits limits,
-            MemoryImages images,
-            MemoryLog log,
-            IdempotencyConfig keys,
-            ClusterCoordinators coordinators) {
+    /** A node after a restart, or another one: it shares the log and the metadata, and nothing else. */
+    DataServer(DataLimits limits, MemoryImages images, MemoryLog log, IdempotencyConfig keys) {
         this.images = images;
         this.log = log;
-        this.coordinators = coordinators;
-        this.groups = (MemoryGroups) coordinators.groups();
-        this.transactions = (MemoryTransactions) coordinators.transactions();
-        log.admitting(transactions::admit);
-        AtomicLong nextProducer = new AtomicLong(System.nanoTime() & 0xffff_ffffL);
-        ProducerIds producerIds =
-                () -> CompletableFuture.completedFuture(new Result.Ok<>(nextProducer.getAndIncrement()));
-        idempotency = new IdempotencyService(
-                images, new MemoryTopicAdmin(images), log, log, producerIds, new SystemClock(), keys);
-        RequestIds requestIds = new RequestIds(new SecureRandomSource());
-        ProblemWriter problems = new ProblemWriter(1, requestIds);
-        path = new DataPath(
-                new DataPath.Ports(
-                        images,
-                        new EffectiveConfigs(1, Map.of()),
-                        new PartitionServices(log, log, log, log),
-                        producerIds,
-                        idempotency,
-                        coordinators,
-                        new DataMetrics(metrics, TrafficListener.UNWATCHED)),
-                limits,
-                clock,
-                new SecureRandomSource(),
-                problems,
-                requestIds,
-                true);
-        path.start();
-        ConnectionGuard guard = new ConnectionGuard(TransportConfig.defaults(), clock);
-        WebServerConfig.Builder listener = WebServer.builder();
-        new Transport(TransportConfig.defaults(), guard, new TransportFaults(problems, requestIds).handlers())
-                .harden(listener);
-        server = listener.host("127.0.0.1")
-                .port(0)
-                .contentEncoding(path.contentEncoding())
-                .routing(routing -> routing.addFilter(guard)
-                        .addFilter(OpenAccess.filter())
-                        .register("/api/v1", path.service())
-                        .any("/api/v1/elsewhere", (req, res) -> res.send("elsewhere"))
-                        .error(
-                                io.helidon.http.NotFoundException.class,
-                                (req, res, e) ->
-                                        res.status(Status.NOT_FOUND_404).send()))
-                .build()
-                .start();
+        parts.clock = clock;
+        parts.limits = limits;
+        platform = parts.build(
+                TestMetadata.of(1, images, new MemoryTopicAdmin(images)),
+                new PartitionServices(log, log, log, log),
+                TestPlatform.producerIds(System.nanoTime() & 0xffff_ffffL));
+        extensions = new Extensions(platform);
+        records = new Records(platform, extensions, keys);
+        idempotency = records.idempotency();
+        HttpRouting.Builder routing = HttpRouting.builder()
+                .addFilter(OpenAccess.filter())
+                .register("/api/v1", new DataService(platform.data(), extensions.routes()))
+                .any("/api/v1/elsewhere", (req, res) -> res.send("elsewhere"))
+                .error(
+                        io.helidon.http.NotFoundException.class,
+                        (req, res, e) -> res.status(Status.NOT_FOUND_404).send());
+        server = parts.webServer(platform, routing).build().start();
     }
 
     int port() {
@@ -222,7 +168,7 @@ final class DataServer implements AutoCloseable {
 
     @Override
     public void close() {
-        path.close();
+        platform.data().streams().close();
 
         server.stop();
     }

@@ -15,11 +15,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What is different for callers that begin with HTTP/2. */
 class Http2Test {
     private static final String RECORDS = "/api/v1/topics/t/records";
-    private static DataServer server;
+    private static GroupServer server;
 
     @BeforeAll
     static void start() {
-        server = new DataServer();
+        server = new GroupServer();
         server.topic("t", 1);
     }
 

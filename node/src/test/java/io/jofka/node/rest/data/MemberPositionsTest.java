@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Test;
 
 /** Where members begin and go on: wishes, seeks, logs that were cut at either end, topics that go, streams. */
 class MemberPositionsTest {
-    private static DataServer server;
+    private static GroupServer server;
 
     @BeforeAll
     static void start() {
-        server = new DataServer();
+        server = new GroupServer();
     }
 
     @AfterAll

@@ -27,11 +27,11 @@ import org.junit.jupiter.api.Test;
 
 /** Members of groups on the real coordinator machine; every answer is held against the contract. */
 class MembersTest {
-    private static DataServer server;
+    private static GroupServer server;
 
     @BeforeAll
     static void start() {
-        server = new DataServer();
+        server = new GroupServer();
     }
 
     @AfterAll
@@ -111,7 +111,7 @@ class MembersTest {
         member.ask("poll", "\"maxRecords\":1");
         String cursor = member.cursor;
         JsonNode here = member.ask("poll", "\"maxRecords\":2");
-        try (DataServer other = new DataServer(server)) {
+        try (GroupServer other = new GroupServer(server)) {
             member.turnTo(other);
             member.cursor = cursor;
             assertThat(member.ask("poll", "\"maxRecords\":2"), is(here));

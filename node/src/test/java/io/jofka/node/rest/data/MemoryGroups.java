@@ -1,10 +1,12 @@
 package io.jofka.node.rest.data;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.MetadataImages;
-import io.jofka.node.coordinator.ClusterTopics;
+import io.jofka.node.coordinator.ClusterGroupTopics;
 import io.jofka.node.coordinator.ConsumerGroups;
 import io.jofka.node.coordinator.CoordinatorConfig;
+import io.jofka.node.coordinator.ShardLocation;
 import io.jofka.node.group.GroupAnswer;
 import io.jofka.node.group.GroupAnswer.Listing;
 import io.jofka.node.group.GroupMachine;
@@ -15,7 +17,6 @@ import io.jofka.node.group.GroupSettings;
 import io.jofka.node.group.GroupTopics;
 import io.jofka.node.shard.ClockReading;
 import io.jofka.node.shard.Effects;
-import io.jofka.node.shard.Outcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +76,8 @@ public final class MemoryGroups implements ConsumerGroups, AutoCloseable {
     }
 
     private GroupTopics topics() {
-        return new ClusterTopics(images.current(), CoordinatorConfig.defaults().configs());
+        return new ClusterGroupTopics(
+                images.current(), CoordinatorConfig.defaults().configs());
     }
 
     private static void give(Effects<CompletableFuture<Outcome<?>>, GroupRecord> effects) {
@@ -107,8 +109,8 @@ public final class MemoryGroups implements ConsumerGroups, AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<Coordinator> coordinator(String group, int timeoutMs) {
-        return CompletableFuture.completedFuture(new Coordinator.At(1));
+    public CompletableFuture<ShardLocation> coordinator(String group, int timeoutMs) {
+        return CompletableFuture.completedFuture(new ShardLocation.At(1));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.jofka.node.rest.data;
 import io.jofka.node.access.AccessTables;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
@@ -114,6 +115,11 @@ final class MemoryImages implements MetadataImages {
             @Override
             public AccessTables access() {
                 return AccessTables.EMPTY;
+            }
+
+            @Override
+            public FeatureTable table(String name) {
+                return FeatureTable.EMPTY;
             }
 
             @Override

@@ -14,6 +14,7 @@ import io.jofka.node.broker.ProduceService.Transaction;
 import io.jofka.node.broker.ReplicaDescriptions;
 import io.jofka.node.broker.TransactionAdmission;
 import io.jofka.node.broker.TransactionAdmission.Producer;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.storage.Log.AbortedTransaction;
 import io.jofka.node.storage.Log.EpochEnd;
@@ -270,15 +271,15 @@ public final class MemoryLog implements ProduceService, FetchService, OffsetServ
     }
 
     @Override
-    public synchronized Result<PartitionOffsets> offsets(TopicPartition partition, int currentLeaderEpoch) {
-        return new Result.Ok<>(offsetsOf(of(partition)));
+    public synchronized Outcome<PartitionOffsets> offsets(TopicPartition partition, int currentLeaderEpoch) {
+        return new Outcome.Ok<>(offsetsOf(of(partition)));
     }
 
     @Override
-    public synchronized Result<TimestampedOffset> find(
+    public synchronized Outcome<TimestampedOffset> find(
             TopicPartition partition, Query query, Isolation isolation, int currentLeaderEpoch) {
         Partition log = of(partition);
-        return new Result.Ok<>(
+        return new Outcome.Ok<>(
                 switch (query) {
                     case Query.Earliest e -> new TimestampedOffset(log.start, -1, 1);
                     case Query.Latest l -> new TimestampedOffset(log.end, -1, 1);
@@ -300,15 +301,15 @@ public final class MemoryLog implements ProduceService, FetchService, OffsetServ
     }
 
     @Override
-    public Result<EpochEnd> endOffsetFor(TopicPartition partition, int leaderEpoch, int currentLeaderEpoch) {
+    public Outcome<EpochEnd> endOffsetFor(TopicPartition partition, int leaderEpoch, int currentLeaderEpoch) {
         throw new UnsupportedOperationException("REST does not ask");
     }
 
     @Override
-    public synchronized CompletableFuture<Result<Long>> deleteRecords(TopicPartition partition, long beforeOffset) {
+    public synchronized CompletableFuture<Outcome<Long>> deleteRecords(TopicPartition partition, long beforeOffset) {
         Partition log = of(partition);
         log.start = Math.max(log.start, beforeOffset < 0 ? log.end : beforeOffset);
-        return CompletableFuture.completedFuture(new Result.Ok<>(log.start));
+        return CompletableFuture.completedFuture(new Outcome.Ok<>(log.start));
     }
 
     private record HeapSlice(ByteBuffer bytes, long nextOffset) implements LogSlice {

@@ -1,5 +1,6 @@
 package io.jofka.node.rest.data;
 
+import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.metadata.TopicImage;
 import java.util.List;

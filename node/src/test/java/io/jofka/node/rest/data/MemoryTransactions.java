@@ -2,22 +2,23 @@ package io.jofka.node.rest.data;
 
 import io.jofka.node.broker.TransactionAdmission.Answer;
 import io.jofka.node.broker.TransactionAdmission.Producer;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.coordinator.ClusterGroupTopics;
 import io.jofka.node.coordinator.ClusterTopics;
 import io.jofka.node.coordinator.ClusterTransactions;
 import io.jofka.node.coordinator.CoordinatorConfig;
 import io.jofka.node.shard.ClockReading;
 import io.jofka.node.shard.Effects;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.PartitionSet;
 import io.jofka.node.transaction.ProducerEpoch;
+import io.jofka.node.transaction.TransactionAction;
 import io.jofka.node.transaction.TransactionAnswer;
 import io.jofka.node.transaction.TransactionAnswer.Listing;
 import io.jofka.node.transaction.TransactionAnswer.Open;
 import io.jofka.node.transaction.TransactionFilter;
 import io.jofka.node.transaction.TransactionMachine;
-import io.jofka.node.transaction.TransactionOrder;
 import io.jofka.node.transaction.TransactionRecord;
 import io.jofka.node.transaction.TransactionRequest;
 import io.jofka.node.transaction.TransactionRequest.Add;
@@ -55,17 +56,18 @@ public final class MemoryTransactions implements ClusterTransactions {
     }
 
     private ClusterTopics topics() {
-        return new ClusterTopics(images.current(), CoordinatorConfig.defaults().configs());
+        return new ClusterGroupTopics(
+                images.current(), CoordinatorConfig.defaults().configs());
     }
 
     private void give(Effects<CompletableFuture<Outcome<?>>, TransactionRecord> effects) {
         effects.replies().forEach(reply -> reply.ticket().complete(reply.outcome()));
-        effects.orders().forEach(order -> {
-            switch ((TransactionOrder) order) {
-                case TransactionOrder.WriteMarkers write -> {
+        effects.actions().forEach(order -> {
+            switch ((TransactionAction) order) {
+                case TransactionAction.WriteMarkers write -> {
                     var _ = decide(new MarkersWritten(write.transactionalId(), write.number()));
                 }
-                case TransactionOrder.ObtainProducerIds(int count) -> {
+                case TransactionAction.ObtainProducerIds(int count) -> {
                     nextProducerId += count;
                     var _ = decide(new ProducerIds(LongStream.range(nextProducerId - count, nextProducerId)
                             .boxed()
@@ -91,8 +93,8 @@ public final class MemoryTransactions implements ClusterTransactions {
     @Override
     public CompletableFuture<Outcome<Listing>> list(TransactionFilter filter, int timeoutMs) {
         return ask(new ListIds(), timeoutMs)
-                .thenApply(outcome -> outcome instanceof Outcome.Done<Listing>(Listing all)
-                        ? new Outcome.Done<>(new Listing(
+                .thenApply(outcome -> outcome instanceof Outcome.Ok<Listing>(Listing all)
+                        ? new Outcome.Ok<>(new Listing(
                                 all.heads().stream().filter(filter::matches).toList()))
                         : outcome);
     }
@@ -111,7 +113,7 @@ public final class MemoryTransactions implements ClusterTransactions {
         ProducerEpoch owner = new ProducerEpoch(producer.producerId(), producer.epoch());
         return ask(new Add(producer.transactionalId(), owner, partitions, groups), 1)
                 .thenApply(outcome -> switch (outcome) {
-                    case Outcome.Done<Open>(Open(long number)) -> new Answer.Admitted(number);
+                    case Outcome.Ok<Open>(Open(long number)) -> new Answer.Admitted(number);
                     case Outcome.Refused<Open> refused -> new Answer.Refused(refused.fault(), refused.detail());
                 });
     }

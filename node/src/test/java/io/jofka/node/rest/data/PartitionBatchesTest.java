@@ -31,17 +31,16 @@ import org.junit.jupiter.api.Test;
 /** The binary answer of a read over many partitions, and members of groups that read by themselves with it. */
 class PartitionBatchesTest {
     private static final String TYPE = "application/vnd.jofka.partition-batches";
-    private static DataServer server;
+    private static GroupServer server;
 
     @BeforeAll
     static void start() {
-        server = new DataServer();
+        server = new GroupServer();
     }
 
     @AfterAll
     static void stop() {
         server.close();
-        server.groups.close();
     }
 
     private record Part(int kind, long next, long start, long stable, long high, ByteBuffer bytes) {

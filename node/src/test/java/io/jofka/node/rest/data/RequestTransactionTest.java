@@ -6,8 +6,8 @@ import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.idempotency.IdempotencyConfig;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.transaction.TransactionAnswer.Listing;
 import io.jofka.node.transaction.TransactionFilter;
 import io.jofka.node.transaction.TransactionState;
@@ -25,11 +25,11 @@ class RequestTransactionTest {
 
     private static final String[] JSON = {"Content-Type", "application/json"};
 
-    private DataServer server;
+    private TransactionServer server;
 
     @BeforeEach
     void start() {
-        server = new DataServer();
+        server = new TransactionServer();
         server.topic("a", 1);
         server.topic("b", 1);
     }
@@ -39,7 +39,7 @@ class RequestTransactionTest {
         server.close();
     }
 
-    private static HttpResponse<String> post(DataServer to, String key, String body) {
+    private static HttpResponse<String> post(TransactionServer to, String key, String body) {
         return to.post("/transactions", body, "Idempotency-Key", key, "Content-Type", "application/json");
     }
 
@@ -74,14 +74,14 @@ class RequestTransactionTest {
         HttpResponse<String> failed = server.post("/transactions", BODY, JSON);
         assertThat("nothing is stored: " + failed.body(), failed.statusCode(), is(503));
         TransactionFilter open = new TransactionFilter(Set.of(TransactionState.ONGOING), "__", Long.MAX_VALUE);
-        assertThat(server.transactions.list(open, 1).join(), is(new Outcome.Done<>(new Listing(List.of()))));
+        assertThat(server.transactions.list(open, 1).join(), is(new Outcome.Ok<>(new Listing(List.of()))));
     }
 
     @Test
     void aRequestWithoutAnOutcomeIsContinuedByAnotherNode() {
         server.log.loseAnswers(server.partition("b", 0), 1);
         assertThat(post(server, "k", BODY).statusCode(), is(504));
-        try (DataServer other = new DataServer(server)) {
+        try (TransactionServer other = new TransactionServer(server)) {
             HttpResponse<String> repeated = post(other, "k", BODY);
             assertThat(repeated.body(), repeated.statusCode(), is(200));
             assertThat(post(server, "k", BODY).body(), is(repeated.body()));
@@ -98,7 +98,7 @@ class RequestTransactionTest {
         HttpResponse<String> first = post(server, "k", BODY);
         assertThat(first.statusCode(), is(200));
         failKeys(false);
-        try (DataServer other = new DataServer(server)) {
+        try (TransactionServer other = new TransactionServer(server)) {
             assertThat(post(other, "k", BODY).body(), is(first.body()));
         }
         assertThat(read("b"), containsString("\"highWatermark\":2"));

@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Test;
 class WideTopicTest {
     private static final int PARTITIONS = 3_000;
 
-    private static DataServer server;
+    private static GroupServer server;
 
     @BeforeAll
     static void start() {
-        server = new DataServer();
+        server = new GroupServer();
         server.topic("wide", PARTITIONS);
         server.topic("tailed", PARTITIONS);
         write("wide", 2_900, 1);

@@ -15,4 +15,13 @@ public record DataContext(
         Clock clock,
         ResponseSender answers,
         DataMetrics metrics,
-        boolean traces) {}
+        boolean traces) {
+    /** Call {@code streams().start()} before the first request. */
+    public static DataContext of(
+            DataLimits limits, Clock clock, ResponseSender answers, DataMetrics metrics, boolean traces) {
+        Admission admission = Admission.of(limits);
+        metrics.watch(admission);
+        return new DataContext(
+                limits, admission, new StreamGuard(clock, limits.stalledReader()), clock, answers, metrics, traces);
+    }
+}

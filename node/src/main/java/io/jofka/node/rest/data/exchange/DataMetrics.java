@@ -7,51 +7,19 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 
 /**
  * Metrics of the REST data path, {@code jofka.rest.data.*}, described in docs/reference/metrics.md. Requests only increment a
  * {@link LongAdder}, without any lookup by name. Thread-safe.
  */
 public final class DataMetrics {
-    /** Operations of the data path, named as in the OpenAPI document. */
-    public enum Operation {
-        PRODUCE_RECORDS("produceRecords"),
-        PRODUCE_BYTES("produceBytes"),
-        PRODUCE_PARTITION_RECORDS("producePartitionRecords"),
-        PRODUCE_BATCHES("produceBatches"),
-        PRODUCE_IN_TRANSACTION("produceInTransaction"),
-        CREATE_PRODUCER("createProducer"),
-        READ_TOPIC("readTopic"),
-        READ_PARTITION("readPartition"),
-        READ_BATCHES("readBatches"),
-        FETCH_RECORDS("fetchRecords"),
-        LIST_OFFSETS("listOffsets"),
-        TRUNCATE_PARTITION("truncatePartition"),
-        JOIN_GROUP("joinGroup"),
-        LEAVE_GROUP("leaveGroup"),
-        POLL_RECORDS("pollRecords"),
-        STREAM_MEMBER_RECORDS("streamMemberRecords"),
-        SEND_HEARTBEAT("sendHeartbeat"),
-        COMMIT_OFFSETS("commitOffsets"),
-        SEEK_OFFSETS("seekOffsets"),
-        /** An unsupported method or an invalid address. */
-        NONE("none");
-
-        private final String id;
-
-        Operation(String id) {
-            this.id = id;
-        }
-    }
 
     private static final String[] OUTCOMES = {"2xx", "4xx", "5xx", "gone"};
     private static final int GONE = 3;
-
-    /** Written only by the constructor. */
-    private final Map<Operation, LongAdder[]> requests = new EnumMap<>(Operation.class);
 
     private final LongAdder recordsIn = new LongAdder();
     private final LongAdder bytesIn = new LongAdder();
@@ -68,17 +36,6 @@ public final class DataMetrics {
     public DataMetrics(MeterRegistry registry, TrafficListener traffic) {
         this.registry = registry;
         this.traffic = traffic;
-        for (Operation operation : Operation.values()) {
-            requests.put(operation, adders(OUTCOMES.length));
-            for (int outcome = 0; outcome < OUTCOMES.length; outcome++) {
-                FunctionCounter.builder("jofka.rest.data.requests", adder(operation, outcome), LongAdder::sum)
-                        .description(
-                                "Completed requests by operation and status; gone means that the client disconnected")
-                        .tag("operation", operation.id)
-                        .tag("status", OUTCOMES[outcome])
-                        .register(registry);
-            }
-        }
         moved("records", "Records appended (in) and returned to readers (out)", recordsIn, recordsOut);
         moved("bytes", "Bytes of batches appended (in) and read for responses (out)", bytesIn, bytesOut);
         tooLarge.forEach((fault, count) -> refusals(
@@ -88,18 +45,6 @@ public final class DataMetrics {
                     default -> "batch";
                 },
                 count));
-    }
-
-    private static LongAdder[] adders(int count) {
-        LongAdder[] adders = new LongAdder[count];
-        for (int i = 0; i < count; i++) {
-            adders[i] = new LongAdder();
-        }
-        return adders;
-    }
-
-    private LongAdder adder(Operation operation, int outcome) {
-        return Objects.requireNonNull(requests.get(operation))[outcome];
     }
 
     private void moved(String what, String description, LongAdder in, LongAdder out) {
@@ -116,6 +61,35 @@ public final class DataMetrics {
                 .description("Requests rejected by a limit")
                 .tag("limit", limit)
                 .register(registry);
+    }
+
+    /** Counts the requests of one operation. */
+    public static final class Requests {
+        private final List<LongAdder> byOutcome =
+                Stream.generate(LongAdder::new).limit(OUTCOMES.length).toList();
+
+        /** Counts a response with this status, or the end of a stream that started with it. */
+        public void answered(int status) {
+            byOutcome.get(status < 400 ? 0 : status < 500 ? 1 : 2).increment();
+        }
+
+        /** Counts a connection that closed before the response was complete. */
+        public void gone() {
+            byOutcome.get(GONE).increment();
+        }
+    }
+
+    /** Call once for each operation, with its id in the OpenAPI document. */
+    public Requests requests(String operation) {
+        Requests requests = new Requests();
+        for (int outcome = 0; outcome < OUTCOMES.length; outcome++) {
+            FunctionCounter.builder("jofka.rest.data.requests", requests.byOutcome.get(outcome), LongAdder::sum)
+                    .description("Completed requests by operation and status; gone means that the client disconnected")
+                    .tag("operation", operation)
+                    .tag("status", OUTCOMES[outcome])
+                    .register(registry);
+        }
+        return requests;
     }
 
     /** Exports the current use, the value and the rejections of each limit. */
@@ -138,16 +112,6 @@ public final class DataMetrics {
                 .tag("limit", name)
                 .strongReference(true)
                 .register(registry);
-    }
-
-    /** Counts a response with this status, or the end of a stream that started with it. */
-    public void answered(Operation operation, int status) {
-        adder(operation, status < 400 ? 0 : status < 500 ? 1 : 2).increment();
-    }
-
-    /** Counts a connection that closed before the response was complete. */
-    public void gone(Operation operation) {
-        adder(operation, GONE).increment();
     }
 
     public void refused(Fault fault) {

@@ -8,6 +8,7 @@ import io.jofka.node.access.ResourceType;
 import io.jofka.node.broker.TransactionAdmission.Answer;
 import io.jofka.node.broker.TransactionAdmission.Producer;
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.coordinator.ClusterCoordinators;
 import io.jofka.node.coordinator.ClusterTransactions;
@@ -19,7 +20,6 @@ import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.GroupCalls;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.rest.data.exchange.TransactionCursor;
-import io.jofka.node.shard.Outcome;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -84,7 +84,7 @@ public final class GroupOffsetsInTransaction {
                 && pause(deadlineNanos)) {
             outcome = attempt(producer, commit);
         }
-        if (outcome instanceof Outcome.Refused<Committed>(Fault fault, String detail)
+        if (outcome instanceof Outcome.Refused<Committed>(Fault fault, String detail, String _)
                 && fault == Fault.GROUP_ID_NOT_FOUND) {
             outcome = new Outcome.Refused<>(Fault.ILLEGAL_GENERATION, detail);
         }

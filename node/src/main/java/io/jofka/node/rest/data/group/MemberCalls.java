@@ -4,6 +4,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.group.GroupAnswer;
 import io.jofka.node.group.GroupAnswer.ConsumerBeat;
@@ -23,7 +24,6 @@ import io.jofka.node.rest.PartitionNames;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.read.MultiPartitionReader.Unavailable;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.shard.PartitionSet;
 import java.util.List;
 import java.util.Map;
@@ -83,8 +83,7 @@ final class MemberCalls {
     }
 
     private Optional<MemberDescription> member(MemberId memberId) {
-        return groups.outcome(new DescribeGroup(memberId.group()))
-                        instanceof Outcome.Done<Description>(Description group)
+        return groups.outcome(new DescribeGroup(memberId.group())) instanceof Outcome.Ok<Description>(Description group)
                 ? group.members().stream()
                         .filter(member -> member.member().equals(memberId.member()))
                         .findFirst()
@@ -237,8 +236,8 @@ final class MemberCalls {
 
     private <A extends GroupAnswer> A value(MemberId memberId, Outcome<A> outcome) {
         return switch (outcome) {
-            case Outcome.Done<A>(A answer) -> answer;
-            case Outcome.Refused<A>(Fault fault, String detail) -> throw refusal(memberId, fault, detail);
+            case Outcome.Ok<A>(A answer) -> answer;
+            case Outcome.Refused<A>(Fault fault, String detail, String _) -> throw refusal(memberId, fault, detail);
         };
     }
 

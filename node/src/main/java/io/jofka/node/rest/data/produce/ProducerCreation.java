@@ -4,8 +4,8 @@ import io.helidon.http.Status;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.fault.Fault;
-import io.jofka.node.broker.OffsetService.Result;
 import io.jofka.node.broker.ProducerIds;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.MediaTypes;
@@ -33,25 +33,27 @@ final class ProducerCreation {
     void serve(ServerRequest request, ServerResponse response) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));
         Parameters.of(request.query(), Set.of());
-        CompletableFuture<Result<Long>> next = producerIds.next();
+        CompletableFuture<Outcome<Long>> next = producerIds.next();
         switch (await(next)) {
-            case Result.Ok<Long>(Long id) ->
+            case Outcome.Ok<Long>(Long id) ->
                 answers.json(
                         response,
                         Status.CREATED_201,
                         new JsonOut(64).ascii("{\"producerId\":").number(id).ascii(",\"epoch\":0}"));
-            case Result.Refused<Long>(Fault fault, String detail) -> throw new ProblemException(fault, detail);
+            case Outcome.Refused<Long>(Fault fault, String detail, String _) ->
+                throw new ProblemException(fault, detail);
         }
     }
 
-    private static Result<Long> await(CompletableFuture<Result<Long>> next) {
+    private static Outcome<Long> await(CompletableFuture<Outcome<Long>> next) {
         try {
             return next.get(WAIT_S, TimeUnit.SECONDS);
         } catch (TimeoutException late) {
-            return new Result.Refused<>(Fault.NOT_CONTROLLER, "The controller did not allocate a producer id in time.");
+            return new Outcome.Refused<>(
+                    Fault.NOT_CONTROLLER, "The controller did not allocate a producer id in time.");
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            return new Result.Refused<>(Fault.SHUTTING_DOWN, "The node is shutting down.");
+            return new Outcome.Refused<>(Fault.SHUTTING_DOWN, "The node is shutting down.");
         } catch (ExecutionException bug) {
             throw new IllegalStateException("allocating a producer id must return an outcome", bug.getCause());
         }

@@ -10,6 +10,7 @@ import io.jofka.node.broker.ProduceService.Transaction;
 import io.jofka.node.broker.TransactionAdmission;
 import io.jofka.node.broker.idempotency.KeyEntry;
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.RandomSource;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.coordinator.ClusterCoordinators;
@@ -19,7 +20,6 @@ import io.jofka.node.rest.GroupCalls;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.group.GroupOffsetsInTransaction;
 import io.jofka.node.rest.data.produce.TopicBatches.Part;
-import io.jofka.node.shard.Outcome;
 import io.jofka.node.transaction.ProducerEpoch;
 import io.jofka.node.transaction.TransactionAnswer;
 import io.jofka.node.transaction.TransactionAnswer.Description;
@@ -114,7 +114,7 @@ public final class RequestTransactions {
             boolean isUnknown = e.problem().fault() == Fault.OUTCOME_UNKNOWN;
             if (!isEnding || !isUnknown) {
                 var _ = abort(id, producer).thenAccept(outcome -> {
-                    if (outcome instanceof Outcome.Done<TransactionAnswer.Owner>(var next)) {
+                    if (outcome instanceof Outcome.Ok<TransactionAnswer.Owner>(var next)) {
                         boolean _ = idle.offer(new Owner(id, next.producer()));
                     }
                 });
@@ -200,8 +200,8 @@ public final class RequestTransactions {
 
     private Optional<Description> describe(String id) {
         return switch (ask(new Describe(id))) {
-            case Outcome.Done<Description>(Description found) -> Optional.of(found);
-            case Outcome.Refused<Description>(Fault fault, String detail) -> {
+            case Outcome.Ok<Description>(Description found) -> Optional.of(found);
+            case Outcome.Refused<Description>(Fault fault, String detail, String _) -> {
                 if (fault != Fault.TRANSACTIONAL_ID_NOT_FOUND) {
                     throw new ProblemException(fault, detail);
                 }

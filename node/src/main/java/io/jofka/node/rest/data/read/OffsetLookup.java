@@ -6,7 +6,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.OffsetService;
 import io.jofka.node.broker.OffsetService.Query;
-import io.jofka.node.broker.OffsetService.Result;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
@@ -56,8 +56,8 @@ final class OffsetLookup {
             out.ascii("{\"partition\":").number(partition.partition());
             TopicPartition where = new TopicPartition(topic.id(), partition.partition());
             switch (offsets.find(where, query, isolation, -1)) {
-                case Result.Ok<TimestampedOffset>(TimestampedOffset found) -> found(out, found);
-                case Result.Refused<TimestampedOffset>(Fault fault, String detail) -> {
+                case Outcome.Ok<TimestampedOffset>(TimestampedOffset found) -> found(out, found);
+                case Outcome.Refused<TimestampedOffset>(Fault fault, String detail, String _) -> {
                     out.ascii(",\"problem\":");
                     answers.slot(request, out, Problem.of(fault, detail));
                 }

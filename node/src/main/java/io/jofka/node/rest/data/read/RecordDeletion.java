@@ -4,8 +4,8 @@ import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.OffsetService;
-import io.jofka.node.broker.OffsetService.Result;
 import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.Problem;
@@ -75,14 +75,14 @@ final class RecordDeletion {
         answers.json(response, out);
     }
 
-    private static Result<Long> await(CompletableFuture<Result<Long>> deleted) {
+    private static Outcome<Long> await(CompletableFuture<Outcome<Long>> deleted) {
         try {
             return deleted.get(WAIT_S, TimeUnit.SECONDS);
         } catch (TimeoutException late) {
-            return new Result.Refused<>(Fault.OUTCOME_UNKNOWN, "The deletion was not confirmed in time.");
+            return new Outcome.Refused<>(Fault.OUTCOME_UNKNOWN, "The deletion was not confirmed in time.");
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            return new Result.Refused<>(Fault.OUTCOME_UNKNOWN, "The node is shutting down.");
+            return new Outcome.Refused<>(Fault.OUTCOME_UNKNOWN, "The node is shutting down.");
         } catch (ExecutionException bug) {
             throw new IllegalStateException("a deletion must return an outcome", bug.getCause());
         }

@@ -1,0 +1,20 @@
+package io.jofka.node.controller;
+
+import com.google.protobuf.ByteString;
+import io.jofka.node.controller.TopicAdmin.Answer;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Changes the tables of features, which {@link io.jofka.node.metadata.ClusterImage#table} reads. Thread-safe. */
+public interface TableAdmin {
+    /**
+     * Changes all rows or none, and returns the table's new revision. The future never fails. The refusal is {@code
+     * PRECONDITION_FAILED} if the table has changed since it was read, and {@code FEATURE_OFF} while a node is too old.
+     *
+     * @param revision of the table on which the change is based
+     * @param rows an empty value removes its row
+     */
+    CompletableFuture<Answer<Long>> change(
+            String table, long revision, Map<String, Optional<ByteString>> rows, int timeoutMs);
+}

@@ -1,0 +1,42 @@
+package io.jofka.node.coordinator;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.RetryRule;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Repeats a request while its coordinator moves. Once an attempt may have been carried out, only a decision about the
+ * request proves the contrary.
+ */
+public final class ShardRetries implements RetryRule<Outcome<?>> {
+    private static final Set<Fault> MOVING = EnumSet.of(
+            Fault.NOT_COORDINATOR,
+            Fault.COORDINATOR_NOT_AVAILABLE,
+            Fault.COORDINATOR_LOAD_IN_PROGRESS,
+            Fault.STARTING,
+            Fault.SHUTTING_DOWN);
+
+    private final Set<Fault> others;
+    private boolean perhapsDone;
+
+    /** @param others after which the request is repeated too; {@code OUTCOME_UNKNOWN} only if a repeat does no harm */
+    public ShardRetries(Set<Fault> others) {
+        this.others = others;
+    }
+
+    @Override
+    public Optional<Outcome<?>> after(Outcome<?> outcome, boolean timeLeft) {
+        if (!(outcome instanceof Outcome.Refused<?>(Fault fault, String detail, String _))
+                || !(MOVING.contains(fault) || others.contains(fault))) {
+            return Optional.of(outcome);
+        }
+        perhapsDone |= fault == Fault.OUTCOME_UNKNOWN;
+        if (timeLeft) {
+            return Optional.empty();
+        }
+        return Optional.of(perhapsDone ? new Outcome.Refused<>(Fault.OUTCOME_UNKNOWN, detail) : outcome);
+    }
+}

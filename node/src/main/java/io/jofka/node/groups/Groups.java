@@ -1,0 +1,142 @@
+package io.jofka.node.groups;
+
+import io.helidon.http.Method;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.broker.PartitionServices;
+import io.jofka.node.coordinator.ConsumerGroups;
+import io.jofka.node.coordinator.CoordinatorConfig;
+import io.jofka.node.coordinator.GroupCoordination;
+import io.jofka.node.group.GroupSettings;
+import io.jofka.node.kafka.handler.CoordinatorKeyType;
+import io.jofka.node.kafka.handler.GroupApis;
+import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.StartKeys;
+import io.jofka.node.rest.GroupCalls;
+import io.jofka.node.rest.admin.GroupOffsetsResource;
+import io.jofka.node.rest.admin.GroupsResource;
+import io.jofka.node.rest.data.RouteTable;
+import io.jofka.node.rest.data.group.MemberId;
+import io.jofka.node.rest.data.group.MemberRoutes;
+import io.jofka.node.security.AuditedGroups;
+import io.jofka.node.server.Extensions;
+import io.jofka.node.server.FeatureContext;
+import io.jofka.node.server.FeatureType;
+import io.jofka.node.server.NodeFeature;
+import io.jofka.node.server.Platform;
+import io.jofka.node.settings.Setting;
+import io.jofka.node.settings.Settings;
+import java.util.List;
+
+/** Groups of all protocols and their committed offsets, over REST and the Kafka protocol. */
+public final class Groups implements NodeFeature {
+    public static final FeatureType TYPE = new FeatureType(
+            List.of(
+                    Setting.number(
+                            "jofka.groups.partitions",
+                            50,
+                            1,
+                            1_000,
+                            "Number of partitions of `__consumer_offsets` and `__transaction_state`, which are created on first use. Each has its own coordinator."),
+                    Setting.number(
+                            "jofka.groups.max-members", 10_000, 1, 100_000, "Maximum number of members in a group."),
+                    Setting.duration(
+                            "jofka.groups.offset-retention",
+                            "7d",
+                            1000,
+                            3650 * Setting.DAY_MS,
+                            "How long committed offsets are kept after a group becomes empty.")),
+            Groups::new);
+
+    /** Of groups in FindCoordinator. */
+    private static final int KEY_TYPE = 0;
+
+    private static final String MEMBER = "groups/{group}/members/{member}";
+
+    private final CoordinatorConfig config;
+    private final GroupCoordination coordination;
+
+    private Groups(FeatureContext node) {
+        Platform platform = node.platform();
+        this.config = config(node.settings(), platform.metadata().configs());
+        this.coordination = new GroupCoordination(
+                platform.node(), node.broker(), platform.metadata(), platform.net(), config, node.expectedBrokers());
+        serve(platform, node.extensions(), coordination);
+    }
+
+    /** Registers the operations on the groups of these coordinators. */
+    public static void serve(Platform platform, Extensions extensions, ConsumerGroups groups) {
+        extensions.kafkaApis(GroupApis.of(platform, audited(platform, groups, false)));
+        extensions.coordinatorKeyType(KEY_TYPE, new CoordinatorKeyType(ResourceType.GROUP, groups::coordinator));
+        extensions.resources(() -> {
+            GroupCalls calls = new GroupCalls(audited(platform, groups, true));
+            return List.of(new GroupsResource(platform, calls), new GroupOffsetsResource(platform, calls));
+        });
+        PartitionServices log = platform.partitions();
+        MemberRoutes members = new MemberRoutes(
+                platform.data(), platform.images(), log.fetch(), log.offsets(), new GroupCalls(groups));
+        extensions
+                .routes()
+                .passOn(Method.GET, MEMBER)
+                .add(Method.PUT, MEMBER, "joinGroup", member(members::join))
+                .add(Method.DELETE, MEMBER, "leaveGroup", member(members::leave))
+                .add(Method.GET, MEMBER + "/records", "streamMemberRecords", member(members::tail))
+                .add(Method.POST, MEMBER + "/poll", "pollRecords", member(members::poll))
+                .add(Method.POST, MEMBER + "/heartbeat", "sendHeartbeat", member(members::heartbeat))
+                .add(Method.POST, MEMBER + "/commit", "commitOffsets", member(members::commit))
+                .add(Method.POST, MEMBER + "/seek", "seekOffsets", member(members::seek));
+    }
+
+    /** @param knowsResets see {@link AuditedGroups} */
+    public static ConsumerGroups audited(Platform platform, ConsumerGroups groups, boolean knowsResets) {
+        return new AuditedGroups(
+                groups, knowsResets, platform.clock(), platform.security().audit());
+    }
+
+    private interface MemberHandler {
+        void serve(ServerRequest request, ServerResponse response, MemberId member);
+    }
+
+    private static RouteTable.Handler member(MemberHandler handler) {
+        return (in, out, at) -> handler.serve(in, out, new MemberId(at.get("{group}"), at.get("{member}")));
+    }
+
+    public static CoordinatorConfig config(Settings settings, EffectiveConfigs configs) {
+        CoordinatorConfig base = CoordinatorConfig.defaults();
+        GroupSettings groups = base.groups();
+
+        return new CoordinatorConfig(
+                settings.integer("jofka.groups.partitions"),
+                base.maxWaiting(),
+                new GroupSettings(
+                        configs.startNumber(StartKeys.SESSION.min()),
+                        configs.startNumber(StartKeys.SESSION.max()),
+                        groups.consumerSessionTimeoutMs(),
+                        configs.startNumber(StartKeys.INITIAL_DELAY),
+                        groups.busyHeartbeatMs(),
+                        groups.quietHeartbeatMs(),
+                        settings.integer("jofka.groups.max-members"),
+                        settings.number("jofka.groups.offset-retention"),
+                        configs.startNumber(StartKeys.OFFSET_METADATA)),
+                configs);
+    }
+
+    public CoordinatorConfig config() {
+        return config;
+    }
+
+    public ConsumerGroups coordinators() {
+        return coordination;
+    }
+
+    @Override
+    public void start() {
+        coordination.start();
+    }
+
+    @Override
+    public void close() {
+        coordination.close();
+    }
+}

@@ -1,0 +1,39 @@
+package io.jofka.node.kafka;
+
+import io.jofka.node.storage.LogSlice;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.security.cert.X509Certificate;
+import java.util.Optional;
+
+/**
+ * Carries the bytes of a connection: plain, or encrypted. All methods block. One thread may read while another writes;
+ * {@link #open} and {@link #end} need both to themselves. Closing the channel ends every call.
+ */
+interface TransportLayer {
+    /** Call once, before anything is read or written. */
+    void open() throws IOException, InterruptedException;
+
+    /** Whether the connection is encrypted; only after {@link #open}. */
+    boolean isEncrypted();
+
+    /** The verified certificate of the client, if it has presented one; only after {@link #open}. */
+    default Optional<X509Certificate> certificate() {
+        return Optional.empty();
+    }
+
+    /** Reads at least one byte; returns -1 once the client has closed its side. */
+    int read(ByteBuffer target) throws IOException;
+
+    /** Writes at least one byte. */
+    void write(ByteBuffer source) throws IOException, InterruptedException;
+
+    /**
+     * Sends part of a slice straight from its file. Returns the number of bytes sent; 0 if the caller must copy the next
+     * ones and use {@link #write}.
+     */
+    long send(LogSlice slice, int from, int count) throws IOException;
+
+    /** Says goodbye, if the protocol has a way to. Call after the last response. */
+    void end() throws IOException, InterruptedException;
+}

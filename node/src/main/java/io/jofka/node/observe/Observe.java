@@ -1,0 +1,37 @@
+package io.jofka.node.observe;
+
+import io.jofka.node.demo.DemoLoads;
+import io.jofka.node.lab.LabService;
+import io.jofka.node.live.LivePlane;
+import io.jofka.node.rest.admin.DemoResource;
+import io.jofka.node.rest.admin.LabResource;
+import io.jofka.node.rest.admin.StreamsResource;
+import io.jofka.node.rest.applications.ClusterApplications;
+import io.jofka.node.server.Extensions;
+import io.jofka.node.server.Platform;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Shows a cluster and tries it out: live events and metrics, stream-processing applications, demo loads and the failure
+ * lab. The node creates the first and the last before its platform, since they wrap its services, network and disk.
+ */
+public final class Observe {
+    private Observe() {}
+
+    /** @param lab present only if the failure lab is enabled */
+    public static void serve(
+            Platform platform,
+            Extensions extensions,
+            LivePlane live,
+            DemoLoads demo,
+            Optional<LabService> lab,
+            PrometheusRegistry metrics) {
+        ClusterApplications applications = new ClusterApplications(
+                platform.nodeId(), platform.clock(), platform.net(), platform::nodeIds, metrics);
+        live.endpoints().forEach(extensions::service);
+        extensions.resources(
+                () -> List.of(new StreamsResource(applications), new LabResource(lab), new DemoResource(demo)));
+    }
+}

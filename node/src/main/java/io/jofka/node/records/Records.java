@@ -1,0 +1,139 @@
+package io.jofka.node.records;
+
+import io.helidon.http.Method;
+import io.jofka.node.broker.PartitionServices;
+import io.jofka.node.broker.idempotency.IdempotencyConfig;
+import io.jofka.node.broker.idempotency.IdempotencyService;
+import io.jofka.node.kafka.handler.RecordApis;
+import io.jofka.node.rest.data.RouteTable;
+import io.jofka.node.rest.data.produce.ProduceRoutes;
+import io.jofka.node.rest.data.produce.StickyPartitions;
+import io.jofka.node.rest.data.produce.TopicTargets;
+import io.jofka.node.rest.data.read.ReadRoutes;
+import io.jofka.node.server.Extensions;
+import io.jofka.node.server.FeatureContext;
+import io.jofka.node.server.FeatureType;
+import io.jofka.node.server.NodeFeature;
+import io.jofka.node.server.Platform;
+import io.jofka.node.settings.Setting;
+import io.jofka.node.settings.Settings;
+import java.util.List;
+
+/** Produces, reads and deletes records, over REST and the Kafka protocol. */
+public final class Records implements NodeFeature {
+    public static final FeatureType TYPE = new FeatureType(
+            List.of(
+                    Setting.number(
+                            "jofka.idempotency.max-keys",
+                            10_000_000,
+                            1,
+                            1_000_000_000,
+                            "Maximum number of idempotency keys. Each takes 16 bytes on every node, in at most a quarter of the heap."),
+                    Setting.duration(
+                            "jofka.idempotency.retention",
+                            "1d",
+                            60_000,
+                            365 * Setting.DAY_MS,
+                            "How long an idempotency key is remembered. Use the same value on all nodes.")),
+            Records::new);
+
+    private static final String TOPIC = "topics/{topic}/";
+    private static final String PARTITION = TOPIC + "partitions/{partition}/";
+
+    private final IdempotencyService idempotency;
+    private final StickyPartitions sticky;
+
+    private Records(FeatureContext node) {
+        this(node.platform(), node.extensions(), keyConfig(node.settings()));
+    }
+
+    public Records(Platform platform, Extensions extensions, IdempotencyConfig keys) {
+        PartitionServices log = platform.partitions();
+        this.idempotency = new IdempotencyService(
+                platform.images(),
+                platform.metadata().topics(),
+                platform.internalProduce(),
+                log.fetch(),
+                platform.producerIds(),
+                platform.clock(),
+                keys);
+        this.sticky = new StickyPartitions(platform.node().random());
+        ProduceRoutes produce = new ProduceRoutes(
+                platform.data(),
+                new TopicTargets(platform.images(), platform.metadata().configs()),
+                platform.images(),
+                log,
+                platform.producerIds(),
+                idempotency,
+                sticky);
+        register(extensions.routes(), produce);
+        register(extensions.routes(), new ReadRoutes(platform.data(), platform.images(), log.fetch(), log.offsets()));
+        extensions.kafkaApis(RecordApis.of(platform));
+    }
+
+    private static void register(RouteTable routes, ProduceRoutes produce) {
+        routes.add(
+                        Method.POST,
+                        TOPIC + "records",
+                        "produceRecords",
+                        (in, out, at) -> produce.records(in, out, at.topic(), at.partition()))
+                .add(
+                        Method.POST,
+                        TOPIC + "records/raw",
+                        "produceBytes",
+                        (in, out, at) -> produce.raw(in, out, at.topic()))
+                .add(
+                        Method.POST,
+                        PARTITION + "records",
+                        "producePartitionRecords",
+                        (in, out, at) -> produce.records(in, out, at.topic(), at.partition()))
+                .add(
+                        Method.POST,
+                        PARTITION + "batches",
+                        "produceBatches",
+                        (in, out, at) -> produce.batches(in, out, at.topic(), at.partition()))
+                .add(Method.POST, "producers", "createProducer", (in, out, _) -> produce.producers(in, out));
+    }
+
+    private static void register(RouteTable routes, ReadRoutes read) {
+        routes.add(Method.GET, TOPIC + "records", "readTopic", (in, out, at) -> read.topic(in, out, at.topic()))
+                .add(Method.GET, TOPIC + "offsets", "listOffsets", (in, out, at) -> read.offsets(in, out, at.topic()))
+                .add(
+                        Method.GET,
+                        PARTITION + "records",
+                        "readPartition",
+                        (in, out, at) -> read.partition(in, out, at.topic(), at.partition()))
+                .add(
+                        Method.GET,
+                        PARTITION + "batches",
+                        "readBatches",
+                        (in, out, at) -> read.batches(in, out, at.topic(), at.partition()))
+                .add(
+                        Method.POST,
+                        PARTITION + "truncate",
+                        "truncatePartition",
+                        (in, out, at) -> read.truncate(in, out, at.topic(), at.partition()))
+                .add(Method.POST, "records/fetch", "fetchRecords", (in, out, _) -> read.fetch(in, out));
+    }
+
+    private static IdempotencyConfig keyConfig(Settings settings) {
+        IdempotencyConfig base = IdempotencyConfig.defaults();
+        long fitting = Runtime.getRuntime().maxMemory() / 4 / IdempotencyConfig.KEY_BYTES;
+        return new IdempotencyConfig(
+                base.shards(),
+                Math.min(settings.number("jofka.idempotency.max-keys"), fitting),
+                settings.number("jofka.idempotency.retention"),
+                Math.min(base.resumeMs(), settings.number("jofka.log.producer-expiry")),
+                base.queueLength(),
+                base.timeoutMs());
+    }
+
+    public IdempotencyService idempotency() {
+        return idempotency;
+    }
+
+    /** Where records without a key go. */
+    public StickyPartitions sticky() {
+        return sticky;
+    }
+}

@@ -1,0 +1,82 @@
+package io.jofka.node.server;
+
+import io.helidon.webserver.http.HttpService;
+import io.jofka.node.common.Invariant;
+import io.jofka.node.kafka.ApiTable;
+import io.jofka.node.kafka.ServedApi;
+import io.jofka.node.kafka.handler.CoordinatorKeyType;
+import io.jofka.node.kafka.handler.ProtocolApis;
+import io.jofka.node.rest.data.RouteTable;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** What the features serve. They register it while they are created, on one thread. */
+public final class Extensions {
+    private final Platform platform;
+    private final RouteTable routes;
+    private final List<ServedApi<?>> apis = new ArrayList<>();
+    private final Map<Byte, CoordinatorKeyType> keyTypes = new HashMap<>();
+    private final List<Supplier<List<Object>>> resources = new ArrayList<>();
+    private final Map<String, HttpService> services = new LinkedHashMap<>();
+    private final List<LossListener> lossListeners = new ArrayList<>();
+
+    public Extensions(Platform platform) {
+        this.platform = platform;
+        this.routes = new RouteTable(platform.data().metrics());
+    }
+
+    /** Adds APIs to the Kafka protocol. */
+    public void kafkaApis(List<ServedApi<?>> more) {
+        apis.addAll(more);
+    }
+
+    /** Adds a type of key to FindCoordinator. */
+    public void coordinatorKeyType(int id, CoordinatorKeyType type) {
+        Invariant.check(keyTypes.put((byte) id, type) == null, "key type %d is registered twice", id);
+    }
+
+    /** The REST data path, for operations that are frequent or stream. */
+    public RouteTable routes() {
+        return routes;
+    }
+
+    /** Adds JAX-RS resources below {@code /api/v1}. They are created after the start, which they would slow down. */
+    public void resources(Supplier<List<Object>> more) {
+        resources.add(more);
+    }
+
+    /** Adds a service that handles everything below a path. */
+    public void service(String path, HttpService service) {
+        Invariant.check(services.put(path, service) == null, "%s is registered twice", path);
+    }
+
+    public void beforeLoss(LossListener listener) {
+        lossListeners.add(listener);
+    }
+
+    /** Calls the listeners of all features. */
+    public LossListener lossListeners() {
+        return (topic, partition) -> lossListeners.forEach(listener -> listener.beforeLoss(topic, partition));
+    }
+
+    /** The levels of the features of Kafka that the APIs announce now. */
+    public Map<String, Short> kafkaLevels() {
+        return ProtocolApis.levels(apis, platform.images());
+    }
+
+    public ApiTable apiTable() {
+        return ProtocolApis.with(apis, keyTypes, platform.nodeId(), platform.images());
+    }
+
+    public List<Object> createResources() {
+        return resources.stream().flatMap(more -> more.get().stream()).toList();
+    }
+
+    public Map<String, HttpService> services() {
+        return services;
+    }
+}

@@ -1,7 +1,0 @@
-package io.jofka.node.shard;
-
-/**
- * Work outside of its shard that a {@link ShardMachine} has done for it. It starts once all records before it are
- * committed, so that another coordinator would order the same; its result comes back as a request.
- */
-public interface Order {}

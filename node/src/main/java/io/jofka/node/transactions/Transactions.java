@@ -1,0 +1,126 @@
+package io.jofka.node.transactions;
+
+import io.helidon.http.Method;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.coordinator.ClusterCoordinators;
+import io.jofka.node.coordinator.ClusterTransactions;
+import io.jofka.node.coordinator.ConsumerGroups;
+import io.jofka.node.coordinator.TransactionCoordination;
+import io.jofka.node.coordinator.TransactionalProducers;
+import io.jofka.node.groups.Groups;
+import io.jofka.node.kafka.handler.CoordinatorKeyType;
+import io.jofka.node.kafka.handler.TransactionApis;
+import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.StartKeys;
+import io.jofka.node.records.Records;
+import io.jofka.node.rest.admin.AffectedTransactions;
+import io.jofka.node.rest.admin.TransactionResource;
+import io.jofka.node.rest.admin.TransactionsResource;
+import io.jofka.node.rest.data.exchange.DataContext;
+import io.jofka.node.rest.data.produce.BatchAppends;
+import io.jofka.node.rest.data.produce.RequestTransactions;
+import io.jofka.node.rest.data.produce.TopicTargets;
+import io.jofka.node.rest.data.produce.TransactionBodies;
+import io.jofka.node.rest.data.produce.TransactionRoutes;
+import io.jofka.node.security.AuditedMarkers;
+import io.jofka.node.security.AuditedTransactions;
+import io.jofka.node.server.Extensions;
+import io.jofka.node.server.FeatureContext;
+import io.jofka.node.server.FeatureType;
+import io.jofka.node.server.NodeFeature;
+import io.jofka.node.server.Platform;
+import io.jofka.node.settings.Setting;
+import io.jofka.node.settings.Settings;
+import io.jofka.node.transaction.TransactionSettings;
+import java.util.List;
+
+/** Idempotent and transactional producers, over REST and the Kafka protocol. */
+public final class Transactions implements NodeFeature {
+    public static final FeatureType TYPE = new FeatureType(
+            List.of(Setting.duration(
+                    "jofka.transactions.max-timeout",
+                    "15m",
+                    1000,
+                    7 * Setting.DAY_MS,
+                    "Longest transaction timeout that a producer can request.")),
+            Transactions::new);
+
+    /** Of transactional ids in FindCoordinator. */
+    private static final int KEY_TYPE = 1;
+
+    private final TransactionCoordination coordination;
+
+    private Transactions(FeatureContext node) {
+        Platform platform = node.platform();
+        Groups groups = node.feature(Groups.class);
+        this.coordination = new TransactionCoordination(
+                node, groups, settings(node.settings(), platform.metadata().configs()));
+        serveKafka(platform, node.extensions(), coordination, groups.coordinators());
+        serveRest(
+                platform,
+                node.extensions(),
+                new ClusterCoordinators(groups.coordinators(), coordination.ofCluster()),
+                node.feature(Records.class));
+    }
+
+    /** Kafka's clients connect to the coordinator. */
+    public static void serveKafka(
+            Platform platform, Extensions extensions, TransactionalProducers here, ConsumerGroups groups) {
+        extensions.kafkaApis(TransactionApis.of(
+                platform,
+                new AuditedMarkers(here, platform.images(), platform.security().audit()),
+                groups));
+        extensions.coordinatorKeyType(
+                KEY_TYPE, new CoordinatorKeyType(ResourceType.TRANSACTIONAL_ID, here::coordinator));
+    }
+
+    /** REST's clients connect to any node. */
+    public static void serveRest(
+            Platform platform, Extensions extensions, ClusterCoordinators coordinators, Records records) {
+        ClusterTransactions audited = new AuditedTransactions(
+                coordinators.transactions(), platform.security().audit());
+        extensions.resources(() -> List.of(
+                new TransactionsResource(platform, audited),
+                new TransactionResource(
+                        platform,
+                        new ClusterCoordinators(Groups.audited(platform, coordinators.groups(), true), audited))));
+        extensions.beforeLoss(new AffectedTransactions(audited));
+        DataContext data = platform.data();
+        TransactionRoutes routes = new TransactionRoutes(
+                data,
+                new TransactionBodies(
+                        data.limits(),
+                        new TopicTargets(platform.images(), platform.metadata().configs()),
+                        records.sticky()),
+                new RequestTransactions(
+                        coordinators,
+                        platform.images(),
+                        platform.clock(),
+                        new BatchAppends(platform.partitions().produce(), data.metrics()),
+                        platform.node().random()),
+                records.idempotency());
+        extensions
+                .routes()
+                .passOn(Method.GET, "transactions")
+                .add(Method.POST, "transactions", "produceInTransaction", (in, out, _) -> routes.produce(in, out));
+    }
+
+    public static TransactionSettings settings(Settings settings, EffectiveConfigs configs) {
+        TransactionSettings base = TransactionSettings.DEFAULTS;
+        return new TransactionSettings(
+                settings.integer("jofka.transactions.max-timeout"),
+                configs.startNumber(StartKeys.TRANSACTIONAL_ID_EXPIRY),
+                base.maxIds(),
+                base.maxPartitions());
+    }
+
+    @Override
+    public void start() {
+        coordination.start();
+    }
+
+    @Override
+    public void close() {
+        coordination.close();
+    }
+}

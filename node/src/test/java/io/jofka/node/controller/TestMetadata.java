@@ -1,0 +1,40 @@
+package io.jofka.node.controller;
+
+import io.jofka.node.metadata.EffectiveConfigs;
+import java.lang.reflect.Proxy;
+import java.util.Map;
+
+/** Metadata services of which a test has only some. The others fail when they are used. */
+public final class TestMetadata {
+    private TestMetadata() {}
+
+    public static MetadataServices of(int node, MetadataImages images, TopicAdmin topics) {
+        return of(
+                node, images, topics, unused(ClusterAdmin.class), unused(QuorumAdmin.class), unused(AccessAdmin.class));
+    }
+
+    public static MetadataServices of(
+            int node,
+            MetadataImages images,
+            TopicAdmin topics,
+            ClusterAdmin cluster,
+            QuorumAdmin quorum,
+            AccessAdmin access) {
+        return new MetadataServices(
+                images,
+                new EffectiveConfigs(node, Map.of()),
+                topics,
+                cluster,
+                quorum,
+                access,
+                unused(TableAdmin.class),
+                new MetadataHistory());
+    }
+
+    public static <T> T unused(Class<T> service) {
+        return service.cast(
+                Proxy.newProxyInstance(service.getClassLoader(), new Class<?>[] {service}, (_, method, _) -> {
+                    throw new AssertionError("the test has no " + method);
+                }));
+    }
+}
