@@ -1,9 +1,9 @@
 package io.jofka.node.boot;
 
-import io.jofka.node.security.CertificateIssuer;
-import io.jofka.node.security.CertificateIssuer.Issued;
-import io.jofka.node.security.CertificateIssuer.Names;
-import io.jofka.node.security.CertificateIssuer.Validity;
+import io.jofka.node.tls.CertificateIssuer;
+import io.jofka.node.tls.CertificateIssuer.Issued;
+import io.jofka.node.tls.CertificateIssuer.Names;
+import io.jofka.node.tls.CertificateIssuer.Validity;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

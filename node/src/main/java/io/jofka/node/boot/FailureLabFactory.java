@@ -9,9 +9,9 @@ import io.jofka.node.lab.LabService;
 import io.jofka.node.live.events.EventLog;
 import io.jofka.node.server.Platform;
 import io.jofka.node.settings.Settings;
-import io.jofka.node.storage.DirectoryReplicaFiles;
-import io.jofka.node.storage.LogDirectory;
-import io.jofka.node.storage.SlowDisk;
+import io.jofka.node.storage.disk.SlowDisk;
+import io.jofka.node.storage.log.DirectoryReplicaFiles;
+import io.jofka.node.storage.log.LogDirectory;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.jofka.node.boot;
 
-import io.jofka.node.metadata.ConfigKey;
-import io.jofka.node.metadata.KafkaBrokerKeys;
-import io.jofka.node.metadata.NodeConfigKeys;
-import io.jofka.node.metadata.StartKeys;
+import io.jofka.node.metadata.config.ConfigKey;
+import io.jofka.node.metadata.config.KafkaBrokerKeys;
+import io.jofka.node.metadata.config.NodeConfigKeys;
+import io.jofka.node.metadata.config.StartKeys;
 import io.jofka.node.settings.Settings;
 import java.util.ArrayList;
 import java.util.List;

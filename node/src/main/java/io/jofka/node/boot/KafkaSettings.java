@@ -1,12 +1,12 @@
 package io.jofka.node.boot;
 
 import io.jofka.api.Units;
-import io.jofka.node.metadata.ConfigCheck.Whole;
-import io.jofka.node.metadata.ConfigKey;
-import io.jofka.node.metadata.ConfigKey.ValueType;
 import io.jofka.node.metadata.EffectiveConfigs;
-import io.jofka.node.metadata.NodeConfigKeys;
-import io.jofka.node.metadata.StartKeys;
+import io.jofka.node.metadata.config.ConfigCheck.Whole;
+import io.jofka.node.metadata.config.ConfigKey;
+import io.jofka.node.metadata.config.ConfigKey.ValueType;
+import io.jofka.node.metadata.config.NodeConfigKeys;
+import io.jofka.node.metadata.config.StartKeys;
 import io.jofka.node.settings.Setting;
 import io.jofka.node.settings.Settings;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.jofka.node.boot;
 
-import io.jofka.node.broker.BrokerConfig;
+import io.jofka.node.broker.replica.BrokerConfig;
 import io.jofka.node.consensus.RaftConfig;
-import io.jofka.node.controller.HeartbeatConfig;
-import io.jofka.node.controller.MetadataPlaneConfig;
+import io.jofka.node.controller.runtime.HeartbeatConfig;
+import io.jofka.node.controller.runtime.MetadataPlaneConfig;
 import io.jofka.node.kafka.BindAddress;
 import io.jofka.node.kafka.KafkaConfig;
 import io.jofka.node.kafka.KafkaLimits;

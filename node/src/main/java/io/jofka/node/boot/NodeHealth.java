@@ -1,8 +1,8 @@
 package io.jofka.node.boot;
 
-import io.jofka.node.rest.admin.HealthService.Check;
-import io.jofka.node.rest.admin.HealthService.Finding;
-import io.jofka.node.rest.admin.HealthService.Kind;
+import io.jofka.node.rest.pages.HealthService.Check;
+import io.jofka.node.rest.pages.HealthService.Finding;
+import io.jofka.node.rest.pages.HealthService.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;

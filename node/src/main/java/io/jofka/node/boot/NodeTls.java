@@ -1,8 +1,8 @@
 package io.jofka.node.boot;
 
 import io.jofka.node.common.EventSink;
-import io.jofka.node.security.ReloadableKeys;
 import io.jofka.node.settings.Settings;
+import io.jofka.node.tls.ReloadableKeys;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.security.cert.X509Certificate;

@@ -5,10 +5,10 @@ import io.jofka.node.metadata.NodeImage.Endpoint;
 import io.jofka.node.peer.PeerAddress;
 import io.jofka.node.peer.PeerConfig;
 import io.jofka.node.peer.PeerNetwork;
-import io.jofka.node.security.BadKeys;
-import io.jofka.node.security.PeerTls;
-import io.jofka.node.security.ReloadableKeys;
 import io.jofka.node.settings.Settings;
+import io.jofka.node.tls.BadKeys;
+import io.jofka.node.tls.PeerTls;
+import io.jofka.node.tls.ReloadableKeys;
 import java.util.Optional;
 import java.util.function.Supplier;
 

@@ -1,7 +1,7 @@
 package io.jofka.node.boot;
 
-import io.jofka.node.metadata.ConfigKey;
-import io.jofka.node.metadata.NodeConfigKeys;
+import io.jofka.node.metadata.config.ConfigKey;
+import io.jofka.node.metadata.config.NodeConfigKeys;
 import io.jofka.node.settings.Setting;
 import java.util.Comparator;
 import java.util.List;

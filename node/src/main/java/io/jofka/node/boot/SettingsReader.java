@@ -1,8 +1,8 @@
 package io.jofka.node.boot;
 
 import io.jofka.api.Units;
-import io.jofka.node.metadata.ConfigKey;
-import io.jofka.node.metadata.NodeConfigKeys;
+import io.jofka.node.metadata.config.ConfigKey;
+import io.jofka.node.metadata.config.NodeConfigKeys;
 import io.jofka.node.settings.Setting;
 import io.jofka.node.settings.Settings;
 import java.util.ArrayList;

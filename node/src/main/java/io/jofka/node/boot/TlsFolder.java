@@ -2,11 +2,11 @@ package io.jofka.node.boot;
 
 import io.jofka.api.TextFiles;
 import io.jofka.node.common.EventSink;
-import io.jofka.node.security.BadKeys;
-import io.jofka.node.security.KeyFiles;
-import io.jofka.node.security.NodeKeys;
-import io.jofka.node.security.ReloadableKeys;
 import io.jofka.node.settings.Settings;
+import io.jofka.node.tls.BadKeys;
+import io.jofka.node.tls.KeyFiles;
+import io.jofka.node.tls.NodeKeys;
+import io.jofka.node.tls.ReloadableKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -7,7 +7,7 @@ import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.MetadataImages;
-import io.jofka.node.controller.MetadataPlane;
+import io.jofka.node.controller.runtime.MetadataPlane;
 import io.jofka.node.metadata.MetadataCommand.UserChange;
 import io.jofka.node.security.AccessControl;
 import io.jofka.node.security.Attestations;

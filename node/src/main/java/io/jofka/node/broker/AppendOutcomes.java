@@ -6,16 +6,17 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /** Turns the answers of a leader's machine into the outcomes that producers get. */
-final class AppendOutcomes {
+public final class AppendOutcomes {
     private AppendOutcomes() {}
 
     /**
      * Verdicts that rest on records being absent become retriable while another replica may have those records.
      *
-     * @param mayLackEnd see {@link LeaderReplica#mayLackEnd}
-     * @param isDoubtful see {@link LeaderReplica.Context#isDoubtful}
+     * @param mayLackEnd see {@code LeaderReplica.mayLackEnd}
+     * @param isDoubtful see {@code LeaderReplica.Context.isDoubtful}
      */
-    static ProduceOutcome of(AppendAnswer answer, long logStart, boolean mayLackEnd, BooleanSupplier isDoubtful) {
+    public static ProduceOutcome of(
+            AppendAnswer answer, long logStart, boolean mayLackEnd, BooleanSupplier isDoubtful) {
         return switch (answer) {
             // a marker that was ignored
             case AppendAnswer.Done d

@@ -68,14 +68,14 @@ public final class BatchOrder {
             header(batch).ifPresent(header -> notStored(partition, header));
         }
 
-        void notStored(TopicPartition partition, BatchHeader batch) {
+        public void notStored(TopicPartition partition, BatchHeader batch) {
             if (batch.hasProducerId()) {
                 order.failed(partition, batch, connection);
             }
         }
 
         /** Whether the producer has no earlier batch that still needs to be stored. If not, the caller holds the batch up. */
-        boolean admits(TopicPartition partition, BatchHeader batch) {
+        public boolean admits(TopicPartition partition, BatchHeader batch) {
             return arrival != Arrival.DELAYED && order.admits(partition, batch, connection, arrival == Arrival.ALONE);
         }
 

@@ -1,7 +1,7 @@
 package io.jofka.node.broker;
 
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.controller.IsrChanges;
+import io.jofka.node.controller.runtime.IsrChanges;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

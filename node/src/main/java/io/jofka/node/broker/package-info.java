@@ -1,12 +1,6 @@
 /**
- * Hosts partition replicas and carries out the decisions of their state machines. Begin at {@link
- * io.jofka.node.broker.Broker}; {@link io.jofka.node.broker.LocalPartitions} gives each partition assigned to this node
- * its role: {@link io.jofka.node.broker.LeaderReplicas} holds those that it leads, {@link
- * io.jofka.node.broker.FollowerReplicas} those that it follows.
- *
- * <p>Threads: a caller that finds a leader idle runs it, one thread at a time ({@link
- * io.jofka.node.broker.FlatCombiner}); replicas fetch on virtual threads, flushes run on platform threads. Uses {@code
- * partition}, {@code metadata} and {@code storage}; edges call its services and never see files.
+ * The services through which features reach partitions. {@code broker.replica} implements them for this node, {@code
+ * broker.forward} for the cluster.
  */
 @NullMarked
 package io.jofka.node.broker;

@@ -30,7 +30,7 @@ public final class MetadataHistory {
      */
     public record Page(List<Entry> entries, long firstIndex, long endIndex, OptionalLong next) {}
 
-    synchronized void add(Entry entry) {
+    public synchronized void add(Entry entry) {
         entries.addLast(entry);
         if (entries.size() > MAX_KEPT) {
             entries.removeFirst();
@@ -39,7 +39,7 @@ public final class MetadataHistory {
     }
 
     /** Called when a snapshot was loaded: records before its index are not available. */
-    synchronized void loaded(long index) {
+    public synchronized void loaded(long index) {
         if (index >= endIndex) {
             entries.clear();
             endIndex = index + 1;

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.ToDoubleFunction;
 
 /** Metrics of the coordinators on this node. Thread-safe. */
-final class CoordinatorMetrics {
+public final class CoordinatorMetrics {
     /** From becoming the leader of a shard until its requests are served. */
     final Timer loads;
 
@@ -39,7 +39,7 @@ final class CoordinatorMetrics {
                 .register(registry);
     }
 
-    <T> void gauge(String name, String description, T of, ToDoubleFunction<T> value) {
+    public <T> void gauge(String name, String description, T of, ToDoubleFunction<T> value) {
         Gauge.builder(name, of, value)
                 .description(description)
                 .strongReference(true)

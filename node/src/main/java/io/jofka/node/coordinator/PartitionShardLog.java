@@ -1,11 +1,11 @@
 package io.jofka.node.coordinator;
 
 import io.jofka.api.batch.LogRecord;
-import io.jofka.node.broker.Broker;
-import io.jofka.node.broker.PartitionLeadership;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.RecordReplay;
 import io.jofka.node.broker.RecordReplay.Read;
+import io.jofka.node.broker.replica.Broker;
+import io.jofka.node.broker.replica.PartitionLeadership;
 import io.jofka.node.common.TopicPartition;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -66,20 +66,20 @@ public final class ShardCoordinators<Q, R> implements MetadataImages.Listener, A
         this.metrics = metrics;
     }
 
-    int count() {
+    public int count() {
         return coordinators.size();
     }
 
-    Stream<ShardMachine.ShardStats> stats() {
+    public Stream<ShardMachine.ShardStats> stats() {
         return coordinators.values().stream().map(ShardCoordinator::stats);
     }
 
-    int sum(ToIntFunction<ShardMachine.ShardStats> part) {
+    public int sum(ToIntFunction<ShardMachine.ShardStats> part) {
         return stats().mapToInt(part).sum();
     }
 
     /** The shard that a group or transactional id belongs to. */
-    static int of(String id, int shards) {
+    public static int of(String id, int shards) {
         return (Murmur2.hash(id.getBytes(StandardCharsets.UTF_8)) & 0x7fff_ffff) % shards;
     }
 
@@ -100,7 +100,7 @@ public final class ShardCoordinators<Q, R> implements MetadataImages.Listener, A
     }
 
     /** Sends the request to all coordinators on this node. */
-    List<CompletableFuture<Outcome<?>>> askAll(Q request, int timeoutMs) {
+    public List<CompletableFuture<Outcome<?>>> askAll(Q request, int timeoutMs) {
         return coordinators.values().stream()
                 .map(coordinator -> ask(coordinator, request, timeoutMs))
                 .toList();

@@ -84,7 +84,7 @@ public final class ShardedTopic<Q, R> implements AutoCloseable {
         return here;
     }
 
-    CoordinatorMetrics metrics() {
+    public CoordinatorMetrics metrics() {
         return metrics;
     }
 

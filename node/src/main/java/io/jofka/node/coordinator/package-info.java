@@ -1,7 +1,6 @@
 /**
- * Runs a {@link io.jofka.node.shard.ShardMachine} for each shard that this node leads: a {@link
- * io.jofka.node.group.GroupMachine} for each partition of the offsets topic. Edges use only {@link
- * io.jofka.node.coordinator.ConsumerGroups}.
+ * Runs a {@link io.jofka.node.shard.ShardMachine} for each partition of an internal topic that this node leads, and
+ * routes requests to them. Start with {@link io.jofka.node.coordinator.ShardedTopic}. Each shard has a virtual thread.
  */
 @NullMarked
 package io.jofka.node.coordinator;

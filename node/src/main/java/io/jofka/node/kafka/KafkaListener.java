@@ -3,7 +3,7 @@ package io.jofka.node.kafka;
 import io.jofka.node.common.Clock;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.EffectiveConfigs;
-import io.jofka.node.metadata.OtherBrokerKeys;
+import io.jofka.node.metadata.config.OtherBrokerKeys;
 import io.jofka.node.security.AccessControl;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;

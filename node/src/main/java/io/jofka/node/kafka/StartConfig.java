@@ -1,6 +1,6 @@
 package io.jofka.node.kafka;
 
-import io.jofka.node.metadata.ConfigKey.ValueType;
+import io.jofka.node.metadata.config.ConfigKey.ValueType;
 import java.util.Locale;
 import java.util.Optional;
 

@@ -12,7 +12,7 @@ import io.jofka.node.common.Network;
 import io.jofka.node.common.TrafficListener;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.QuorumAdmin;
-import io.jofka.node.coordinator.ConsumerGroups;
+import io.jofka.node.groups.coordinator.ConsumerGroups;
 import io.jofka.node.live.events.EventLog;
 import io.jofka.node.live.feed.ChangeSignal;
 import io.jofka.node.live.feed.Feed;

@@ -9,7 +9,7 @@ import java.util.List;
  *     on the image that these records produce, and answered when it is finished
  */
 public record Decision<A>(List<MetadataRecord> records, A answer, boolean unfinished) {
-    Decision(List<MetadataRecord> records, A answer) {
+    public Decision(List<MetadataRecord> records, A answer) {
         this(records, answer, false);
     }
 }

@@ -1,5 +1,6 @@
 package io.jofka.node.metadata;
 
+import io.jofka.node.metadata.config.ConfigKey;
 import java.util.List;
 
 /**

@@ -2,6 +2,12 @@ package io.jofka.node.metadata;
 
 import io.jofka.node.metadata.EffectiveConfig.Setting;
 import io.jofka.node.metadata.EffectiveConfig.Source;
+import io.jofka.node.metadata.config.ConfigCheck;
+import io.jofka.node.metadata.config.ConfigKey;
+import io.jofka.node.metadata.config.NodeConfigKeys;
+import io.jofka.node.metadata.config.OtherBrokerKeys;
+import io.jofka.node.metadata.config.StartKeys;
+import io.jofka.node.metadata.config.TopicConfigKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -111,7 +117,7 @@ public final class EffectiveConfigs {
     }
 
     /** What is wrong with a new value, as a sentence that can follow the key's name; empty if it is valid. */
-    Optional<String> problem(ConfigKey key, String value) {
+    public Optional<String> problem(ConfigKey key, String value) {
         return StartKeys.limitsOf(key)
                 .<ConfigCheck>map(limits -> new ConfigCheck.Whole(startNumber(limits.min()), startNumber(limits.max())))
                 .orElse(key.check())
@@ -131,7 +137,7 @@ public final class EffectiveConfigs {
     }
 
     /** Whether a dynamic key is set for this node, in any way. */
-    boolean isSet(ClusterImage image, String name) {
+    public boolean isSet(ClusterImage image, String name) {
         return nodeValue(image, name).isPresent();
     }
 

@@ -18,7 +18,7 @@ public record FeatureTable(long revision, TreePMap<String, ByteString> rows, lon
     private static final int ROW_BYTES = 100;
 
     /** @param changes an empty value removes its row */
-    FeatureTable with(long newRevision, Map<String, Optional<ByteString>> changes) {
+    public FeatureTable with(long newRevision, Map<String, Optional<ByteString>> changes) {
         TreePMap<String, ByteString> after = rows;
         long size = bytes;
         for (Map.Entry<String, Optional<ByteString>> change : changes.entrySet()) {
@@ -31,7 +31,7 @@ public record FeatureTable(long revision, TreePMap<String, ByteString> rows, lon
         return new FeatureTable(newRevision, after, size);
     }
 
-    static long size(String key, ByteString value) {
+    public static long size(String key, ByteString value) {
         return ROW_BYTES + 2L * key.length() + value.size();
     }
 }

@@ -5,6 +5,7 @@ import io.jofka.node.common.Invariant;
 import io.jofka.node.metadata.MetadataRecord.Feature;
 import io.jofka.node.metadata.MetadataRecord.PartitionChange;
 import io.jofka.node.metadata.MetadataRecord.ProducerIdBlock;
+import io.jofka.node.metadata.config.QuotedText;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -133,7 +133,7 @@ public sealed interface MetadataCommand<A> {
         }
 
         /** The node chosen for the partition at this position of the list, or -1. */
-        int chosen(int place) {
+        public int chosen(int place) {
             return place < chosen.size() ? chosen.get(place) : -1;
         }
 
@@ -193,7 +193,7 @@ public sealed interface MetadataCommand<A> {
     /** @param rates new quotas of an entity; without a rate, the quota is removed */
     record QuotaChange(QuotaEntity entity, SortedMap<QuotaKey, OptionalDouble> rates) {
         /** @param quotas of one entity, at least one */
-        static QuotaChange of(List<MetadataRecord.Quota> quotas) {
+        public static QuotaChange of(List<MetadataRecord.Quota> quotas) {
             if (quotas.isEmpty()) {
                 throw new UnreadableMetadata("A change of quotas is empty");
             }

@@ -131,7 +131,7 @@ public final class MetadataImage implements ClusterImage {
     }
 
     /** The existing topic with this name, or with one that differs only in dots and underscores. */
-    Optional<String> collidingName(String name) {
+    public Optional<String> collidingName(String name) {
         return Optional.ofNullable(parts.collidingNames().get(TopicNames.collisionKey(name)));
     }
 
@@ -141,7 +141,7 @@ public final class MetadataImage implements ClusterImage {
     }
 
     /** Feature levels, sorted by name. */
-    Map<String, Integer> features() {
+    public Map<String, Integer> features() {
         return parts.features();
     }
 
@@ -167,11 +167,11 @@ public final class MetadataImage implements ClusterImage {
     }
 
     /** The tables that were ever changed, sorted by name. */
-    Map<String, FeatureTable> tables() {
+    public Map<String, FeatureTable> tables() {
         return parts.tables();
     }
 
-    NodeLoad load(int node) {
+    public NodeLoad load(int node) {
         NodeLoad load = parts.loads().get(node);
         return load == null ? NodeLoad.NONE : load;
     }

@@ -42,11 +42,11 @@ public final class MetadataLevel {
     }
 
     /** The record that a decision with records of this level must begin with, if any. */
-    static List<MetadataRecord> raised(MetadataImage image, int level) {
+    public static List<MetadataRecord> raised(MetadataImage image, int level) {
         return image.metadataLevel() >= level ? List.of() : List.of(new Feature(Feature.METADATA, level));
     }
 
-    static Decision<Outcome<Integer>> raise(MetadataImage image, RaiseMetadataLevel command) {
+    public static Decision<Outcome<Integer>> raise(MetadataImage image, RaiseMetadataLevel command) {
         if (command.level() > Feature.METADATA_LEVEL) {
             return refused("The highest metadata level that the controller supports is " + Feature.METADATA_LEVEL);
         }

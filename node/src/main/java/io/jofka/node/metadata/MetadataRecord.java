@@ -85,19 +85,19 @@ public sealed interface MetadataRecord {
         public static final String METADATA = "metadata";
 
         /** The level of a new cluster, and of nodes that registered without one. */
-        static final int FIRST_LEVEL = 1;
+        public static final int FIRST_LEVEL = 1;
         /** From this level on, there may be users. */
-        static final int USERS_LEVEL = 2;
+        public static final int USERS_LEVEL = 2;
         /** From this level on, there may be ACLs, quotas and session keys. */
-        static final int ACCESS_LEVEL = 3;
+        public static final int ACCESS_LEVEL = 3;
         /** From this level on, there may be streams groups; their records are not in the metadata. */
         static final int STREAMS_GROUPS_LEVEL = 4;
         /** Nodes that support this level understand the producer epochs of idempotency keys. */
         static final int KEY_EPOCHS_LEVEL = 5;
         /** From this level on, ACLs may have address ranges. Earlier versions would ignore such a deny. */
-        static final int ADDRESS_RANGES_LEVEL = 6;
+        public static final int ADDRESS_RANGES_LEVEL = 6;
         /** From this level on, there may be tables of features. */
-        static final int TABLES_LEVEL = 7;
+        public static final int TABLES_LEVEL = 7;
         /** The highest level that this version supports. */
         static final int METADATA_LEVEL = TABLES_LEVEL;
     }

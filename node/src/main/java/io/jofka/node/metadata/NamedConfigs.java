@@ -1,5 +1,8 @@
 package io.jofka.node.metadata;
 
+import io.jofka.node.metadata.config.ClientMetricsConfigs;
+import io.jofka.node.metadata.config.ConfigTable;
+import io.jofka.node.metadata.config.GroupConfigs;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,9 +15,9 @@ public enum NamedConfigs {
     CLIENT_METRICS("client-metrics:", EffectiveConfig.Source.CLIENT_METRICS);
 
     /** Limited because every node keeps all of them in memory. */
-    static final int MAX_NAMES = 10_000;
+    public static final int MAX_NAMES = 10_000;
 
-    static final int MAX_NAME_LENGTH = 1_000;
+    public static final int MAX_NAME_LENGTH = 1_000;
 
     private final String prefix;
     private final EffectiveConfig.Source source;
@@ -30,7 +33,7 @@ public enum NamedConfigs {
     }
 
     /** The type of resource that a key belongs to; empty for nodes. */
-    static Optional<NamedConfigs> of(String key) {
+    public static Optional<NamedConfigs> of(String key) {
         for (NamedConfigs kind : values()) {
             if (key.startsWith(kind.prefix)) {
                 return Optional.of(kind);
@@ -40,7 +43,7 @@ public enum NamedConfigs {
     }
 
     /** The resource name in a key of this type. */
-    String name(String key) {
+    public String name(String key) {
         return key.substring(prefix.length());
     }
 
@@ -74,7 +77,7 @@ public enum NamedConfigs {
                 .toList();
     }
 
-    ConfigTable table() {
+    public ConfigTable table() {
         return switch (this) {
             case GROUP -> GroupConfigs.table();
             case CLIENT_METRICS -> ClientMetricsConfigs.table();

@@ -62,7 +62,7 @@ public record NodeImage(
         return listeners;
     }
 
-    NodeImage with(boolean newFenced, boolean newDraining, boolean newDecommissioning) {
+    public NodeImage with(boolean newFenced, boolean newDraining, boolean newDecommissioning) {
         return new NodeImage(
                 id,
                 incarnation,

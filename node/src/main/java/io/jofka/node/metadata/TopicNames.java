@@ -1,5 +1,6 @@
 package io.jofka.node.metadata;
 
+import io.jofka.node.metadata.config.QuotedText;
 import java.util.Optional;
 import java.util.Set;
 
@@ -42,7 +43,7 @@ public final class TopicNames {
     }
 
     /** Equal for names that collide in systems that turn dots into underscores. */
-    static String collisionKey(String name) {
+    public static String collisionKey(String name) {
         return name.replace('.', '_');
     }
 

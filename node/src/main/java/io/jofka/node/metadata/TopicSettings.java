@@ -1,5 +1,8 @@
 package io.jofka.node.metadata;
 
+import io.jofka.node.metadata.config.ConfigKey;
+import io.jofka.node.metadata.config.ConfigLists;
+import io.jofka.node.metadata.config.TopicConfigKeys;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;

@@ -1,10 +1,6 @@
 /**
- * The cluster's metadata as a pure state machine. {@link io.jofka.node.metadata.MetadataMachine} checks a command
- * against a {@link io.jofka.node.metadata.ClusterImage} and decides which records carry it out; replaying committed
- * records gives the next image. Start with these two.
- *
- * <p>Images are immutable and shared by all threads. No I/O, threads, clocks or random numbers: a command contains
- * everything that is not in the image.
+ * The metadata of a cluster: commands, records, and the immutable {@link io.jofka.node.metadata.ClusterImage} that
+ * replaying the records gives. No I/O, threads, clocks or random numbers.
  */
 @NullMarked
 package io.jofka.node.metadata;

@@ -1,12 +1,12 @@
 package io.jofka.node.observe;
 
+import io.jofka.node.applications.ClusterApplications;
+import io.jofka.node.applications.StreamsResource;
 import io.jofka.node.demo.DemoLoads;
+import io.jofka.node.demo.DemoResource;
+import io.jofka.node.lab.LabResource;
 import io.jofka.node.lab.LabService;
 import io.jofka.node.live.LivePlane;
-import io.jofka.node.rest.admin.DemoResource;
-import io.jofka.node.rest.admin.LabResource;
-import io.jofka.node.rest.admin.StreamsResource;
-import io.jofka.node.rest.applications.ClusterApplications;
 import io.jofka.node.server.Extensions;
 import io.jofka.node.server.Platform;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;

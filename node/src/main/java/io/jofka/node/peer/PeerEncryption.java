@@ -1,7 +1,7 @@
 package io.jofka.node.peer;
 
 import io.helidon.webserver.WebServerConfig;
-import io.jofka.node.security.PeerTls;
+import io.jofka.node.tls.PeerTls;
 import io.netty.handler.codec.http2.Http2SecurityUtil;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;

@@ -1,5 +1,6 @@
 package io.jofka.node.security;
 
+import io.jofka.node.tls.CertificateNames;
 import java.util.Optional;
 
 /**

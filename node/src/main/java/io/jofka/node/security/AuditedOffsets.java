@@ -39,7 +39,7 @@ public final class AuditedOffsets implements OffsetService {
                         : Optional.empty());
     }
 
-    static String name(TopicPartition partition, MetadataImages images) {
+    public static String name(TopicPartition partition, MetadataImages images) {
         String topic = images.current()
                 .topic(partition.topicId())
                 .map(TopicImage::name)

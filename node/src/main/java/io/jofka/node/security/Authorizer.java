@@ -8,7 +8,7 @@ import io.jofka.node.access.Resource;
 import io.jofka.node.access.TopicScope;
 import io.jofka.node.access.Verdict;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.NodeConfigKeys;
+import io.jofka.node.metadata.config.NodeConfigKeys;
 import io.jofka.node.security.AccessPolicy.Enforcement;
 import java.util.Locale;
 import java.util.function.Consumer;

@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Reports what a client changes, with the result. What nodes do by themselves is not reported. */
-record ChangeAudit(Consumer<ClientChange> log) {
+public record ChangeAudit(Consumer<ClientChange> log) {
     /** Call on the thread of the client's request. */
-    <O> CompletableFuture<O> report(
+    public <O> CompletableFuture<O> report(
             String operation,
             String resource,
             String details,
@@ -30,7 +30,7 @@ record ChangeAudit(Consumer<ClientChange> log) {
                 .orElse(change);
     }
 
-    static Optional<Fault> fault(Outcome<?> outcome) {
+    public static Optional<Fault> fault(Outcome<?> outcome) {
         return outcome instanceof Outcome.Refused<?> refused ? Optional.of(refused.fault()) : Optional.empty();
     }
 }

@@ -1,6 +1,6 @@
 package io.jofka.node.security;
 
-import io.jofka.node.metadata.NodeConfigKeys;
+import io.jofka.node.metadata.config.NodeConfigKeys;
 import java.util.Collection;
 
 /** Protects the configuration that enforces ACLs: whoever changes it must not lock everybody out. */

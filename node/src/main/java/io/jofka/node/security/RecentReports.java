@@ -9,15 +9,15 @@ import java.time.Duration;
  *
  * @param <E> events that are equal if one of them is enough
  */
-final class RecentReports<E> {
+public final class RecentReports<E> {
     private final RecentValues<E, Object> reported;
 
-    RecentReports(Clock clock) {
+    public RecentReports(Clock clock) {
         reported = new RecentValues<>(clock, Duration.ofMinutes(10), 10_000);
     }
 
     /** Whether there was none within the last minutes. */
-    boolean add(E event) {
+    public boolean add(E event) {
         Object mark = new Object();
         return reported.getOrPut(event, mark).equals(mark);
     }

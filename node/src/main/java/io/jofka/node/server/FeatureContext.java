@@ -1,6 +1,6 @@
 package io.jofka.node.server;
 
-import io.jofka.node.broker.Broker;
+import io.jofka.node.broker.replica.Broker;
 import io.jofka.node.coordinator.PartitionShardLog;
 import io.jofka.node.coordinator.ShardKind;
 import io.jofka.node.coordinator.ShardedTopic;

@@ -8,7 +8,7 @@ package io.jofka.node.storage;
  * @param lost whether all other replicas have answered that they have no copy of some of the offsets
  */
 public record DamagedRange(long fromOffset, long toOffset, String file, String cause, boolean lost) {
-    DamagedRange withNote(String note) {
+    public DamagedRange withNote(String note) {
         return new DamagedRange(fromOffset, toOffset, file, cause + note, lost);
     }
 

@@ -10,7 +10,7 @@ public final class DamagedRecords extends StorageFailure {
 
     private final transient DamagedRange range;
 
-    DamagedRecords(TopicPartition partition, DamagedRange range) {
+    public DamagedRecords(TopicPartition partition, DamagedRange range) {
         super(
                 Scope.PARTITION,
                 "log " + partition + " is damaged at " + range.offsets() + " in " + range.file() + ": "

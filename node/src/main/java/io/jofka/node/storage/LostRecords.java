@@ -14,7 +14,7 @@ public final class LostRecords {
     private LostRecords() {}
 
     /** A batch without records. It keeps the end of the lost offsets known to followers and readers. */
-    static ByteBuffer placeholder(long offset, int leaderEpoch) {
+    public static ByteBuffer placeholder(long offset, int leaderEpoch) {
         BatchBuilder builder = new BatchBuilder(Compression.NONE, -1);
         builder.append(-1, null, null, List.of());
         return new BatchRewriter(Compression.NONE, -1, InflationLimits.defaults())

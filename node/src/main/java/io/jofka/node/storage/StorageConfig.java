@@ -53,7 +53,7 @@ public record StorageConfig(
     }
 
     /** The number of files that the process may have open. */
-    static long descriptors() {
+    public static long descriptors() {
         return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
                 ? unix.getMaxFileDescriptorCount()
                 : Long.MAX_VALUE;

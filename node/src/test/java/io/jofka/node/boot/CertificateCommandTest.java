@@ -11,10 +11,10 @@ import static org.hamcrest.Matchers.matchesPattern;
 import static org.hamcrest.Matchers.not;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.jofka.node.security.BadKeys;
-import io.jofka.node.security.NodeKeys;
-import io.jofka.node.security.PeerTls;
-import io.jofka.node.security.ReloadableKeys;
+import io.jofka.node.tls.BadKeys;
+import io.jofka.node.tls.NodeKeys;
+import io.jofka.node.tls.PeerTls;
+import io.jofka.node.tls.ReloadableKeys;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

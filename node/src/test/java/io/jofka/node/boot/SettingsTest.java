@@ -10,7 +10,7 @@ import static org.hamcrest.Matchers.startsWith;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.jofka.api.Units;
-import io.jofka.node.metadata.StartKeys;
+import io.jofka.node.metadata.config.StartKeys;
 import io.jofka.node.settings.Setting;
 import io.jofka.node.settings.Settings;
 import java.io.IOException;

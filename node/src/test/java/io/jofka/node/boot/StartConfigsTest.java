@@ -22,7 +22,7 @@ final class StartConfigsTest {
                 settings,
                 List.of(new BindAddress("kafka", "127.0.0.1", 1234), new BindAddress("kafka-outside", "0.0.0.0", 9094)),
                 KafkaLimits.defaults())) {
-            boolean known = io.jofka.node.metadata.NodeConfigKeys.table()
+            boolean known = io.jofka.node.metadata.config.NodeConfigKeys.table()
                     .key(config.name())
                     .isPresent();
             assertThat(

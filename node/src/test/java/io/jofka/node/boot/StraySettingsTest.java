@@ -10,8 +10,8 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.startsWith;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.jofka.node.metadata.ConfigKey;
-import io.jofka.node.metadata.NodeConfigKeys;
+import io.jofka.node.metadata.config.ConfigKey;
+import io.jofka.node.metadata.config.NodeConfigKeys;
 import io.jofka.node.settings.Setting;
 import java.io.BufferedReader;
 import java.io.IOException;

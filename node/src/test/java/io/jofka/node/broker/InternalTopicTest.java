@@ -3,6 +3,7 @@ package io.jofka.node.broker;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.node.broker.replica.TestImages;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.SystemClock;
 import io.jofka.node.controller.TopicAdmin;
@@ -16,9 +17,9 @@ import io.jofka.node.metadata.MetadataCommand.RegisterNode;
 import io.jofka.node.metadata.MetadataCommand.TopicKey;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.MetadataLimits;
-import io.jofka.node.metadata.MetadataMachine;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.NodeImage;
+import io.jofka.node.metadata.decide.MetadataMachine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -10,6 +10,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.LeaderElections.Candidate;
 import io.jofka.node.broker.LeaderElections.Elected;
 import io.jofka.node.broker.ReplicaDescriptions.LogEnd;
+import io.jofka.node.broker.replica.TestImages;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.ClusterAdmin;

@@ -5,6 +5,14 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.jofka.node.broker.replica.FileDamage;
+import io.jofka.node.broker.replica.ReplicaClients;
+import io.jofka.node.broker.replica.ReplicaController;
+import io.jofka.node.broker.replica.ReplicaFaults;
+import io.jofka.node.broker.replica.ReplicaNode;
+import io.jofka.node.broker.replica.ReplicaSeeds;
+import io.jofka.node.broker.replica.ReplicaTransactions;
+import io.jofka.node.broker.replica.ReplicaWorld;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.sim.Seeds;
@@ -28,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * {@link ReplicaSim} with the damaged files of {@link FileDamage}, in every second seed with transactions, and in every
+ * {@code ReplicaSim} with the damaged files of {@link FileDamage}, in every second seed with transactions, and in every
  * fourth with compaction too. Clients read only right records, and in the end all replicas are equal and complete.
  */
 class RepairSim {

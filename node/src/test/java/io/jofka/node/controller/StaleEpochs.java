@@ -4,17 +4,17 @@ import io.jofka.node.metadata.MetadataCommand.AlterIsr;
 import io.jofka.node.metadata.MetadataCommand.IsrChange;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.PartitionImage;
-import io.jofka.node.metadata.Submission;
+import io.jofka.node.metadata.codec.Submission;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
 /** A bug on purpose: a controller that does not look at the epochs of proposed in-sync sets. */
-final class StaleEpochs {
+public final class StaleEpochs {
     private StaleEpochs() {}
 
     /** The proposal as its leader would make it now, if that still leads. */
-    static byte[] renewed(byte[] request, MetadataImage image) {
+    public static byte[] renewed(byte[] request, MetadataImage image) {
         Submission asked = Submission.parse(request);
         if (!(asked.command() instanceof AlterIsr proposal)) {
             return request;

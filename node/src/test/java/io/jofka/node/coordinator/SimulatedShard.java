@@ -4,6 +4,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.shard.ShardMachine;
+import io.jofka.node.transactions.coordinator.VirtualTime;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ import java.util.function.Consumer;
  * The coordinators of one shard, one after another. When it moves, what is not committed may remain in the log or not,
  * and the former coordinator answers for some more time.
  */
-final class SimulatedShard<Q, R> {
+public final class SimulatedShard<Q, R> {
     private static final int TICK_MS = 50;
 
     private record Append<R>(List<R> records, CompletableFuture<ProduceOutcome> outcome) {}
@@ -33,7 +34,7 @@ final class SimulatedShard<Q, R> {
     /** Answers until it notices that it is over. */
     private Leadership former;
 
-    SimulatedShard(ShardKind<Q, R> kind, ClusterTopics topics, VirtualTime time, Random random) {
+    public SimulatedShard(ShardKind<Q, R> kind, ClusterTopics topics, VirtualTime time, Random random) {
         this.kind = kind;
         this.topics = topics;
         this.time = time;
@@ -48,7 +49,7 @@ final class SimulatedShard<Q, R> {
         });
     }
 
-    int epoch() {
+    public int epoch() {
         return epoch;
     }
 
@@ -139,7 +140,7 @@ final class SimulatedShard<Q, R> {
     }
 
     /** Another node leads the shard. */
-    void move() {
+    public void move() {
         Leadership before = leadership;
         for (int kept = random.nextInt(before.appending.size() + 1); kept > 0; kept--) {
             committed.addAll(before.appending.remove().records());
@@ -157,7 +158,7 @@ final class SimulatedShard<Q, R> {
     }
 
     /** @param outdated whether the caller may not know the newest coordinator */
-    CompletableFuture<Outcome<?>> ask(Q request, boolean outdated) {
+    public CompletableFuture<Outcome<?>> ask(Q request, boolean outdated) {
         return (outdated ? former : leadership).ask(request);
     }
 }

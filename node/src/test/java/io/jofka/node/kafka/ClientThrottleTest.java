@@ -11,6 +11,7 @@ import io.jofka.node.access.QuotaEntity;
 import io.jofka.node.access.QuotaEntity.Match;
 import io.jofka.node.access.QuotaKey;
 import io.jofka.node.metadata.MetadataCommand.QuotaChange;
+import io.jofka.node.records.kafka.PlainData;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.jofka.node.records.kafka.PlainData;
 import io.jofka.node.security.AccessPolicy.Enforcement;
 import io.jofka.node.security.TestKeys;
 import java.io.ByteArrayOutputStream;

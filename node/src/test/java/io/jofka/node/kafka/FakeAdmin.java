@@ -18,14 +18,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /** Topic administration on a {@link FakeCluster}, at once. */
-final class FakeAdmin implements TopicAdmin, ClusterAdmin, ProducerIds, ReplicaDescriptions {
+public final class FakeAdmin implements TopicAdmin, ClusterAdmin, ProducerIds, ReplicaDescriptions {
     /** A node that is stopped and empty. */
-    static final int GONE = 8;
+    public static final int GONE = 8;
 
     private final FakeCluster cluster;
-    final List<ConfigChange> altered = new CopyOnWriteArrayList<>();
+    public final List<ConfigChange> altered = new CopyOnWriteArrayList<>();
     final List<ProducerEntry> producers = new CopyOnWriteArrayList<>();
-    final List<Move> moved = new CopyOnWriteArrayList<>();
+    public final List<Move> moved = new CopyOnWriteArrayList<>();
     private final AtomicLong nextProducerId = new AtomicLong(1000);
 
     FakeAdmin(FakeCluster cluster) {

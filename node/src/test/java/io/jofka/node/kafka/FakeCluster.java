@@ -16,15 +16,15 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /** Metadata of one node in memory; each change is a new image. */
-final class FakeCluster implements MetadataImages {
-    static final int NODE = 1;
+public final class FakeCluster implements MetadataImages {
+    public static final int NODE = 1;
 
     final MemoryAccess access = new MemoryAccess();
 
     private volatile Image image = new Image(
             Map.of(), Map.of(KafkaConfig.LISTENER, new NodeImage.Endpoint("127.0.0.1", 9092)), Map.of(), access);
 
-    record Image(
+    public record Image(
             Map<String, TopicImage> byName,
             Map<String, NodeImage.Endpoint> endpoints,
             Map<String, Map<String, String>> configs,
@@ -90,7 +90,7 @@ final class FakeCluster implements MetadataImages {
         image = new Image(image.byName(), endpoints, image.configs(), access);
     }
 
-    synchronized TopicImage add(String name, int partitions, Map<String, String> configs) {
+    public synchronized TopicImage add(String name, int partitions, Map<String, String> configs) {
         TopicImage before = image.byName().get(name);
         UUID id = before == null ? UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)) : before.id();
         return add(name, id, partitions, configs);
@@ -110,7 +110,7 @@ final class FakeCluster implements MetadataImages {
     }
 
     /** Puts one partition of a topic into another state. */
-    synchronized void replace(String name, PartitionImage partition) {
+    public synchronized void replace(String name, PartitionImage partition) {
         TopicImage topic = image.topic(name).orElseThrow();
         List<PartitionImage> list = new ArrayList<>(topic.partitions());
         list.set(partition.partition(), partition);
@@ -125,7 +125,7 @@ final class FakeCluster implements MetadataImages {
         image = new Image(topics, image.endpoints(), image.configs(), access);
     }
 
-    synchronized void configure(String node, Map<String, String> configs) {
+    public synchronized void configure(String node, Map<String, String> configs) {
         Map<String, Map<String, String>> all = new TreeMap<>(image.configs());
         all.put(node, configs);
         image = new Image(image.byName(), image.endpoints(), all, access);

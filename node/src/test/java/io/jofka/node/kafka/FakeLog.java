@@ -27,13 +27,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Partitions as plain files of batches: what the Kafka edge needs to see below it. */
-final class FakeLog implements ProduceService, FetchService, OffsetService, AutoCloseable {
+public final class FakeLog implements ProduceService, FetchService, OffsetService, AutoCloseable {
     private final Path directory;
     private final Map<TopicPartition, Partition> partitions = new ConcurrentHashMap<>();
     private final Object grown = new Object();
 
     /** Slices that were handed out and not closed. */
-    final AtomicInteger openSlices = new AtomicInteger();
+    public final AtomicInteger openSlices = new AtomicInteger();
 
     /** Fetches that wait at this moment. */
     final AtomicInteger waitingFetches = new AtomicInteger();

@@ -8,8 +8,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /** A quorum of which node 1 leads, node 2 lags and node 3 is silent; node 4 only follows. */
-final class FakeQuorum implements QuorumAdmin {
-    static final UUID DIRECTORY = new UUID(5, 6);
+public final class FakeQuorum implements QuorumAdmin {
+    public static final UUID DIRECTORY = new UUID(5, 6);
 
     private static Voter voter(int node, long end, long fetchedMsAgo) {
         return new Voter(node, DIRECTORY.toString(), end, end < 0 ? -1 : 40 - end, fetchedMsAgo, fetchedMsAgo);

@@ -5,8 +5,8 @@ import static org.hamcrest.Matchers.containsInAnyOrder;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.node.common.Outcome;
-import io.jofka.node.group.GroupAnswer;
-import io.jofka.node.group.GroupHistories;
+import io.jofka.node.groups.machine.GroupHistories;
+import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.metadata.TopicImage;
 import java.io.IOException;
 import java.util.Collections;

@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 
+import io.jofka.node.records.kafka.PlainData;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.jofka.node.kafka;
 
+import io.jofka.node.records.kafka.PlainData;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package io.jofka.node.kafka;
 
+import io.jofka.node.records.kafka.PlainData;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData;

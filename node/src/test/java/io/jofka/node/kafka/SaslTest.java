@@ -9,6 +9,7 @@ import static org.hamcrest.Matchers.instanceOf;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.jofka.node.records.kafka.PlainData;
 import io.jofka.node.security.TestKeys;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThan;
 
+import io.jofka.node.records.kafka.PlainData;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.jofka.node.kafka;
 import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.common.SystemClock;
 import io.jofka.node.controller.TestMetadata;
-import io.jofka.node.metadata.ConfigKey.ValueType;
+import io.jofka.node.metadata.config.ConfigKey.ValueType;
 import io.jofka.node.security.AccessDenial;
 import io.jofka.node.security.AccessPolicy.Enforcement;
 import io.jofka.node.security.Attestations;
@@ -24,20 +24,20 @@ import java.util.function.Consumer;
 
 /** A Kafka listener over fakes, on a free port. It has the APIs of the features that are added in {@link #with}. */
 @SuppressWarnings("NullAway.Init")
-class TestNode implements AutoCloseable {
+public class TestNode implements AutoCloseable {
     private final TestPlatform parts = new TestPlatform(FakeCluster.NODE);
-    final FakeCluster cluster = new FakeCluster();
-    final FakeLog log;
-    final FakeAdmin admin = new FakeAdmin(cluster);
+    public final FakeCluster cluster = new FakeCluster();
+    public final FakeLog log;
+    public final FakeAdmin admin = new FakeAdmin(cluster);
     final MeterRegistry registry = parts.registry;
     final MemoryUsers users = parts.users;
     final List<AccessDenial> denials = parts.denials;
-    final Platform platform;
-    final Extensions extensions;
+    public final Platform platform;
+    public final Extensions extensions;
     ApiTable apis;
     KafkaListener listener;
 
-    TestNode() throws IOException {
+    public TestNode() throws IOException {
         this(
                 KafkaLimits.defaults(),
                 List.of(new BindAddress(KafkaConfig.LISTENER, "127.0.0.1", 0)),
@@ -64,7 +64,7 @@ class TestNode implements AutoCloseable {
     }
 
     /** Adds features, and starts to listen. */
-    final TestNode with(Consumer<TestNode> features) throws IOException {
+    public final TestNode with(Consumer<TestNode> features) throws IOException {
         features.accept(this);
         apis = extensions.apiTable();
         listener = new KafkaListener(
@@ -102,11 +102,11 @@ class TestNode implements AutoCloseable {
                 changed.getOrDefault("adminTimeoutMs", d.adminTimeoutMs()));
     }
 
-    int port() throws IOException {
+    public int port() throws IOException {
         return listener.port();
     }
 
-    Wire connect() throws IOException {
+    public Wire connect() throws IOException {
         return new Wire(port());
     }
 
@@ -118,7 +118,7 @@ class TestNode implements AutoCloseable {
         return registry.get("jofka.kafka.request.memory.bytes").gauge().value();
     }
 
-    static void await(String what, BooleanSupplier condition) {
+    public static void await(String what, BooleanSupplier condition) {
         long deadline = System.nanoTime() + 20_000_000_000L;
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > deadline) {

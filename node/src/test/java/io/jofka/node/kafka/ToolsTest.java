@@ -11,6 +11,7 @@ import io.jofka.node.broker.ReplicaDescriptions.ProducerEntry;
 import io.jofka.node.controller.TopicAdmin.ConfigOp;
 import io.jofka.node.controller.TopicAdmin.ConfigOp.Kind;
 import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.records.kafka.PlainData;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

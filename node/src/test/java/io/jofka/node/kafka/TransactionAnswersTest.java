@@ -6,10 +6,10 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.nullValue;
 
 import io.jofka.node.common.Outcome;
-import io.jofka.node.coordinator.CoordinatorConfig;
-import io.jofka.node.coordinator.TransactionSim;
-import io.jofka.node.transaction.TransactionAnswer;
-import io.jofka.node.transaction.TransactionHistories;
+import io.jofka.node.groups.coordinator.CoordinatorConfig;
+import io.jofka.node.transactions.coordinator.TransactionSim;
+import io.jofka.node.transactions.machine.TransactionAnswer;
+import io.jofka.node.transactions.machine.TransactionHistories;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

@@ -2,7 +2,7 @@ package io.jofka.node.kafka;
 
 import io.jofka.node.admin.TestAdmin;
 import io.jofka.node.groups.Groups;
-import io.jofka.node.kafka.handler.RecordApis;
+import io.jofka.node.records.kafka.RecordApis;
 import io.jofka.node.security.AccessPolicy.Enforcement;
 import io.jofka.node.security.Attestations;
 import io.jofka.node.transactions.Transactions;

@@ -22,7 +22,7 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
 
 /** A client that speaks bytes: sends what it is told, right or wrong, and reads answers strictly. */
-final class Wire implements AutoCloseable {
+public final class Wire implements AutoCloseable {
     static final int TIMEOUT_MS = 20_000;
 
     private final Socket socket;
@@ -105,7 +105,7 @@ final class Wire implements AutoCloseable {
         return send(key, version, 77, body).receive(key, version, 77);
     }
 
-    <T extends ApiMessage> T call(Class<T> type, ApiKeys key, int version, ApiMessage body) throws IOException {
+    public <T extends ApiMessage> T call(Class<T> type, ApiKeys key, int version, ApiMessage body) throws IOException {
         return type.cast(call(key, version, body));
     }
 

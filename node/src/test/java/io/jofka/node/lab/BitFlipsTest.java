@@ -10,7 +10,6 @@ import static org.hamcrest.Matchers.is;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
-import io.jofka.node.storage.ReplicaKit;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;

@@ -8,7 +8,6 @@ import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.sim.LocalNet;
 import io.jofka.node.sim.SimulatedClock;
 import io.jofka.node.sim.SimulatedContext;
-import io.jofka.node.storage.ReplicaKit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

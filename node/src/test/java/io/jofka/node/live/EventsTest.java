@@ -8,8 +8,8 @@ import static org.hamcrest.Matchers.startsWith;
 
 import io.helidon.webserver.WebServer;
 import io.helidon.webserver.http.HttpRouting;
+import io.jofka.node.groups.rest.member.Http2Caller;
 import io.jofka.node.rest.OpenAccess;
-import io.jofka.node.rest.data.Http2Caller;
 import io.jofka.node.sim.AdvancingClock;
 import java.io.BufferedReader;
 import java.io.IOException;

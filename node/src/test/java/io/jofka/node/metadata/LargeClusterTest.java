@@ -11,6 +11,7 @@ import io.jofka.node.metadata.MetadataCommand.DrainNode;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
 import io.jofka.node.metadata.MetadataCommand.NewTopic;
 import io.jofka.node.metadata.MetadataCommand.RegisterNode;
+import io.jofka.node.metadata.decide.MachineFixture;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

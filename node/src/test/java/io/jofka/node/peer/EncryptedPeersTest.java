@@ -8,12 +8,12 @@ import static org.hamcrest.Matchers.lessThanOrEqualTo;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.jofka.node.common.Network;
-import io.jofka.node.security.BadKeys;
-import io.jofka.node.security.CertificateIssuer.Issued;
-import io.jofka.node.security.NodeKeys;
-import io.jofka.node.security.PeerTls;
-import io.jofka.node.security.ReloadableKeys;
 import io.jofka.node.security.TestKeys;
+import io.jofka.node.tls.BadKeys;
+import io.jofka.node.tls.CertificateIssuer.Issued;
+import io.jofka.node.tls.NodeKeys;
+import io.jofka.node.tls.PeerTls;
+import io.jofka.node.tls.ReloadableKeys;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,4 +1,3 @@
-/** Reads the scenarios in {@code src/test/resources/scenarios}. */
 @NullMarked
 package io.jofka.node.scenario;
 

@@ -1,4 +1,3 @@
-/** Tests of keys, certificates and trust. */
 @NullMarked
 package io.jofka.node.security;
 

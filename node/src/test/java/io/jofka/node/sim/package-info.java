@@ -1,4 +1,3 @@
-/** The simulated world that tests of every layer share: disk, clock and chance, all from one seed. */
 @NullMarked
 package io.jofka.node.sim;
 

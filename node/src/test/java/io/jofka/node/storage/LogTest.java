@@ -1,8 +1,8 @@
 package io.jofka.node.storage;
 
-import static io.jofka.node.storage.LogKit.SMALL;
-import static io.jofka.node.storage.LogKit.append;
-import static io.jofka.node.storage.LogKit.batch;
+import static io.jofka.node.storage.log.LogKit.SMALL;
+import static io.jofka.node.storage.log.LogKit.append;
+import static io.jofka.node.storage.log.LogKit.batch;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.empty;
@@ -15,6 +15,8 @@ import static org.hamcrest.Matchers.lessThan;
 import io.jofka.node.storage.Log.AbortedTransaction;
 import io.jofka.node.storage.Log.EpochEnd;
 import io.jofka.node.storage.Log.StateSnapshot;
+import io.jofka.node.storage.log.LogDirectory;
+import io.jofka.node.storage.log.LogKit;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -7,16 +7,16 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Shared code of the admin handlers. */
-final class AdminHandling {
+public final class AdminHandling {
     private AdminHandling() {}
 
     /** The client's timeout, limited to this node's maximum. Clients use zero or less for no wait. */
-    static int timeout(int askedMs, int boundMs) {
+    public static int timeout(int askedMs, int boundMs) {
         return Math.clamp(askedMs, 1, boundMs);
     }
 
     /** Calls {@code ok} or {@code refused}, depending on the outcome. */
-    static <T> void report(Outcome<T> outcome, Consumer<T> ok, BiConsumer<Errors, String> refused) {
+    public static <T> void report(Outcome<T> outcome, Consumer<T> ok, BiConsumer<Errors, String> refused) {
         switch (outcome) {
             case Outcome.Ok<T>(T value) -> ok.accept(value);
             case Outcome.Refused<T>(Fault fault, String detail, String pointer) ->

@@ -7,7 +7,7 @@ import io.jofka.node.kafka.RequestContext;
 import java.util.List;
 
 /** Bit fields of the operations that a client may perform (KIP-430). */
-final class AuthorizedOperations {
+public final class AuthorizedOperations {
     private static final List<AclOperation> TOPIC = List.of(
             AclOperation.READ,
             AclOperation.WRITE,
@@ -35,20 +35,20 @@ final class AuthorizedOperations {
             AclOperation.ALTER_CONFIGS);
 
     /** The client did not request them. */
-    static final int OMITTED = Integer.MIN_VALUE;
+    public static final int OMITTED = Integer.MIN_VALUE;
 
     private AuthorizedOperations() {}
 
     /** @param wanted whether the request asks for the operations */
-    static int ofTopic(boolean wanted, RequestContext call, String name) {
+    public static int ofTopic(boolean wanted, RequestContext call, String name) {
         return wanted ? bits(call, TOPIC, new Resource(ResourceType.TOPIC, name)) : OMITTED;
     }
 
-    static int ofGroup(boolean wanted, RequestContext call, String name) {
+    public static int ofGroup(boolean wanted, RequestContext call, String name) {
         return wanted ? bits(call, GROUP, new Resource(ResourceType.GROUP, name)) : OMITTED;
     }
 
-    static int ofCluster(RequestContext call) {
+    public static int ofCluster(RequestContext call) {
         return bits(call, CLUSTER, Resource.CLUSTER);
     }
 

@@ -14,11 +14,12 @@ import org.jspecify.annotations.Nullable;
  * The nodes of an image that a client can use: brokers with an address for the listener that the client is connected
  * to.
  */
-record BrokerEndpoints(ClusterImage image, String listener) {
+public record BrokerEndpoints(ClusterImage image, String listener) {
     /** {@code rack} is null if it is not set, as the protocol requires. */
-    record Broker(int id, String host, int port, @Nullable String rack, boolean fenced) {}
+    public record Broker(
+            int id, String host, int port, @Nullable String rack, boolean fenced) {}
 
-    List<Broker> all(boolean withFenced) {
+    public List<Broker> all(boolean withFenced) {
         List<Broker> brokers = new ArrayList<>();
         for (NodeImage node : image.nodes()) {
             if (withFenced || !node.fenced()) {
@@ -33,19 +34,19 @@ record BrokerEndpoints(ClusterImage image, String listener) {
     }
 
     /** Where clients find the leader of a partition. */
-    record Leader(int epoch, Broker broker) {}
+    public record Leader(int epoch, Broker broker) {}
 
     /**
      * The leader of a partition that has moved, which a response names so that the client needs no metadata request
      * (KIP-951).
      */
-    Optional<Leader> leader(Optional<TopicImage> topic, int partition) {
+    public Optional<Leader> leader(Optional<TopicImage> topic, int partition) {
         return topic.flatMap(known -> known.partition(partition))
                 .flatMap(moved -> alive(moved.leader()).map(broker -> new Leader(moved.leaderEpoch(), broker)));
     }
 
     /** Whether the client can use the leader of a partition, and otherwise why not. */
-    Errors leaderError(int leader) {
+    public Errors leaderError(int leader) {
         if (alive(leader).isPresent()) {
             return Errors.NONE;
         }
@@ -68,7 +69,7 @@ record BrokerEndpoints(ClusterImage image, String listener) {
      * The node to which clients send controller requests: this node, which forwards them, or any online broker if this
      * node is fenced.
      */
-    int controller(int nodeId) {
+    public int controller(int nodeId) {
         List<Broker> alive = all(false);
         return alive.stream()
                 .map(Broker::id)
@@ -77,7 +78,7 @@ record BrokerEndpoints(ClusterImage image, String listener) {
                 .orElseGet(() -> alive.isEmpty() ? -1 : alive.getFirst().id());
     }
 
-    List<Integer> offline(List<Integer> replicas) {
+    public List<Integer> offline(List<Integer> replicas) {
         List<Integer> offline = new ArrayList<>(0);
         for (int replica : replicas) {
             if (alive(replica).isEmpty()) {

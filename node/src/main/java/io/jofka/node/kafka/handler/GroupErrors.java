@@ -4,17 +4,17 @@ import io.jofka.api.fault.Fault;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Maps faults to error codes that group members expect; clients fail on any other code. */
-final class GroupErrors {
+public final class GroupErrors {
     private GroupErrors() {}
 
     /**
      * During a rebalance, some clients treat COORDINATOR_NOT_AVAILABLE as fatal. All clients rejoin on {@code instead}.
      */
-    static Errors again(Errors error, Errors instead) {
+    public static Errors again(Errors error, Errors instead) {
         return error == Errors.COORDINATOR_NOT_AVAILABLE ? instead : error;
     }
 
-    static Errors of(Fault fault) {
+    public static Errors of(Fault fault) {
         return switch (fault) {
             // The client looks up the coordinator again and retries.
             case COORDINATOR_NOT_AVAILABLE, OUTCOME_UNKNOWN, STARTING -> Errors.COORDINATOR_NOT_AVAILABLE;

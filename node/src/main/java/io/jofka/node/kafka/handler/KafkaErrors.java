@@ -4,10 +4,10 @@ import io.jofka.api.fault.Fault;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Maps faults to Kafka's error codes. */
-final class KafkaErrors {
+public final class KafkaErrors {
     private KafkaErrors() {}
 
-    static Errors of(Fault fault) {
+    public static Errors of(Fault fault) {
         return Errors.forCode(fault.kafkaCode());
     }
 
@@ -15,7 +15,7 @@ final class KafkaErrors {
      * For produce. Uses codes on which producers refresh their metadata and retry if another node, or this one later,
      * can accept the records.
      */
-    static Errors forProduce(Fault fault) {
+    public static Errors forProduce(Fault fault) {
         return switch (of(fault)) {
             case LEADER_NOT_AVAILABLE, UNKNOWN_PRODUCER_ID -> Errors.NOT_LEADER_OR_FOLLOWER;
             // Clients take the code for success, but a producer that started above 0 may never have stored the batch.
@@ -28,7 +28,7 @@ final class KafkaErrors {
     }
 
     /** For fetch and offset lookups. Consumers know only these codes and fail on any other. */
-    static Errors forFetch(Fault fault) {
+    public static Errors forFetch(Fault fault) {
         return switch (of(fault)) {
             case NOT_LEADER_OR_FOLLOWER, LEADER_NOT_AVAILABLE -> Errors.NOT_LEADER_OR_FOLLOWER;
             case THROTTLING_QUOTA_EXCEEDED, REQUEST_TIMED_OUT -> Errors.REPLICA_NOT_AVAILABLE;
@@ -46,7 +46,7 @@ final class KafkaErrors {
     }
 
     /** For controller requests. On NOT_CONTROLLER, admin clients look for another controller and retry. */
-    static Errors forAdmin(Fault fault) {
+    public static Errors forAdmin(Fault fault) {
         return switch (fault) {
             case SHUTTING_DOWN, OVERLOADED, TOO_MANY_REQUESTS -> Errors.NOT_CONTROLLER;
             case Fault other -> of(other);

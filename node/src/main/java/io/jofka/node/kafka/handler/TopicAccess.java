@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Decides about topics that requests name, or identify by id. */
-final class TopicAccess {
+public final class TopicAccess {
     private TopicAccess() {}
 
     /**
@@ -15,7 +15,7 @@ final class TopicAccess {
      *
      * @param name as in the request; empty or null if the topic is identified by id
      */
-    static boolean permits(RequestContext call, Optional<TopicImage> known, @Nullable String name) {
+    public static boolean permits(RequestContext call, Optional<TopicImage> known, @Nullable String name) {
         String asked = known.map(TopicImage::name).orElse(name == null ? "" : name);
         return asked.isEmpty() || call.permits(ResourceType.TOPIC, asked);
     }

@@ -6,7 +6,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Maps faults of transaction coordinators to error codes; older clients fail on newer codes. */
-final class TransactionErrors {
+public final class TransactionErrors {
     /** First versions with PRODUCER_FENCED (KIP-588). */
     private static final Map<ApiKeys, Integer> FENCED = Map.of(
             ApiKeys.INIT_PRODUCER_ID, 4,
@@ -28,7 +28,7 @@ final class TransactionErrors {
 
     private TransactionErrors() {}
 
-    static Errors of(Fault fault, ApiKeys api, short version) {
+    public static Errors of(Fault fault, ApiKeys api, short version) {
         return switch (fault) {
             case FENCED_TRANSACTIONAL_ID ->
                 version < FENCED.getOrDefault(api, Integer.MAX_VALUE)
@@ -43,7 +43,7 @@ final class TransactionErrors {
     }
 
     /** For produce. Producers retry NOT_ENOUGH_REPLICAS without asking for new metadata. */
-    static Errors forProduce(Fault fault, short version) {
+    public static Errors forProduce(Fault fault, short version) {
         return switch (fault) {
             case FENCED_TRANSACTIONAL_ID, TRANSACTION_ABORTABLE -> of(fault, ApiKeys.PRODUCE, version);
             case COORDINATOR_NOT_AVAILABLE, NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS -> Errors.NOT_ENOUGH_REPLICAS;

@@ -1,4 +1,4 @@
-/** One class per API of the Kafka protocol. Each translates between the codec's messages and the node's services. */
+/** The APIs of the Kafka protocol that belong to no feature, and what the handlers of features share. */
 @NullMarked
 package io.jofka.node.kafka.handler;
 

@@ -2,12 +2,12 @@ package io.jofka.node.live.metrics;
 
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.coordinator.ConsumerGroups;
-import io.jofka.node.group.GroupAnswer.Description;
-import io.jofka.node.group.GroupAnswer.Listing;
-import io.jofka.node.group.GroupRequest.DescribeGroup;
-import io.jofka.node.group.GroupRequest.ListGroups;
-import io.jofka.node.group.GroupState;
+import io.jofka.node.groups.coordinator.ConsumerGroups;
+import io.jofka.node.groups.message.GroupAnswer.Description;
+import io.jofka.node.groups.message.GroupAnswer.Listing;
+import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
+import io.jofka.node.groups.message.GroupRequest.ListGroups;
+import io.jofka.node.groups.message.GroupState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.jofka.api.model.GroupFigures;
 import io.jofka.api.model.LagSample;
 import io.jofka.api.model.TopicFigures;
 import io.jofka.node.common.Clock;
-import io.jofka.node.coordinator.CoordinatorConfig;
+import io.jofka.node.groups.coordinator.CoordinatorConfig;
 import io.jofka.node.live.proto.GroupLag;
 import io.jofka.node.live.proto.NodeStats;
 import io.jofka.node.live.proto.TopicGroups;

@@ -1,8 +1,4 @@
-/**
- * The REST data path: producing, reading, live tails and group members. Start with {@link
- * io.jofka.node.rest.data.DataService}, which routes each request. Handlers run on virtual threads and may block. They
- * use the services of {@code broker} and {@code coordinator}, never files.
- */
+/** Routes the requests of the REST data path, which bypass JAX-RS. Handlers run on virtual threads and may block. */
 @NullMarked
 package io.jofka.node.rest.data;
 

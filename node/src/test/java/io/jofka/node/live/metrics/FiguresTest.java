@@ -10,7 +10,7 @@ import io.jofka.api.model.GroupFigures;
 import io.jofka.api.model.LagSample;
 import io.jofka.api.model.TopicFigures;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.coordinator.CoordinatorConfig;
+import io.jofka.node.groups.coordinator.CoordinatorConfig;
 import io.jofka.node.live.QuietNode;
 import io.jofka.node.live.proto.NodeStats;
 import io.jofka.node.metadata.PartitionImage;

@@ -1,4 +1,3 @@
-/** Tests of how JSON bodies become records. */
 @NullMarked
 package io.jofka.node.rest.body;
 

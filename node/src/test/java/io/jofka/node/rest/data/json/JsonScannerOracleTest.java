@@ -9,7 +9,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.jofka.node.rest.data.RandomJson;
+import io.jofka.node.rest.RandomJson;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.ByteBuffer;

@@ -1,0 +1,266 @@
+package io.jofka.node.admin.kafka;
+
+import static io.jofka.node.access.AclOperation.ALTER;
+import static io.jofka.node.access.AclOperation.ALTER_CONFIGS;
+import static io.jofka.node.access.AclOperation.CREATE;
+import static io.jofka.node.access.AclOperation.DELETE;
+import static io.jofka.node.access.AclOperation.DESCRIBE;
+import static io.jofka.node.access.AclOperation.DESCRIBE_CONFIGS;
+import static io.jofka.node.access.AclOperation.READ;
+import static io.jofka.node.access.ResourceType.CLUSTER;
+import static io.jofka.node.access.ResourceType.GROUP;
+import static io.jofka.node.access.ResourceType.TOPIC;
+import static io.jofka.node.kafka.ApiRights.NOTHING;
+import static io.jofka.node.kafka.ApiRights.needs;
+
+import io.jofka.node.broker.LeaderElections;
+import io.jofka.node.kafka.ServedApi;
+import io.jofka.node.server.Platform;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.AddRaftVoterRequestData;
+import org.apache.kafka.common.message.AlterConfigsRequestData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData;
+import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
+import org.apache.kafka.common.message.CreatePartitionsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.DescribeLogDirsRequestData;
+import org.apache.kafka.common.message.DescribeProducersRequestData;
+import org.apache.kafka.common.message.DescribeQuorumRequestData;
+import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
+import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
+import org.apache.kafka.common.message.ElectLeadersRequestData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
+import org.apache.kafka.common.message.ListConfigResourcesRequestData;
+import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
+import org.apache.kafka.common.message.UnregisterBrokerRequestData;
+import org.apache.kafka.common.message.UpdateFeaturesRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/** The Kafka APIs that describe and change topics, configurations, nodes, users, ACLs and quotas. */
+public final class AdminApis {
+    private AdminApis() {}
+
+    /** @param levels the features of Kafka that the cluster announces */
+    public static List<ServedApi<?>> of(Platform platform, Supplier<Map<String, Short>> levels) {
+        return Stream.of(
+                        topics(platform),
+                        configs(platform),
+                        descriptions(platform),
+                        cluster(platform),
+                        operations(platform, levels),
+                        users(platform),
+                        AclHandlers.of(
+                                platform.metadata().access(),
+                                platform.images(),
+                                platform.kafka().limits()),
+                        QuotaHandlers.of(
+                                platform.metadata().access(),
+                                platform.images(),
+                                platform.kafka().limits()))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<ServedApi<?>> topics(Platform platform) {
+        KafkaConfigs configs = new KafkaConfigs(platform.metadata().configs(), platform.images());
+        return List.of(
+                new ServedApi<MetadataRequestData>(
+                        ApiKeys.METADATA,
+                        needs(TOPIC, DESCRIBE),
+                        MetadataRequestData::new,
+                        new MetadataHandler(platform.kafka(), platform.metadata(), platform.clock())::handle,
+                        "creates missing topics if both client and node allow it"),
+                new ServedApi<CreateTopicsRequestData>(
+                        ApiKeys.CREATE_TOPICS,
+                        needs(TOPIC, CREATE, CREATE),
+                        CreateTopicsRequestData::new,
+                        new CreateTopicsHandler(
+                                platform.metadata(), platform.kafka().limits(), configs)::handle,
+                        ""),
+                new ServedApi<DeleteTopicsRequestData>(
+                        ApiKeys.DELETE_TOPICS,
+                        needs(TOPIC, DELETE, DELETE),
+                        DeleteTopicsRequestData::new,
+                        new DeleteTopicsHandler(
+                                platform.metadata(), platform.kafka().limits())::handle,
+                        ""),
+                new ServedApi<CreatePartitionsRequestData>(
+                        ApiKeys.CREATE_PARTITIONS,
+                        needs(TOPIC, ALTER),
+                        CreatePartitionsRequestData::new,
+                        new CreatePartitionsHandler(
+                                platform.metadata().topics(),
+                                platform.images(),
+                                platform.kafka().limits())::handle,
+                        ""));
+    }
+
+    private static List<ServedApi<?>> configs(Platform platform) {
+        BrokerLoggers loggers = new BrokerLoggers();
+        IncrementalAlterConfigsHandler incremental = new IncrementalAlterConfigsHandler(
+                platform.metadata(),
+                platform.kafka(),
+                loggers,
+                platform.security().audit());
+        KafkaConfigs texts = new KafkaConfigs(platform.metadata().configs(), platform.images());
+        return List.of(
+                new ServedApi<DescribeConfigsRequestData>(
+                        ApiKeys.DESCRIBE_CONFIGS,
+                        needs(CLUSTER, DESCRIBE_CONFIGS)
+                                .and(TOPIC, DESCRIBE_CONFIGS)
+                                .and(GROUP, DESCRIBE_CONFIGS),
+                        DescribeConfigsRequestData::new,
+                        new DescribeConfigsHandler(texts, platform.images(), platform.kafka(), loggers)::handle,
+                        "topics, brokers, groups, client metrics, and the loggers of the receiving node"),
+                new ServedApi<IncrementalAlterConfigsRequestData>(
+                        ApiKeys.INCREMENTAL_ALTER_CONFIGS,
+                        needs(CLUSTER, ALTER_CONFIGS).and(TOPIC, ALTER_CONFIGS).and(GROUP, ALTER_CONFIGS),
+                        IncrementalAlterConfigsRequestData::new,
+                        incremental::handle,
+                        "as DescribeConfigs; logger levels last until the node restarts"),
+                new ServedApi<AlterConfigsRequestData>(
+                        ApiKeys.ALTER_CONFIGS,
+                        needs(CLUSTER, ALTER_CONFIGS).and(TOPIC, ALTER_CONFIGS).and(GROUP, ALTER_CONFIGS),
+                        AlterConfigsRequestData::new,
+                        new AlterConfigsHandler(incremental, platform.images())::handle,
+                        "as DescribeConfigs, without loggers; deletes configurations that the request omits"),
+                new ServedApi<ListConfigResourcesRequestData>(
+                        ApiKeys.LIST_CONFIG_RESOURCES,
+                        needs(CLUSTER, DESCRIBE_CONFIGS),
+                        ListConfigResourcesRequestData::new,
+                        new ListConfigResourcesHandler(platform.images())::handle,
+                        "lists only groups and client metrics that have a configuration"));
+    }
+
+    private static List<ServedApi<?>> descriptions(Platform platform) {
+        return List.of(
+                new ServedApi<DescribeLogDirsRequestData>(
+                        ApiKeys.DESCRIBE_LOG_DIRS,
+                        needs(CLUSTER, DESCRIBE),
+                        DescribeLogDirsRequestData::new,
+                        new DescribeLogDirsHandler(platform.partitions().replicas(), platform.images())::handle,
+                        "one log directory per node"),
+                new ServedApi<AlterReplicaLogDirsRequestData>(
+                        ApiKeys.ALTER_REPLICA_LOG_DIRS,
+                        needs(CLUSTER, ALTER),
+                        AlterReplicaLogDirsRequestData::new,
+                        new AlterReplicaLogDirsHandler(
+                                platform.partitions().replicas(), platform.images(), platform.nodeId())::handle,
+                        "moves nothing: a node has one log directory"),
+                new ServedApi<DescribeClusterRequestData>(
+                        ApiKeys.DESCRIBE_CLUSTER,
+                        NOTHING,
+                        DescribeClusterRequestData::new,
+                        new DescribeClusterHandler(platform.images(), platform.nodeId())::handle,
+                        "brokers only"),
+                new ServedApi<DescribeTopicPartitionsRequestData>(
+                        ApiKeys.DESCRIBE_TOPIC_PARTITIONS,
+                        needs(TOPIC, DESCRIBE),
+                        DescribeTopicPartitionsRequestData::new,
+                        new DescribeTopicPartitionsHandler(platform.images())::handle,
+                        "at most 2000 partitions per page"),
+                new ServedApi<DescribeProducersRequestData>(
+                        ApiKeys.DESCRIBE_PRODUCERS,
+                        needs(TOPIC, READ),
+                        DescribeProducersRequestData::new,
+                        new DescribeProducersHandler(
+                                platform.partitions().replicas(), platform.images(), platform.nodeId())::handle,
+                        ""));
+    }
+
+    private static List<ServedApi<?>> cluster(Platform platform) {
+        LeaderElections elections = new LeaderElections(
+                platform.metadata().cluster(),
+                platform.images(),
+                platform.partitions().replicas());
+        return List.of(
+                new ServedApi<ElectLeadersRequestData>(
+                        ApiKeys.ELECT_LEADERS,
+                        needs(CLUSTER, ALTER),
+                        ElectLeadersRequestData::new,
+                        new ElectLeadersHandler(
+                                elections, platform.images(), platform.kafka().limits())::handle,
+                        "an unclean election chooses the live replica with the most records"),
+                new ServedApi<AlterPartitionReassignmentsRequestData>(
+                        ApiKeys.ALTER_PARTITION_REASSIGNMENTS,
+                        needs(CLUSTER, ALTER),
+                        AlterPartitionReassignmentsRequestData::new,
+                        new AlterPartitionReassignmentsHandler(
+                                platform.metadata().cluster(),
+                                platform.images(),
+                                platform.kafka().limits())::handle,
+                        ""),
+                new ServedApi<ListPartitionReassignmentsRequestData>(
+                        ApiKeys.LIST_PARTITION_REASSIGNMENTS,
+                        needs(CLUSTER, DESCRIBE),
+                        ListPartitionReassignmentsRequestData::new,
+                        new ListPartitionReassignmentsHandler(platform.images())::handle,
+                        ""),
+                new ServedApi<DescribeQuorumRequestData>(
+                        ApiKeys.DESCRIBE_QUORUM,
+                        needs(CLUSTER, DESCRIBE),
+                        DescribeQuorumRequestData::new,
+                        new DescribeQuorumHandler(platform.metadata().quorum(), platform.images(), platform.clock())
+                                ::handle,
+                        "as seen by the quorum leader; returns the endpoints of the internal network"));
+    }
+
+    private static List<ServedApi<?>> users(Platform platform) {
+        UserScramHandlers users = new UserScramHandlers(
+                platform.security().users(), platform.kafka().limits());
+        return List.of(
+                new ServedApi<DescribeUserScramCredentialsRequestData>(
+                        ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS,
+                        needs(CLUSTER, DESCRIBE),
+                        DescribeUserScramCredentialsRequestData::new,
+                        users::describe,
+                        ""),
+                new ServedApi<AlterUserScramCredentialsRequestData>(
+                        ApiKeys.ALTER_USER_SCRAM_CREDENTIALS,
+                        needs(CLUSTER, ALTER),
+                        AlterUserScramCredentialsRequestData::new,
+                        users::alter,
+                        "the changes of one user succeed or fail together"));
+    }
+
+    private static List<ServedApi<?>> operations(Platform platform, Supplier<Map<String, Short>> levels) {
+        RaftVoterHandlers voters = new RaftVoterHandlers(platform.metadata().quorum(), platform.images());
+        return List.of(
+                new ServedApi<UpdateFeaturesRequestData>(
+                        ApiKeys.UPDATE_FEATURES,
+                        needs(CLUSTER, ALTER),
+                        UpdateFeaturesRequestData::new,
+                        new UpdateFeaturesHandler(levels)::handle,
+                        "accepts only the current levels"),
+                new ServedApi<UnregisterBrokerRequestData>(
+                        ApiKeys.UNREGISTER_BROKER,
+                        needs(CLUSTER, ALTER),
+                        UnregisterBrokerRequestData::new,
+                        new UnregisterBrokerHandler(
+                                platform.metadata().cluster(),
+                                platform.images(),
+                                platform.kafka().limits())::handle,
+                        "requires a stopped node without replicas"),
+                new ServedApi<AddRaftVoterRequestData>(
+                        ApiKeys.ADD_RAFT_VOTER,
+                        needs(CLUSTER, ALTER),
+                        AddRaftVoterRequestData::new,
+                        voters::add,
+                        "requires jofka.controller.voters-may-change"),
+                new ServedApi<RemoveRaftVoterRequestData>(
+                        ApiKeys.REMOVE_RAFT_VOTER,
+                        needs(CLUSTER, ALTER),
+                        RemoveRaftVoterRequestData::new,
+                        voters::remove,
+                        "requires jofka.controller.voters-may-change"));
+    }
+}

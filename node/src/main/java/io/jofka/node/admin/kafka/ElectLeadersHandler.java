@@ -1,0 +1,98 @@
+package io.jofka.node.admin.kafka;
+
+import io.jofka.node.broker.LeaderElections;
+import io.jofka.node.broker.LeaderElections.Elected;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.controller.ClusterAdmin.Ballot;
+import io.jofka.node.controller.ClusterAdmin.Election;
+import io.jofka.node.controller.ClusterAdmin.Place;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.kafka.HandlerReply;
+import io.jofka.node.kafka.KafkaLimits;
+import io.jofka.node.kafka.RequestContext;
+import io.jofka.node.kafka.handler.AdminHandling;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.common.message.ElectLeadersRequestData;
+import org.apache.kafka.common.message.ElectLeadersResponseData;
+import org.apache.kafka.common.message.ElectLeadersResponseData.PartitionResult;
+import org.apache.kafka.common.message.ElectLeadersResponseData.ReplicaElectionResult;
+import org.apache.kafka.common.protocol.Errors;
+
+/** ElectLeaders: preferred elections (KIP-183), or unclean ones, which accept data loss (KIP-460). */
+final class ElectLeadersHandler {
+    private static final byte PREFERRED = 0;
+    private static final byte UNCLEAN = 1;
+
+    private final LeaderElections elections;
+    private final MetadataImages images;
+    private final KafkaLimits limits;
+
+    ElectLeadersHandler(LeaderElections elections, MetadataImages images, KafkaLimits limits) {
+        this.images = images;
+        this.elections = elections;
+        this.limits = limits;
+    }
+
+    HandlerReply handle(ElectLeadersRequestData request, RequestContext call) {
+        boolean all = request.topicPartitions() == null;
+        Map<String, ReplicaElectionResult> topics = new LinkedHashMap<>();
+        List<Place> named = new ArrayList<>();
+        if (all) {
+            images.current().topics().forEach(topic -> results(topics, topic.name()));
+        } else {
+            for (var topic : request.topicPartitions()) {
+                results(topics, topic.topic());
+                topic.partitions().forEach(partition -> named.add(new Place(topic.topic(), partition)));
+            }
+        }
+        ElectLeadersResponseData response = new ElectLeadersResponseData();
+        if (request.electionType() != PREFERRED && request.electionType() != UNCLEAN) {
+            short invalid = Errors.INVALID_REQUEST.code();
+            named.forEach(place -> results(topics, place.topic())
+                    .add(new PartitionResult().setPartitionId(place.partition()).setErrorCode(invalid)));
+            return new HandlerReply.Now(
+                    response.setErrorCode(invalid).setReplicaElectionResults(List.copyOf(topics.values())));
+        }
+        Election kind = request.electionType() == UNCLEAN ? Election.UNCLEAN : Election.PREFERRED;
+        List<Place> places =
+                all ? elections.wanting(kind) : named.stream().distinct().toList();
+        int timeoutMs = AdminHandling.timeout(request.timeoutMs(), limits.adminTimeoutMs());
+        List<Ballot> ballots =
+                places.stream().map(place -> new Ballot(place, -1)).toList();
+        return new HandlerReply.Later(elections
+                .elect(kind, ballots, false, timeoutMs)
+                .thenApply(answer -> {
+                    Map<Place, Outcome<Elected>> outcomes = new HashMap<>();
+                    for (int i = 0; i < places.size(); i++) {
+                        outcomes.put(places.get(i), answer.outcomes().get(i));
+                    }
+                    for (Place place : all ? places : named) {
+                        PartitionResult result = result(place, Objects.requireNonNull(outcomes.get(place)));
+                        // if the client named no partitions, those that need no election are omitted, as in Kafka
+                        if (!all || result.errorCode() != Errors.ELECTION_NOT_NEEDED.code()) {
+                            results(topics, place.topic()).add(result);
+                        }
+                    }
+                    return new HandlerReply.Now(response.setReplicaElectionResults(List.copyOf(topics.values())));
+                }));
+    }
+
+    private static List<PartitionResult> results(Map<String, ReplicaElectionResult> topics, String topic) {
+        return topics.computeIfAbsent(topic, name -> new ReplicaElectionResult().setTopic(name))
+                .partitionResult();
+    }
+
+    private static PartitionResult result(Place place, Outcome<Elected> outcome) {
+        PartitionResult result = new PartitionResult().setPartitionId(place.partition());
+        AdminHandling.report(
+                outcome,
+                _ -> {},
+                (error, message) -> result.setErrorCode(error.code()).setErrorMessage(message));
+        return result;
+    }
+}

@@ -1,0 +1,184 @@
+package io.jofka.node.admin.rest;
+
+import io.jofka.api.model.AccessAnswer;
+import io.jofka.api.model.AccessQuestion;
+import io.jofka.api.model.Acl;
+import io.jofka.api.model.AclFilter;
+import io.jofka.api.model.AclList;
+import io.jofka.api.model.AclPage;
+import io.jofka.node.access.AclFilter.NameMatch;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.AclRule;
+import io.jofka.node.access.PatternType;
+import io.jofka.node.access.Permission;
+import io.jofka.node.access.Resource;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.access.Verdict;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.controller.AccessAdmin;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.MetadataIndexFilter;
+import io.jofka.node.rest.Paging;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.Problem;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.rest.resource.MetadataChanges;
+import io.jofka.node.security.AccessPolicy;
+import io.jofka.node.security.AccessPolicy.Enforcement;
+import io.jofka.node.server.Platform;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.util.ArrayList;
+import java.util.List;
+
+/** ACLs: list, create, delete, and explain. */
+@Path("/acls")
+@Produces(MediaType.APPLICATION_JSON)
+public final class AclsResource {
+    private static final int MAX_NAME = 1_000;
+    private static final int MAX_ACLS = 1_000;
+
+    private final MetadataImages images;
+    private final AccessAdmin admin;
+    private final MetadataChanges changes;
+
+    public AclsResource(Platform platform) {
+        this.images = platform.images();
+        this.admin = platform.metadata().access();
+        this.changes = new MetadataChanges();
+    }
+
+    @GET
+    public AclPage list(@Context UriInfo uri) {
+        Parameters parameters = new Parameters(
+                uri.getQueryParameters(), "limit", "pageToken", "principal", "resourceType", "resourceName");
+        ResourceType type = parameters
+                .text("resourceType")
+                .map(word -> AclViews.constant(ResourceType.class, word, "?resourceType"))
+                .orElse(null);
+        io.jofka.node.access.AclFilter filter = new io.jofka.node.access.AclFilter(
+                type,
+                parameters.text("resourceName", MAX_NAME).orElse(null),
+                NameMatch.MATCH,
+                parameters.text("principal", MAX_NAME).orElse(null),
+                null,
+                null,
+                null);
+        Paging.Slice<AclRule> slice =
+                Paging.of(parameters).byText(images.current().access().acls().find(filter), AclsResource::key);
+        return new AclPage(slice.map(AclViews::view), slice.nextPageToken().orElse(null), slice.total());
+    }
+
+    /** Sorts as the index does. */
+    private static String key(AclRule acl) {
+        return String.join(
+                "\u0000",
+                acl.principal(),
+                String.valueOf(acl.resource().type().code()),
+                acl.resource().name(),
+                String.valueOf(acl.pattern().code()),
+                acl.host(),
+                "%02d".formatted(acl.operation().code()),
+                String.valueOf(acl.permission().code()));
+    }
+
+    @POST
+    @Consumes(MediaType.APPLICATION_JSON)
+    public Response create(AclList body, @Context UriInfo uri) {
+        int timeoutMs = MetadataChanges.timeoutMs(new Parameters(uri.getQueryParameters(), "timeoutMs"));
+        List<Acl> items = BodyFields.list("items", body.items(), MAX_ACLS);
+        List<AclRule> acls = new ArrayList<>();
+        for (int i = 0; i < items.size(); i++) {
+            acls.add(AclViews.rule(items.get(i), "/items/" + i));
+        }
+        Answer<Integer> answer = changes.join(admin.createAcls(acls, timeoutMs), timeoutMs);
+        List<Problem.Pointer> faults = new ArrayList<>();
+        for (int i = 0; i < answer.outcomes().size(); i++) {
+            if (answer.outcomes().get(i) instanceof Outcome.Refused<Integer> refused) {
+                faults.add(new Problem.Pointer("/items/" + i, refused.fault().name(), refused.detail() + "."));
+            }
+        }
+        if (answer.outcomes().stream().anyMatch(Outcome.Refused.class::isInstance)) {
+            Outcome.Refused<?> first = answer.outcomes().stream()
+                    .filter(Outcome.Refused.class::isInstance)
+                    .map(Outcome.Refused.class::cast)
+                    .findFirst()
+                    .orElseThrow();
+            throw new ProblemException(
+                    Problem.of(first.fault(), first.detail() + ".").errors(faults));
+        }
+        return Response.status(Response.Status.CREATED)
+                .header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), answer.index())
+                .entity(new AclList(acls.stream().map(AclViews::view).toList()))
+                .build();
+    }
+
+    @POST
+    @Path("/delete")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public Response delete(AclFilter filter, @Context UriInfo uri) {
+        Parameters parameters = new Parameters(uri.getQueryParameters(), "dryRun", "timeoutMs");
+        boolean dryRun = parameters.flag("dryRun").orElse(false);
+        int timeoutMs = MetadataChanges.timeoutMs(parameters);
+        MetadataChanges.Done<List<AclRule>> done =
+                changes.await(admin.deleteAcls(List.of(AclViews.filter(filter)), dryRun, timeoutMs), timeoutMs, "");
+        return Response.ok(new AclList(done.value().stream().map(AclViews::view).toList()))
+                .header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), done.index())
+                .build();
+    }
+
+    @POST
+    @Path("/check")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public AccessAnswer check(AccessQuestion question, @Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        CallerAccess caller = CallerAccess.current();
+        if (!caller.caller().principals().contains(question.principal())) {
+            caller.require(AclOperation.DESCRIBE, ResourceType.CLUSTER, Resource.CLUSTER.name());
+        }
+        Resource resource = AclViews.resource(question.resourceType(), question.resourceName(), "");
+        AclOperation operation = AclViews.constant(AclOperation.class, question.operation(), "/operation");
+        AccessPolicy policy = caller.policy();
+        String host = question.host() == null ? "" : question.host();
+        Verdict verdict = policy.rules(images.current().access().acls())
+                .decide(List.of(question.principal()), host, operation, resource);
+        boolean enforced = caller.enforcement() == Enforcement.ENFORCE;
+        return switch (verdict) {
+            case Verdict.SuperUser _ ->
+                new AccessAnswer(true, question.principal() + " is a super user.", null, null, enforced);
+            case Verdict.Matched(AclRule acl) ->
+                new AccessAnswer(
+                        verdict.allowed(),
+                        verdict.allowed() ? "An ACL allows it." : "An ACL denies it.",
+                        AclViews.view(acl),
+                        null,
+                        enforced);
+            case Verdict.Unprotected _ ->
+                new AccessAnswer(
+                        true, "No ACL names the resource, and everyone may use such resources.", null, null, enforced);
+            case Verdict.Missing _ ->
+                new AccessAnswer(
+                        false,
+                        "No ACL allows it.",
+                        null,
+                        AclViews.view(new AclRule(
+                                resource,
+                                PatternType.LITERAL,
+                                question.principal(),
+                                AclRule.ANY_HOST,
+                                operation,
+                                Permission.ALLOW)),
+                        enforced);
+        };
+    }
+}

@@ -1,0 +1,45 @@
+package io.jofka.node.admin.rest;
+
+import io.jofka.api.Units;
+import io.jofka.node.controller.TopicAdmin.ConfigOp;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Converts configuration values from typed JSON to the text that is stored. */
+final class ConfigText {
+    private ConfigText() {}
+
+    /** The values that are set. Null means the default and is omitted. */
+    static Map<String, String> values(Map<String, @Nullable Object> given) {
+        Map<String, String> values = new LinkedHashMap<>();
+        given.forEach((name, value) -> {
+            if (value != null) {
+                values.put(name, Units.ofConfig(name, text(value)));
+            }
+        });
+        return values;
+    }
+
+    /** Converts a merge patch to operations: a value sets the key, null deletes it. */
+    static List<ConfigOp> ops(Map<String, @Nullable Object> patch) {
+        List<ConfigOp> ops = new ArrayList<>();
+        patch.forEach((name, value) -> ops.add(
+                value == null
+                        ? new ConfigOp(ConfigOp.Kind.DELETE, name, "")
+                        : new ConfigOp(ConfigOp.Kind.SET, name, Units.ofConfig(name, text(value)))));
+        return ops;
+    }
+
+    private static String text(Object value) {
+        return switch (value) {
+            case BigDecimal number -> number.toPlainString();
+            case List<?> list -> list.stream().map(String::valueOf).collect(Collectors.joining(","));
+            default -> value.toString();
+        };
+    }
+}

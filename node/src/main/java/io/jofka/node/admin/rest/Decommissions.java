@@ -1,0 +1,28 @@
+package io.jofka.node.admin.rest;
+
+import io.jofka.api.model.Decommission;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.NodeImage;
+import io.jofka.node.metadata.decide.ReassignmentPlanner;
+import io.jofka.node.metadata.decide.ReassignmentPlanner.Leaving;
+import java.util.Set;
+
+/** Progress of a node's decommissioning, computed from the metadata image, so any node can report it. */
+final class Decommissions {
+    private Decommissions() {}
+
+    /** @param planned whether to describe a decommissioning that has not started */
+    static Decommission of(ClusterImage image, int node, boolean planned) {
+        Leaving leaving = ReassignmentPlanner.leave(image, node, 0, Set.of());
+        String state = leaving.held() == 0 ? "empty" : leaving.stuck() > 0 ? "stuck" : "moving";
+        return new Decommission(
+                node,
+                planned ? "planned" : state,
+                leaving.held(),
+                leaving.moving(),
+                leaving.stuck(),
+                leaving.firstStuck().orElse(null),
+                image.node(node).map(NodeImage::controller).orElse(false),
+                planned ? null : leaving.waitsFor().orElse(null));
+    }
+}

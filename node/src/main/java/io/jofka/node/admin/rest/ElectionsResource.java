@@ -1,0 +1,143 @@
+package io.jofka.node.admin.rest;
+
+import io.jofka.api.model.ElectionCandidate;
+import io.jofka.api.model.ElectionResult;
+import io.jofka.api.model.ElectionSpec;
+import io.jofka.node.broker.LeaderElections;
+import io.jofka.node.broker.LeaderElections.Candidate;
+import io.jofka.node.broker.LeaderElections.Elected;
+import io.jofka.node.broker.ReplicaDescriptions.LogEnd;
+import io.jofka.node.controller.ClusterAdmin.Ballot;
+import io.jofka.node.controller.ClusterAdmin.Election;
+import io.jofka.node.controller.ClusterAdmin.Place;
+import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.rest.MetadataIndexFilter;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.rest.resource.MetadataChanges;
+import io.jofka.node.server.Platform;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Manual leader elections for a partition. */
+@Path("/topics/{topic}/partitions/{partition}/elect-leader")
+@Produces(MediaType.APPLICATION_JSON)
+public final class ElectionsResource {
+    private final Platform platform;
+    private final TopicViews views;
+    private final MetadataChanges changes;
+    private final LeaderElections elections;
+
+    public ElectionsResource(Platform platform) {
+        this.platform = platform;
+        this.views = new TopicViews(platform);
+        this.changes = new MetadataChanges();
+        this.elections = new LeaderElections(
+                platform.metadata().cluster(),
+                platform.images(),
+                platform.partitions().replicas());
+    }
+
+    @POST
+    @Consumes(MediaType.APPLICATION_JSON)
+    public Response elect(
+            @PathParam("topic") String name,
+            @PathParam("partition") String partition,
+            ElectionSpec spec,
+            @Context UriInfo uri) {
+        Parameters parameters = new Parameters(uri.getQueryParameters(), "dryRun", "timeoutMs");
+        boolean dryRun = parameters.flag("dryRun").orElse(false);
+        int timeoutMs = MetadataChanges.timeoutMs(parameters);
+        TopicImage topic = views.find(name);
+        int number = views.find(topic, partition).partition();
+        Ballot ballot = new Ballot(new Place(topic.name(), number), node(spec));
+        MetadataChanges.Done<Elected> done =
+                changes.await(elections.elect(kind(spec), List.of(ballot), dryRun, timeoutMs), timeoutMs, "");
+        Optional<Integer> epoch = dryRun
+                ? Optional.empty()
+                : platform.images()
+                        .current()
+                        .topic(topic.id())
+                        .flatMap(now -> now.partition(number))
+                        .filter(now -> now.leader() == done.value().leader())
+                        .map(PartitionImage::leaderEpoch);
+        Response.ResponseBuilder answer = Response.ok(view(topic.name(), number, done.value(), epoch.orElse(null)));
+        return dryRun
+                ? answer.build()
+                : answer.header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), done.index())
+                        .build();
+    }
+
+    private static int node(ElectionSpec spec) {
+        Integer node = spec.node();
+        if (node == null) {
+            return -1;
+        }
+        if (node < 0) {
+            throw BodyFields.invalid("/node", "'node' must be the id of a node, not " + node + ".");
+        }
+        return node;
+    }
+
+    /** Data loss must be accepted explicitly and is never implied by another option. */
+    private static Election kind(ElectionSpec spec) {
+        boolean preferred = Boolean.TRUE.equals(spec.preferred());
+        boolean lossy = Boolean.TRUE.equals(spec.acceptLoss());
+        if (preferred && (lossy || spec.node() != null)) {
+            throw BodyFields.invalid("/preferred", "'preferred' cannot be combined with 'acceptLoss' or 'node'.");
+        }
+        if (lossy) {
+            return Election.UNCLEAN;
+        }
+        if (preferred) {
+            return Election.PREFERRED;
+        }
+        if (spec.node() == null) {
+            throw BodyFields.invalid(
+                    "",
+                    "Specify the leader to elect: 'preferred': true, or 'node', or 'acceptLoss': true if no in-sync"
+                            + " replica is running.");
+        }
+        return Election.DESIGNATED;
+    }
+
+    private static ElectionResult view(String topic, int partition, Elected elected, @Nullable Integer leaderEpoch) {
+        Long lostFrom = elected.unclean()
+                ? elected.candidates().stream()
+                        .filter(c -> c.node() == elected.leader())
+                        .findFirst()
+                        .flatMap(Candidate::end)
+                        .map(LogEnd::endOffset)
+                        .orElse(0L)
+                : null;
+        return new ElectionResult(
+                topic,
+                partition,
+                elected.leader(),
+                leaderEpoch,
+                elected.unclean(),
+                lostFrom,
+                elected.candidates().stream().map(ElectionsResource::view).toList());
+    }
+
+    private static ElectionCandidate view(Candidate candidate) {
+        Optional<LogEnd> end = candidate.end();
+        return new ElectionCandidate(
+                candidate.node(),
+                end.map(LogEnd::lastEpoch).filter(epoch -> epoch >= 0).orElse(null),
+                end.map(LogEnd::startOffset).orElse(null),
+                end.map(LogEnd::endOffset).orElse(null),
+                end.map(LogEnd::highWatermark).orElse(null));
+    }
+}

@@ -1,0 +1,211 @@
+package io.jofka.node.admin.rest;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.api.model.MetadataLevel;
+import io.jofka.api.model.MetadataRecordPage;
+import io.jofka.api.model.RaftSnapshot;
+import io.jofka.api.model.RaftSnapshotPage;
+import io.jofka.api.model.RaftStatus;
+import io.jofka.api.model.RaftVoter;
+import io.jofka.api.model.TransferSpec;
+import io.jofka.node.controller.MetadataHistory;
+import io.jofka.node.controller.QuorumAdmin;
+import io.jofka.node.rest.MetadataIndexFilter;
+import io.jofka.node.rest.Paging;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.Problem;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.rest.resource.MetadataChanges;
+import io.jofka.node.server.Platform;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** The metadata quorum and its snapshots. */
+@Path("/raft")
+@Produces(MediaType.APPLICATION_JSON)
+public final class RaftResource {
+    /** Maximum time to wait for a snapshot to be written. */
+    private static final int SNAPSHOT_TIMEOUT_MS = 60_000;
+
+    /** The request to the leader takes at most 4 s. */
+    private static final int QUORUM_TIMEOUT_MS = 8_000;
+
+    /** The previous voter change must be committed first. */
+    private static final int VOTER_TIMEOUT_MS = 15_000;
+
+    private static final int MAX_TYPES = 32;
+    private static final int MAX_TYPE_LENGTH = 32;
+
+    private final Platform platform;
+    private final MetadataChanges changes;
+
+    public RaftResource(Platform platform) {
+        this.platform = platform;
+        this.changes = new MetadataChanges();
+    }
+
+    @GET
+    public RaftStatus get(@Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        return view();
+    }
+
+    /** This node's own status, with voter details that only the leader has. */
+    private RaftStatus view() {
+        QuorumAdmin.Status status = platform.metadata().quorum().status();
+        QuorumAdmin.Quorum quorum = changes.join(platform.metadata().quorum().quorum(), QUORUM_TIMEOUT_MS);
+        return new RaftStatus(
+                status.nodeId(),
+                status.quorum().term(),
+                status.quorum().leader() < 0 ? null : status.quorum().leader(),
+                status.role(),
+                status.logEndOffset(),
+                status.quorum().committedOffset(),
+                status.appliedIndex(),
+                quorum.voters().stream().map(RaftResource::voter).toList(),
+                quorum.observers().stream().map(RaftResource::voter).toList(),
+                status.snapshot().map(RaftResource::snapshot).orElse(null));
+    }
+
+    @POST
+    @Path("/transfer-leadership")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public RaftStatus transfer(TransferSpec spec, @Context UriInfo uri) {
+        int timeoutMs = MetadataChanges.timeoutMs(new Parameters(uri.getQueryParameters(), "timeoutMs"));
+        if (spec.node() < 0) {
+            throw BodyFields.invalid("/node", "'node' must be the id of a voter, not " + spec.node() + ".");
+        }
+        return result(changes.join(platform.metadata().quorum().transfer(spec.node(), timeoutMs), timeoutMs));
+    }
+
+    private RaftStatus result(QuorumAdmin.Handled outcome) {
+        return switch (outcome) {
+            case QuorumAdmin.Handled.Done _ -> view();
+            case QuorumAdmin.Handled.Refused(Fault fault, String detail, String pointer) -> {
+                Problem problem = Problem.of(fault, detail);
+                throw new ProblemException(pointer.isEmpty() ? problem : problem.at(pointer));
+            }
+        };
+    }
+
+    @POST
+    @Path("/finish-upgrade")
+    public Response finishUpgrade(@Context UriInfo uri) {
+        int timeoutMs = MetadataChanges.timeoutMs(new Parameters(uri.getQueryParameters(), "timeoutMs"));
+        MetadataChanges.Done<Integer> done =
+                changes.await(platform.metadata().cluster().finishUpgrade(timeoutMs), timeoutMs, "");
+        return Response.ok(new MetadataLevel(done.value()))
+                .header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), done.index())
+                .build();
+    }
+
+    @POST
+    @Path("/voters/{node}")
+    public RaftStatus addVoter(@PathParam("node") String id, @Context UriInfo uri) {
+        return setVoter(id, true, uri);
+    }
+
+    @DELETE
+    @Path("/voters/{node}")
+    public RaftStatus removeVoter(@PathParam("node") String id, @Context UriInfo uri) {
+        return setVoter(id, false, uri);
+    }
+
+    private RaftStatus setVoter(String id, boolean votes, UriInfo uri) {
+        boolean dryRun = new Parameters(uri.getQueryParameters(), "dryRun")
+                .flag("dryRun")
+                .orElse(false);
+        int node = Math.toIntExact(Parameters.whole("node", id, 0, Integer.MAX_VALUE));
+        return result(changes.join(platform.metadata().quorum().setVoter(node, votes, dryRun), VOTER_TIMEOUT_MS));
+    }
+
+    @GET
+    @Path("/log")
+    public MetadataRecordPage log(@Context UriInfo uri) {
+        Parameters parameters = new Parameters(uri.getQueryParameters(), "limit", "from", "type");
+        int limit = parameters.whole("limit", 1, Paging.MAX_LIMIT, 100);
+        OptionalLong from = parameters.has("from")
+                ? OptionalLong.of(parameters.whole("from", 0L, Long.MAX_VALUE, 0L))
+                : OptionalLong.empty();
+        List<String> types = parameters
+                .text("type", MAX_TYPES * (MAX_TYPE_LENGTH + 1))
+                .map(names -> Arrays.asList(names.split(",", -1)))
+                .orElse(List.of());
+        if (types.size() > MAX_TYPES || types.stream().anyMatch(type -> type.length() > MAX_TYPE_LENGTH)) {
+            throw ProblemException.parameter(
+                    "type",
+                    "'type' can list at most " + MAX_TYPES + " names of at most " + MAX_TYPE_LENGTH + " characters.");
+        }
+        MetadataHistory.Page page = platform.metadata()
+                .history()
+                .read(from, limit, entry -> types.isEmpty() || types.contains(MetadataRecordViews.type(entry)));
+        return new MetadataRecordPage(
+                page.entries().stream().map(MetadataRecordViews::of).toList(),
+                page.firstIndex(),
+                page.endIndex(),
+                page.next().isPresent() ? page.next().getAsLong() : null);
+    }
+
+    @GET
+    @Path("/snapshots")
+    public RaftSnapshotPage snapshots(@Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        List<RaftSnapshot> all = platform.metadata().quorum().snapshots().stream()
+                .map(RaftResource::snapshot)
+                .toList();
+        return new RaftSnapshotPage(all, all.size());
+    }
+
+    @POST
+    @Path("/snapshots")
+    public Response createSnapshot(@Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        long index = changes.join(platform.metadata().quorum().snapshot(), SNAPSHOT_TIMEOUT_MS);
+        QuorumAdmin.Status status = platform.metadata().quorum().status();
+        RaftSnapshot written = status.snapshot()
+                .map(RaftResource::snapshot)
+                .orElseGet(() -> new RaftSnapshot(index, status.quorum().term(), 0, "", null));
+        return Response.status(Response.Status.CREATED)
+                .header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), index)
+                .entity(written)
+                .build();
+    }
+
+    private static RaftVoter voter(QuorumAdmin.Voter voter) {
+        return new RaftVoter(
+                voter.nodeId(),
+                voter.directoryId(),
+                known(voter.logEndOffset()),
+                known(voter.lagRecords()),
+                known(voter.lastFetchMsAgo()),
+                known(voter.lastCaughtUpMsAgo()));
+    }
+
+    private static @Nullable Long known(long number) {
+        return number < 0 ? null : number;
+    }
+
+    private static RaftSnapshot snapshot(QuorumAdmin.Snapshot snapshot) {
+        return new RaftSnapshot(
+                snapshot.index(),
+                snapshot.term(),
+                snapshot.sizeBytes(),
+                snapshot.store(),
+                snapshot.takenAtMs() < 0 ? null : Instant.ofEpochMilli(snapshot.takenAtMs()));
+    }
+}

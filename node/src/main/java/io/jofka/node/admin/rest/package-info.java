@@ -1,0 +1,5 @@
+/** The administrative JAX-RS resources. */
+@NullMarked
+package io.jofka.node.admin.rest;
+
+import org.jspecify.annotations.NullMarked;

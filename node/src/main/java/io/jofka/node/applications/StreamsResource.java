@@ -1,0 +1,200 @@
+package io.jofka.node.applications;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.api.model.StreamsAnswer;
+import io.jofka.api.model.StreamsApplication;
+import io.jofka.api.model.StreamsPage;
+import io.jofka.api.model.StreamsPoint;
+import io.jofka.api.model.StreamsQuestion;
+import io.jofka.api.model.StreamsQuestions;
+import io.jofka.api.model.StreamsReport;
+import io.jofka.api.model.StreamsRow;
+import io.jofka.api.model.StreamsRowPage;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.applications.ClusterApplications.Findings;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.Paging;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.UriInfo;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** Running stream-processing applications. An application has the name of its group. */
+@Path("/streams")
+@Produces(MediaType.APPLICATION_JSON)
+public final class StreamsResource {
+    /** More than a member sends. */
+    private static final int MAX_ITEMS = 500;
+
+    private static final int MAX_TEXT = 1_000;
+    /** Members that report more seldom are forgotten. */
+    private static final int MAX_WAIT_MS = 2_000;
+    /** A page may end early, so that a table with few rows among many others does not hold back the caller. */
+    private static final long PAGE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final ClusterApplications applications;
+
+    public StreamsResource(ClusterApplications applications) {
+        this.applications = applications;
+    }
+
+    @GET
+    public StreamsPage list(@Context UriInfo uri) {
+        Paging paging = Paging.of(new Parameters(uri.getQueryParameters(), "limit", "pageToken"));
+        CallerAccess access = CallerAccess.current();
+        access.requireLoginForList(AclOperation.DESCRIBE, ResourceType.GROUP);
+        Map<String, List<SeenMember>> members = applications.members().stream()
+                .filter(member -> access.shows(AclOperation.DESCRIBE, ResourceType.GROUP, member.application()))
+                .collect(Collectors.groupingBy(SeenMember::application, TreeMap::new, Collectors.toList()));
+        Paging.Slice<String> slice = paging.byText(members.keySet(), name -> name);
+        return new StreamsPage(
+                slice.map(name -> ApplicationViews.summary(members.getOrDefault(name, List.of()))),
+                slice.nextPageToken().orElse(null),
+                slice.total());
+    }
+
+    @GET
+    @Path("/{group}")
+    public StreamsApplication get(@PathParam("group") String application, @Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        List<SeenMember> members = applications.members(application);
+        requireRunning(application, members);
+        return ApplicationViews.application(members);
+    }
+
+    /** Who may see an application may see the rows of its states. */
+    private static void requireRunning(String application, List<SeenMember> members) {
+        if (members.isEmpty()) {
+            throw new ProblemException(
+                    Fault.NOT_FOUND,
+                    "No member of a stream-processing application '" + Parameters.shown(application) + "' runs.");
+        }
+        CallerAccess.current().require(AclOperation.READ, ResourceType.TOPIC, stateTopic(application));
+    }
+
+    private static String stateTopic(String application) {
+        return application + ".state";
+    }
+
+    @GET
+    @Path("/{group}/tables/{table}/rows")
+    public StreamsRowPage rows(
+            @PathParam("group") String application, @PathParam("table") String table, @Context UriInfo uri) {
+        Parameters parameters = new Parameters(uri.getQueryParameters(), "key", "format", "limit", "pageToken");
+        StreamsQuestion question = new StreamsQuestion(
+                0,
+                table,
+                parameters.text("key").orElse(null),
+                parameters.choice("format", "text", "text", "base64"),
+                parameters.whole("pageToken", 0, Long.MAX_VALUE, -1),
+                parameters.whole("limit", 1, Paging.MAX_LIMIT, 100));
+        if (question.format().equals("base64") && question.key() != null) {
+            requireBase64(question.key());
+        }
+        long began = System.nanoTime();
+        StreamsAnswer answer = ask(application, question);
+        while (answer.rows().isEmpty() && answer.end() != null && System.nanoTime() - began < PAGE_NANOS) {
+            answer = ask(
+                    application,
+                    new StreamsQuestion(0, table, question.key(), question.format(), answer.end(), question.limit()));
+        }
+        return new StreamsRowPage(
+                answer.rows().stream()
+                        .map(row -> new StreamsRow(row.task(), row.key(), row.value(), null))
+                        .toList(),
+                answer.end() == null ? null : Long.toString(answer.end()));
+    }
+
+    private static void requireBase64(String key) {
+        try {
+            var _ = Base64.getDecoder().decode(key);
+        } catch (IllegalArgumentException e) {
+            throw ProblemException.parameter("key", "'key' must be base64, since 'format' is.");
+        }
+    }
+
+    /** Rows of all tasks; a problem if some are missing that could have them. */
+    private StreamsAnswer ask(String application, StreamsQuestion question) {
+        Findings found = applications.ask(application, question);
+        requireRunning(application, found.members());
+        StreamsAnswer answer = StreamsAnswer.together(0, found.answers(), question.limit());
+        if (answer.tasks().isEmpty() && answer.problem() != null) {
+            throw new ProblemException(Fault.NOT_FOUND, answer.problem());
+        }
+        int tasks = found.members().stream()
+                .mapToInt(member -> member.report().tasks())
+                .max()
+                .orElse(1);
+        boolean isFound = question.key() != null && !answer.rows().isEmpty();
+        List<Integer> silent = new ArrayList<>();
+        for (int task = 0; task < tasks; task++) {
+            if (!answer.tasks().contains(task)) {
+                silent.add(task);
+            }
+        }
+        if (!silent.isEmpty() && !isFound) {
+            throw new ProblemException(
+                    Fault.TASK_NOT_AVAILABLE,
+                    (silent.size() == 1 ? "Task " + silent.getFirst() : silent.size() + " tasks") + " of "
+                            + application + " cannot answer now: " + (silent.size() == 1 ? "it is" : "they are")
+                            + " restored or moved.");
+        }
+        return answer;
+    }
+
+    @POST
+    @Path("/{group}/members/{member}/exchange")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public StreamsQuestions exchange(
+            @PathParam("group") String application,
+            @PathParam("member") String member,
+            @Context UriInfo uri,
+            StreamsReport report)
+            throws InterruptedException {
+        int waitMs = new Parameters(uri.getQueryParameters(), "waitMs").whole("waitMs", 0, MAX_WAIT_MS, 0);
+        check(report);
+        // a member writes this topic: nobody else may speak for the application
+        CallerAccess.current().require(AclOperation.WRITE, ResourceType.TOPIC, stateTopic(application));
+        return applications.exchange(application, member, report, waitMs);
+    }
+
+    private static void check(StreamsReport report) {
+        int steps = report.steps().size();
+        boolean isTooLong = steps > MAX_ITEMS
+                || report.arrows().size() > MAX_ITEMS
+                || report.taskFigures().size() > MAX_ITEMS
+                || report.answers().size() > MAX_ITEMS
+                || report.steps().stream().anyMatch(StreamsResource::isTooLong);
+        boolean isDrawn = report.arrows().stream()
+                .allMatch(
+                        arrow -> Math.min(arrow.from(), arrow.to()) >= 0 && Math.max(arrow.from(), arrow.to()) < steps);
+        if (isTooLong || !isDrawn) {
+            throw new ProblemException(
+                    Fault.INVALID_BODY,
+                    isTooLong
+                            ? "A report has at most " + MAX_ITEMS + " steps, arrows, tasks and answers, and names of up"
+                                    + " to " + MAX_TEXT + " characters."
+                            : "An arrow leads to a step that is not in the report.");
+        }
+    }
+
+    private static boolean isTooLong(StreamsPoint step) {
+        String operation = step.operation();
+        return step.name().length() > MAX_TEXT || (operation != null && operation.length() > MAX_TEXT);
+    }
+}

@@ -1,0 +1,280 @@
+package io.jofka.node.broker.replica;
+
+import io.jofka.api.batch.BadBatch;
+import io.jofka.api.batch.BatchCheck;
+import io.jofka.api.batch.BatchChecks;
+import io.jofka.api.batch.BatchFields;
+import io.jofka.api.batch.BatchHeader;
+import io.jofka.api.batch.BatchRewriter;
+import io.jofka.api.batch.Compression;
+import io.jofka.api.batch.InflationLimits;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.ProduceOutcome;
+import io.jofka.node.broker.ProduceService.ProduceOptions;
+import io.jofka.node.metadata.TopicSettings;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Checks batches against the rules of a topic before they enter its log. Runs in the sender's thread, in parallel for
+ * many senders; stateless. Like Kafka's LogValidator, it visits every record of batches that this node did not build,
+ * so that no later read, through any API, meets a record that does not parse.
+ */
+final class BatchValidation {
+    sealed interface Validated {
+        /** {@code batches} is the given buffer or, if rewritten, a new one. */
+        record Good(ByteBuffer batches, List<BatchHeader> headers) implements Validated {}
+
+        record Bad(ProduceOutcome.Refused refusal) implements Validated {}
+    }
+
+    private final InflationLimits limits;
+
+    BatchValidation(InflationLimits limits) {
+        this.limits = limits;
+    }
+
+    Validated validate(ByteBuffer batches, ProduceOptions options, PartitionSettings settings, long nowMs) {
+        Validated asSent = check(batches, options, settings, nowMs);
+        if (asSent instanceof Validated.Bad(ProduceOutcome.Refused refusal)
+                && !options.trusted()
+                && (refusal.fault() == Fault.INVALID_RECORD
+                        || (refusal.fault() == Fault.INVALID_TIMESTAMP
+                                && !settings.topic().logAppendTime()))) {
+            return IrregularBatches.rebuilt(batches, limits)
+                    .map(rebuilt -> check(joined(rebuilt), options, settings, nowMs))
+                    .orElse(asSent);
+        }
+        return asSent;
+    }
+
+    private static ByteBuffer joined(List<ByteBuffer> batches) {
+        if (batches.size() == 1) {
+            return batches.getFirst();
+        }
+        ByteBuffer all = ByteBuffer.allocate(
+                batches.stream().mapToInt(ByteBuffer::remaining).reduce(0, Math::addExact));
+        batches.forEach(all::put);
+        return all.flip();
+    }
+
+    private Validated check(ByteBuffer batches, ProduceOptions options, PartitionSettings settings, long nowMs) {
+        boolean trusted = options.trusted();
+        TopicSettings topic = settings.topic();
+        if (batches.remaining() > topic.segmentBytes()) {
+            return bad(
+                    Fault.RECORD_LIST_TOO_LARGE,
+                    "The batches have " + batches.remaining() + " bytes; the maximum segment size is "
+                            + topic.segmentBytes() + ".");
+        }
+        List<BatchHeader> headers;
+        switch (headers(batches, trusted, topic.maxMessageBytes())) {
+            case BatchCheck.Invalid i -> {
+                return bad(i.fault(), i.detail());
+            }
+            case BatchCheck.Valid v -> headers = v.headers();
+        }
+        Optional<Validated> objection = objection(headers, options.transaction().isPresent());
+        if (objection.isPresent()) {
+            return objection.get();
+        }
+        if (!trusted || needsRecords(headers, topic, nowMs)) {
+            RecordRules rules = new RecordRules(topic, nowMs);
+            BatchCheck records = trusted
+                    ? BatchChecks.storedRecords(batches, limits, rules)
+                    : BatchChecks.records(batches, limits, rules);
+            if (records instanceof BatchCheck.Invalid i) {
+                return bad(i.fault(), i.detail());
+            }
+            Optional<ProduceOutcome.Refused> refusal = rules.refusal();
+            if (refusal.isPresent()) {
+                return new Validated.Bad(refusal.get());
+            }
+            headers = rules.corrected(batches, headers);
+        }
+        return settings.compression().isEmpty()
+                ? new Validated.Good(batches, headers)
+                : recompressed(
+                        batches, headers, settings, settings.compression().get());
+    }
+
+    private static BatchCheck headers(ByteBuffer batches, boolean trusted, int maxBatchBytes) {
+        if (!trusted) {
+            return BatchChecks.structure(batches, maxBatchBytes);
+        }
+        List<BatchHeader> headers = new ArrayList<>(1);
+        for (int position = batches.position(); position < batches.limit(); ) {
+            BatchHeader header = BatchHeader.read(batches, position);
+            if (header.sizeBytes() > maxBatchBytes) {
+                return new BatchCheck.Invalid(
+                        Fault.RECORD_TOO_LARGE,
+                        "The batch has " + header.sizeBytes() + " bytes; at most " + maxBatchBytes + " are allowed.",
+                        headers.size());
+            }
+            headers.add(header);
+            position += header.sizeBytes();
+        }
+        return headers.isEmpty()
+                ? new BatchCheck.Invalid(Fault.INVALID_RECORD, "There is no batch.", 0)
+                : new BatchCheck.Valid(headers);
+    }
+
+    private static Optional<Validated> objection(List<BatchHeader> headers, boolean inTransaction) {
+        for (BatchHeader header : headers) {
+            if (header.isControl()) {
+                return Optional.of(bad(Fault.INVALID_RECORD, "Clients cannot send control batches."));
+            }
+            if (header.isTransactional() && !inTransaction) {
+                return Optional.of(bad(Fault.INVALID_TXN_STATE, "A transactional batch requires a transactional id."));
+            }
+            if (header.hasProducerId() && headers.size() > 1) {
+                return Optional.of(
+                        bad(Fault.INVALID_RECORD, "An idempotent producer can send only one batch per partition."));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether the topic's rules require a look at the records of batches that this node built. */
+    private static boolean needsRecords(List<BatchHeader> headers, TopicSettings topic, long nowMs) {
+        if (topic.compact()) {
+            return true;
+        }
+        if (topic.logAppendTime()) {
+            return false;
+        }
+        if (topic.timestampBeforeMaxMs() != Long.MAX_VALUE) {
+            return true;
+        }
+        for (BatchHeader header : headers) {
+            if (header.maxTimestampMs() - nowMs > topic.timestampAfterMaxMs()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private Validated recompressed(
+            ByteBuffer batches, List<BatchHeader> headers, PartitionSettings settings, Compression codec) {
+        boolean same = true;
+        for (BatchHeader header : headers) {
+            same &= header.compression() == codec;
+        }
+        if (same) {
+            return new Validated.Good(batches, headers);
+        }
+        BatchRewriter rewriter = new BatchRewriter(codec, settings.compressionLevel(), limits);
+        List<ByteBuffer> rewritten = new ArrayList<>(headers.size());
+        List<BatchHeader> newHeaders = new ArrayList<>(headers.size());
+        int position = batches.position();
+        try {
+            for (BatchHeader header : headers) {
+                ByteBuffer batch = rewriter.recompress(batches, position);
+                position += header.sizeBytes();
+                if (batch.remaining() > settings.topic().maxMessageBytes()) {
+                    return bad(
+                            Fault.RECORD_TOO_LARGE,
+                            "Compressed with " + codec.configName() + ", the batch has " + batch.remaining()
+                                    + " bytes; at most " + settings.topic().maxMessageBytes() + " are allowed.");
+                }
+                rewritten.add(batch);
+                newHeaders.add(BatchHeader.read(batch, batch.position()));
+            }
+        } catch (BadBatch e) {
+            return bad(e.fault(), e.detail());
+        }
+        return new Validated.Good(joined(rewritten), newHeaders);
+    }
+
+    private static Validated bad(Fault fault, String detail) {
+        return new Validated.Bad(new ProduceOutcome.Refused(fault, detail));
+    }
+
+    /** Visits every record once: checks keys and timestamps, and finds the largest timestamp of each batch. */
+    private static final class RecordRules implements BatchChecks.RecordVisitor {
+        /** Maximum number of errors listed. */
+        private static final int MAX_ERRORS = 100;
+
+        private final boolean keyed;
+        private final boolean timed;
+        private final long earliestMs;
+        private final long latestMs;
+        private final List<ProduceOutcome.RecordError> errors = new ArrayList<>(0);
+        private final List<Long> maxTimestamps = new ArrayList<>(1);
+        private long maxTimestamp;
+        private int index;
+        private boolean badTime;
+
+        RecordRules(TopicSettings topic, long nowMs) {
+            keyed = topic.compact();
+            timed = !topic.logAppendTime();
+            earliestMs = topic.timestampBeforeMaxMs() >= nowMs ? Long.MIN_VALUE : nowMs - topic.timestampBeforeMaxMs();
+            latestMs = Long.MAX_VALUE - nowMs < topic.timestampAfterMaxMs()
+                    ? Long.MAX_VALUE
+                    : nowMs + topic.timestampAfterMaxMs();
+        }
+
+        @Override
+        public void record(BatchHeader header, int record, long timestampMs, int keyBytes) {
+            maxTimestamp = Math.max(record == 0 ? -1 : maxTimestamp, timestampMs);
+            if (record == header.recordCount() - 1) {
+                maxTimestamps.add(maxTimestamp);
+            }
+            if (keyed && keyBytes < 0) {
+                add("Records in a compacted topic must have a key.");
+            } else if (header.isLogAppendTime()) {
+                badTime = true;
+                add("Only the leader can set the log append time.");
+            } else if (timed && timestampMs != -1 && (timestampMs < earliestMs || timestampMs > latestMs)) {
+                // -1 means "no timestamp", which Kafka's LogValidator accepts
+                badTime = true;
+                add("The timestamp " + timestampMs + " is not between " + earliestMs + " and " + latestMs + ".");
+            }
+            index++;
+        }
+
+        private void add(String error) {
+            if (errors.size() < MAX_ERRORS) {
+                errors.add(new ProduceOutcome.RecordError(index, error));
+            }
+        }
+
+        Optional<ProduceOutcome.Refused> refusal() {
+            if (errors.isEmpty()) {
+                return Optional.empty();
+            }
+            return Optional.of(
+                    badTime
+                            ? new ProduceOutcome.Refused(
+                                    Fault.INVALID_TIMESTAMP,
+                                    "Record timestamps are outside the topic's allowed range.",
+                                    errors)
+                            : new ProduceOutcome.Refused(
+                                    Fault.INVALID_RECORD,
+                                    "Records without a key cannot be stored in a compacted topic.",
+                                    errors));
+        }
+
+        /** Corrects wrong maximum timestamps in batch headers, as Kafka does: the time index relies on them. */
+        List<BatchHeader> corrected(ByteBuffer batches, List<BatchHeader> headers) {
+            List<BatchHeader> result = new ArrayList<>(headers);
+            boolean changed = false;
+            Iterator<Long> maxima = maxTimestamps.iterator();
+            int position = batches.position();
+            for (int i = 0; i < headers.size(); i++) {
+                BatchHeader header = headers.get(i);
+                long max = header.recordCount() == 0 ? header.maxTimestampMs() : maxima.next();
+                if (max != header.maxTimestampMs()) {
+                    BatchFields.setMaxTimestamp(batches, position, max);
+                    changed = true;
+                    result.set(i, BatchHeader.read(batches, position));
+                }
+                position += header.sizeBytes();
+            }
+            return changed ? result : headers;
+        }
+    }
+}

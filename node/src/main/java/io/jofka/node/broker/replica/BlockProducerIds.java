@@ -1,0 +1,80 @@
+package io.jofka.node.broker.replica;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.ProducerIds;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.controller.ProducerIdBlocks;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hands out producer ids from the newest block and requests the next block when it is used up. Ids left in a block at
+ * shutdown are never used. Thread-safe; never blocks.
+ */
+public final class BlockProducerIds implements ProducerIds {
+    /** Maximum number of callers that wait for a block. */
+    private static final int MAX_WAITING = 10_000;
+
+    private final ProducerIdBlocks blocks;
+    private final ArrayDeque<CompletableFuture<Outcome<Long>>> waiting = new ArrayDeque<>();
+    private long next;
+    private long end;
+    private boolean asking;
+
+    public BlockProducerIds(ProducerIdBlocks blocks) {
+        this.blocks = blocks;
+    }
+
+    @Override
+    public CompletableFuture<Outcome<Long>> next() {
+        CompletableFuture<Outcome<Long>> future = new CompletableFuture<>();
+        synchronized (this) {
+            if (next < end) {
+                return CompletableFuture.completedFuture(new Outcome.Ok<>(next++));
+            }
+            if (waiting.size() >= MAX_WAITING) {
+                return CompletableFuture.completedFuture(
+                        new Outcome.Refused<>(Fault.OVERLOADED, "Too many requests are waiting for a producer id."));
+            }
+            waiting.add(future);
+            if (asking) {
+                return future;
+            }
+            asking = true;
+        }
+        var _ = blocks.nextBlock().whenComplete(this::arrived);
+        return future;
+    }
+
+    private void arrived(ProducerIdBlocks.@Nullable Block block, @Nullable Throwable failure) {
+        List<Runnable> answers = new ArrayList<>();
+        boolean more;
+        synchronized (this) {
+            if (block != null) {
+                next = block.firstId();
+                end = block.firstId() + block.size();
+                while (next < end && !waiting.isEmpty()) {
+                    Outcome<Long> id = new Outcome.Ok<>(next++);
+                    CompletableFuture<Outcome<Long>> future = waiting.remove();
+                    answers.add(() -> future.complete(id));
+                }
+            } else {
+                String detail = "No controller can currently assign producer ids"
+                        + (failure == null ? "." : ": " + failure.getMessage());
+                for (CompletableFuture<Outcome<Long>> future : waiting) {
+                    answers.add(() -> future.complete(new Outcome.Refused<>(Fault.NOT_CONTROLLER, detail)));
+                }
+                waiting.clear();
+            }
+            more = !waiting.isEmpty();
+            asking = more;
+        }
+        answers.forEach(Runnable::run);
+        if (more) {
+            var _ = blocks.nextBlock().whenComplete(this::arrived);
+        }
+    }
+}

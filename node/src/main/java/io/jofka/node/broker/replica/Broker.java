@@ -1,0 +1,277 @@
+package io.jofka.node.broker.replica;
+
+import io.jofka.api.batch.InflationLimits;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.AppendCheck;
+import io.jofka.node.broker.FetchService;
+import io.jofka.node.broker.OffsetService;
+import io.jofka.node.broker.OpenTransactions;
+import io.jofka.node.broker.PartitionDamage;
+import io.jofka.node.broker.PartitionServices;
+import io.jofka.node.broker.ProduceService;
+import io.jofka.node.broker.ProducerIds;
+import io.jofka.node.broker.ReplicaDescriptions;
+import io.jofka.node.broker.TransactionAdmission;
+import io.jofka.node.broker.TransactionMarkers;
+import io.jofka.node.broker.replica.PartitionLookup.Found;
+import io.jofka.node.common.Clock;
+import io.jofka.node.common.Network;
+import io.jofka.node.common.NodeContext;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.common.TrafficListener;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.config.ConfigKey;
+import io.jofka.node.metadata.config.NodeConfigKeys;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+
+/** The broker layer of a node: created, started and closed once. Its services are thread-safe. */
+public final class Broker {
+    private static final ConfigKey MOVE_RATE =
+            NodeConfigKeys.table().key(NodeConfigKeys.MOVE_RATE).orElseThrow();
+    private static final ConfigKey LEAVE_RATE =
+            NodeConfigKeys.table().key(NodeConfigKeys.LEAVE_RATE).orElseThrow();
+
+    private static final int REPAIR_MS = 500;
+    /** 8 MiB/s. */
+    private static final long SCRUB_BYTES = 4L << 20;
+
+    private final ExecutorService openers;
+    private final ExecutorService drainers;
+    private final LocalPartitions partitions;
+    private final Housekeeper housekeeper;
+    private final FailedReplicas failed;
+    private final FullDiskHandover fullDisk;
+    private final Repairs repairs;
+    private final Scrubber scrubber;
+    private final PartitionDamage damage;
+    private final ReplicaFetchers fetchers;
+    private final FollowerFetchHandler service;
+    private final LeaderReplicas leaders;
+    private final FollowerReplicas followers;
+    private final MetadataImages images;
+    private final EffectiveConfigs configs;
+    private final LocalProduceService produce;
+    private final BrokerContext context;
+    private final TransactionMarkers markers;
+    private final OpenTransactions openTransactions;
+    private final FetchService fetch;
+    private final OffsetService offsets;
+    private final ReplicaDescriptions replicas;
+    private final ProducerIds producerIds;
+
+    /** @param bugs receives internal errors, which make the node unhealthy */
+    public Broker(
+            NodeContext node,
+            BrokerConfig config,
+            LogStore store,
+            ControllerServices controller,
+            Network net,
+            Consumer<Throwable> bugs) {
+        int nodeId = node.nodeId();
+        Clock clock = node.clock();
+        MeterRegistry registry = node.metrics();
+        this.images = controller.images();
+        this.configs = controller.configs();
+        this.openers = Executors.newFixedThreadPool(
+                config.openers(),
+                Thread.ofPlatform().name("jofka-opener-", 0).daemon(true).factory());
+        this.drainers = Executors.newThreadPerTaskExecutor(
+                Thread.ofVirtual().name("jofka-drain-", 0).factory());
+        this.context = new BrokerContext(
+                node,
+                config,
+                store,
+                controller,
+                drainers,
+                bugs,
+                (fault, detail) -> openers.execute(() -> failAll(fault, detail)));
+        this.repairs = new Repairs(new ReplicaCopies(nodeId, store, images, net), clock);
+        this.scrubber = new Scrubber(clock);
+        LeaderOpener opener = new LeaderOpener(nodeId, context, repairs);
+        this.followers = new FollowerReplicas(store, opener, openers, node.events(), bugs);
+        this.fetchers =
+                new ReplicaFetchers(controller.incarnation(), followers, store, net, clock, config.replicaLagMs());
+        followers.onMoreToFetch(fetchers::changed);
+        this.leaders = new LeaderReplicas(store, opener, openers, followers, node.events(), bugs);
+        this.partitions = new LocalPartitions(node, store, controller, config, leaders, followers);
+        this.failed = new FailedReplicas(nodeId, partitions, store, images, controller.isrProposals(), repairs, clock);
+        this.fullDisk = new FullDiskHandover(nodeId, store, partitions, images, context);
+        store.exemptFromReserve(this::isInternal);
+        this.damage = new DamageService(nodeId, store, partitions, repairs, net);
+        this.service = new FollowerFetchHandler(partitions, images, context);
+        service.serve(net);
+        IsolationCheck isolation = new IsolationCheck(nodeId, images, clock);
+        BrokerMetrics metrics = new BrokerMetrics(registry);
+        this.housekeeper = new Housekeeper(this::leaders, followers, context, isolation, metrics);
+        this.produce = new LocalProduceService(
+                partitions,
+                isolation,
+                new BatchValidation(new InflationLimits(config.maxInflatedBytes(), config.maxInflationRatio())),
+                clock,
+                metrics);
+        this.markers = new LocalTransactionMarkers(partitions, clock);
+        this.openTransactions = new LocalOpenTransactions(partitions, this::leaders, clock);
+        this.fetch = new ReplicaReads(new LocalFetchService(partitions, context, metrics), followers);
+        this.offsets = new LocalOffsetService(partitions, context);
+        this.replicas = new LocalReplicaDescriptions(partitions, leaders, followers, store, clock);
+        this.producerIds = new BlockProducerIds(controller.producerIds());
+        registerGauges(registry);
+    }
+
+    private boolean isInternal(TopicPartition partition) {
+        return images.current()
+                .topic(partition.topicId())
+                .filter(TopicImage::internal)
+                .isPresent();
+    }
+
+    private void registerGauges(MeterRegistry registry) {
+        BrokerMetrics.gauge(
+                registry,
+                "jofka.broker.partitions",
+                "Partitions that this node leads",
+                leaders,
+                l -> l.all().size());
+        BrokerMetrics.gauge(
+                registry,
+                "jofka.broker.partitions.offline",
+                "Partitions that this node leads but that are offline",
+                leaders,
+                LeaderReplicas::offlineCount);
+    }
+
+    /** Sets the listener for replication traffic from this node to its followers. */
+    public void watched(TrafficListener traffic) {
+        service.watched(traffic);
+    }
+
+    /**
+     * Opens the partitions that the current image assigns and follows the image from then on; completes when they are
+     * open or have failed to open.
+     */
+    public CompletableFuture<Void> start() {
+        images.onChange(partitions);
+        images.onChange((before, after) -> {
+            fetchers.limit(Long.parseLong(configs.nodeValue(after, MOVE_RATE)));
+            service.limit(Long.parseLong(configs.nodeValue(after, LEAVE_RATE)));
+        });
+        housekeeper.start();
+        housekeeper.run("jofka-repair", REPAIR_MS, () -> {
+            scrubber.findDeletedFiles(MaintainedLog.all(leaders, followers));
+            repairs.look(MaintainedLog.all(leaders, followers));
+            scrubber.step(MaintainedLog.all(leaders, followers), SCRUB_BYTES);
+        });
+        failed.start(fullDisk::look);
+        return leaders.allOpened();
+    }
+
+    /** Completes when every partition that the newest image assigns to this node is open or has failed to open. */
+    public CompletableFuture<Void> opened() {
+        return leaders.allOpened();
+    }
+
+    /** For the partitions that this node leads. */
+    public PartitionServices services() {
+        return new PartitionServices(produce, fetch, offsets, replicas);
+    }
+
+    public ProduceService produce() {
+        return produce;
+    }
+
+    /** The leadership of a partition, once its log is open; empty if this node does not lead it. */
+    public CompletableFuture<Optional<PartitionLeadership>> leadership(TopicPartition partition) {
+        return switch (partitions.find(partition)) {
+            case Found.Opening opening -> opening.opened().thenApply(this::leadership);
+            case Found found -> CompletableFuture.completedFuture(leadership(found));
+        };
+    }
+
+    private Optional<PartitionLeadership> leadership(Found found) {
+        return found instanceof Found.Here here && here.leader().offline() == null
+                ? Optional.of(new PartitionLeadership(here.leader(), produce))
+                : Optional.empty();
+    }
+
+    /** Sets the coordinators that decide which transactional batches the partitions accept. */
+    public void admitting(TransactionAdmission coordinators) {
+        context.admitting(coordinators);
+    }
+
+    /** Adds a check before each append; call it before {@link #start}. */
+    public void checkAppends(AppendCheck check) {
+        produce.add(check);
+    }
+
+    /** For the partitions that this node leads. */
+    public TransactionMarkers markers() {
+        return markers;
+    }
+
+    public OpenTransactions openTransactions() {
+        return openTransactions;
+    }
+
+    /** Sets how often the scrubber reads each log; with 0, it does so only on request. */
+    public void scrubEvery(long intervalMs) {
+        scrubber.every(intervalMs);
+    }
+
+    public PartitionDamage damage() {
+        return damage;
+    }
+
+    public FetchService fetch() {
+        return fetch;
+    }
+
+    public OffsetService offsets() {
+        return offsets;
+    }
+
+    public ReplicaDescriptions replicas() {
+        return replicas;
+    }
+
+    public ProducerIds producerIds() {
+        return producerIds;
+    }
+
+    /** Whether callers still wait for the outcome of records written here before another node became leader. */
+    public boolean isHandingOver() {
+        return partitions.hasFormerLeaders() || followers.hasOrphanedAppends();
+    }
+
+    /** Rejects new work, then flushes and closes all logs; completes when that is done. */
+    public CompletableFuture<Void> close() {
+        failed.close();
+        repairs.stop();
+        housekeeper.close();
+        fetchers.stop();
+        return partitions.close().whenComplete((v, e) -> {
+            openers.shutdown();
+            drainers.shutdown();
+        });
+    }
+
+    private void failAll(Fault fault, String detail) {
+        partitions.failAll(fault, detail);
+    }
+
+    /** For callers that run housekeeping round by round. */
+    Housekeeper housekeeper() {
+        return housekeeper;
+    }
+
+    List<LeaderReplica> leaders() {
+        return leaders.open();
+    }
+}

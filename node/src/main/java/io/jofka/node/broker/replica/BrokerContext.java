@@ -1,0 +1,263 @@
+package io.jofka.node.broker.replica;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.IsrProposals;
+import io.jofka.node.broker.TransactionAdmission;
+import io.jofka.node.common.Clock;
+import io.jofka.node.common.EventSink;
+import io.jofka.node.common.NodeContext;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.config.OtherBrokerKeys;
+import io.jofka.node.partition.LeaderEvent;
+import io.jofka.node.storage.StorageFailure;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Shared by all partitions of a node. Reports failures; a full disk at most once in ten seconds. Thread-safe. */
+final class BrokerContext implements LeaderReplica.Context {
+    private static final Logger LOG = System.getLogger(BrokerContext.class.getName());
+    private static final long FULL_REPORT_NANOS = 10_000_000_000L;
+    /** Longer than any append may wait: added to the current time, it expires all of them. */
+    private static final long ALL_NANOS = 3_600_000_000_000L;
+
+    private final BrokerConfig config;
+    private final FlatCombiner.Limits limits;
+    private final Clock clock;
+    private final FlushQueue forces;
+    private final IsrProposals isrProposals;
+    private final MetadataImages images;
+    private final EffectiveConfigs configs;
+    private final EventSink events;
+    private final Consumer<Throwable> bugs;
+    /** Takes all partitions of the log directory offline. */
+    private final BiConsumer<Fault, String> directoryFailed;
+
+    private volatile TransactionAdmission transactions =
+            (partition, producer) -> CompletableFuture.completedFuture(new TransactionAdmission.Answer.Refused(
+                    Fault.COORDINATOR_NOT_AVAILABLE, "The coordinator of the transaction has not started yet."));
+
+    private final Set<LeaderReplica> waiting = ConcurrentHashMap.newKeySet();
+
+    /** Whether an append has waited since the last check of deadlines. */
+    private volatile boolean used;
+
+    /** Whether the next check is late; the first append that waits brings it forward. */
+    private volatile boolean quiet;
+
+    private volatile Runnable wakeDeadlines = () -> {};
+    private final AtomicBoolean directoryDown = new AtomicBoolean();
+    private final AtomicLong fullReportedNanos;
+    /** Partitions that have rejected records because the disk is full. */
+    private final Set<TopicPartition> rejecting = ConcurrentHashMap.newKeySet();
+
+    private final Set<Integer> followersWithRoom = ConcurrentHashMap.newKeySet();
+
+    /**
+     * @param handOver runs the work that a draining thread leaves to others
+     * @param bugs receives internal errors, which make the node unhealthy
+     * @param directoryFailed called once, when the log directory has failed
+     */
+    BrokerContext(
+            NodeContext node,
+            BrokerConfig config,
+            FlushQueue forces,
+            ControllerServices controller,
+            Executor handOver,
+            Consumer<Throwable> bugs,
+            BiConsumer<Fault, String> directoryFailed) {
+        this.config = config;
+        this.limits =
+                new FlatCombiner.Limits(config.queuedCommands(), config.queuedBytes(), config.drainRounds(), handOver);
+        this.clock = node.clock();
+        this.forces = forces;
+        this.isrProposals = controller.isrProposals();
+        this.images = controller.images();
+        this.configs = controller.configs();
+        this.events = node.events();
+        this.bugs = bugs;
+        this.directoryFailed = directoryFailed;
+        this.fullReportedNanos = new AtomicLong(clock.nanos() - FULL_REPORT_NANOS);
+    }
+
+    @Override
+    public BrokerConfig config() {
+        return config;
+    }
+
+    long producerExpiryMs() {
+        return configs.nodeNumber(images.current(), OtherBrokerKeys.PRODUCER_EXPIRY, config.producerExpiryMs());
+    }
+
+    long followersCompactedTo(LeaderReplica leader) {
+        return images.current()
+                .partition(leader.partition())
+                .map(leader.followers()::compactedTo)
+                .orElse(0L);
+    }
+
+    long compactionMs() {
+        return configs.nodeNumber(images.current(), OtherBrokerKeys.COMPACTION_INTERVAL, config.compactionMs());
+    }
+
+    @Override
+    public FlatCombiner.Limits limits() {
+        return limits;
+    }
+
+    @Override
+    public Clock clock() {
+        return clock;
+    }
+
+    @Override
+    public FlushQueue forces() {
+        return forces;
+    }
+
+    @Override
+    public IsrProposals isrProposals() {
+        return isrProposals;
+    }
+
+    @Override
+    public TransactionAdmission transactions() {
+        return transactions;
+    }
+
+    void admitting(TransactionAdmission coordinators) {
+        transactions = coordinators;
+    }
+
+    @Override
+    public boolean isDoubtful() {
+        return images.contact() != MetadataImages.ControllerContact.CURRENT;
+    }
+
+    @Override
+    public void waiting(LeaderReplica leader, boolean waits) {
+        if (waits) {
+            waiting.add(leader);
+            used = true;
+            if (quiet) {
+                quiet = false;
+                wakeDeadlines.run();
+            }
+        } else {
+            waiting.remove(leader);
+        }
+    }
+
+    /** Sets what to call when the next check of deadlines should not wait for its time. */
+    void wakeDeadlinesBy(Runnable waker) {
+        wakeDeadlines = waker;
+    }
+
+    /**
+     * Answers appends whose deadline has passed, and all appends that wait for an isolated leader; called by one thread.
+     *
+     * @return whether an append has waited since the last call
+     */
+    boolean checkDeadlines(Predicate<LeaderReplica> isolation) {
+        if (!waiting.isEmpty()) {
+            long nowNanos = clock.nanos();
+            for (LeaderReplica leader : List.copyOf(waiting)) {
+                leader.step(new LeaderEvent.TimePassed<>(isolation.test(leader) ? nowNanos + ALL_NANOS : nowNanos));
+            }
+        }
+        boolean active = used || !waiting.isEmpty();
+        used = false;
+        quiet = !active;
+        return active;
+    }
+
+    @Override
+    public String full(TopicPartition partition, StorageFailure failure) {
+        rejecting.add(partition);
+        long now = clock.nanos();
+        long last = fullReportedNanos.get();
+        if (now - last >= FULL_REPORT_NANOS && fullReportedNanos.compareAndSet(last, now)) {
+            LOG.log(Level.ERROR, "The disk is full; writes are rejected until there is space", failure);
+            events.publish(
+                    "disk.full",
+                    "The disk is full; writes are rejected until there is space.",
+                    Map.of("partition", partition.toString()));
+        }
+        return "The disk is full; nothing was stored. Retry when there is space.";
+    }
+
+    @Override
+    public void storageFailed(TopicPartition partition, StorageFailure failure) {
+        String reason = String.valueOf(failure.getMessage());
+        LOG.log(Level.ERROR, "Partition " + partition + " is offline: " + reason, failure);
+        events.publish(
+                "partition.offline",
+                "Partition " + partition + " is offline: " + reason,
+                Map.of("partition", partition.toString(), "reason", reason));
+        if (failure.scope() == StorageFailure.Scope.DIRECTORY && directoryDown.compareAndSet(false, true)) {
+            LOG.log(Level.ERROR, "The log directory is offline until the node is restarted: {0}", reason);
+            events.publish("directory.offline", "The log directory is offline: " + reason, Map.of("reason", reason));
+            directoryFailed.accept(Fault.STORAGE_OFFLINE, "The log directory is offline: " + reason);
+        }
+    }
+
+    /** The partitions that have rejected records since the last call. */
+    List<TopicPartition> takeRejecting() {
+        List<TopicPartition> taken = List.copyOf(rejecting);
+        taken.forEach(rejecting::remove);
+        return taken;
+    }
+
+    void reportedRoom(int follower, boolean hasRoom) {
+        if (hasRoom) {
+            followersWithRoom.add(follower);
+        } else {
+            followersWithRoom.remove(follower);
+        }
+    }
+
+    /** Whether the follower's latest fetch said that its disk has space for records. */
+    boolean hasRoom(int follower) {
+        return followersWithRoom.contains(follower);
+    }
+
+    /** Reports that this node asks for another leader. */
+    void resigns(TopicPartition partition, String reason) {
+        String sentence = "This node stops leading partition " + partition + ": " + reason + ".";
+        LOG.log(Level.INFO, sentence);
+        events.publish("leader.resigned", sentence, Map.of("partition", partition.toString(), "reason", reason));
+    }
+
+    /** Reports that retention deleted records that had just been written. */
+    void expiredEarly(UUID topicId) {
+        String topic = images.current().topic(topicId).map(TopicImage::name).orElse(topicId.toString());
+        String sentence = "Retention deleted new records of topic " + topic
+                + " because their timestamps are older than its retention.ms.";
+        LOG.log(Level.WARNING, sentence);
+        events.publish("records.expired", sentence, Map.of("topic", topic));
+    }
+
+    @Override
+    public void bug(TopicPartition partition, Throwable bug) {
+        LOG.log(Level.ERROR, "Partition " + partition + " stopped after an internal error", bug);
+        events.publish(
+                "partition.offline",
+                "Partition " + partition + " stopped after an internal error.",
+                Map.of("partition", partition.toString(), "reason", String.valueOf(bug)));
+        bugs.accept(bug);
+    }
+}

@@ -1,0 +1,81 @@
+package io.jofka.node.broker.replica;
+
+import io.jofka.node.broker.ReplicaDescriptions.Follower;
+import io.jofka.node.metadata.PartitionImage;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Offset and time of each follower's last fetch from a partition led here. Thread-safe; never blocks a reader. */
+final class FollowerPositions {
+    private static final class Seen {
+        private volatile long end;
+        private volatile long atNanos;
+        private volatile long compactedTo;
+    }
+
+    private volatile Map<Integer, Seen> followers = Map.of();
+
+    private volatile int longer = -1;
+
+    void fetched(int node, long end, long compactedTo, long nowNanos) {
+        Seen known = followers.get(node);
+        Seen seen = known == null ? add(node) : known;
+        seen.end = end;
+        seen.compactedTo = compactedTo;
+        seen.atNanos = nowNanos;
+    }
+
+    private synchronized Seen add(int node) {
+        Seen known = followers.get(node);
+        if (known != null) {
+            return known;
+        }
+        Seen seen = new Seen();
+        Map<Integer, Seen> more = new HashMap<>(followers);
+        more.put(node, seen);
+        followers = Map.copyOf(more);
+        return seen;
+    }
+
+    /** Called when a follower has records that the leader lacks and that may be committed. */
+    void foundMore(int node) {
+        longer = node;
+    }
+
+    /** Whether such a follower can still be elected. */
+    boolean haveMore(PartitionImage partition) {
+        return partition.isElectable(longer);
+    }
+
+    /** The offset up to which all followers have compacted their logs; 0 while one of them has not fetched. */
+    long compactedTo(PartitionImage partition) {
+        long lowest = Long.MAX_VALUE;
+        for (int node : partition.replicas()) {
+            if (node != partition.leader()) {
+                Seen seen = followers.get(node);
+                lowest = Math.min(lowest, seen == null ? 0 : seen.compactedTo);
+            }
+        }
+        return lowest;
+    }
+
+    /** Whether the node has not fetched for {@code forNanos}, or never. */
+    boolean isSilent(int node, long nowNanos, long forNanos) {
+        Seen seen = followers.get(node);
+        return seen == null || nowNanos - seen.atNanos > forNanos;
+    }
+
+    /** All followers, ordered by node id. */
+    List<Follower> all(long nowNanos) {
+        List<Follower> all = new ArrayList<>();
+        followers.entrySet().stream().sorted(Map.Entry.comparingByKey()).forEach(entry -> {
+            Seen seen = entry.getValue();
+            long ago = Math.max(0, TimeUnit.NANOSECONDS.toMillis(nowNanos - seen.atNanos));
+            all.add(new Follower(entry.getKey(), seen.end, ago));
+        });
+        return all;
+    }
+}

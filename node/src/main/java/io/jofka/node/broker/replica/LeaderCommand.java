@@ -1,0 +1,201 @@
+package io.jofka.node.broker.replica;
+
+import io.jofka.api.batch.BatchHeader;
+import io.jofka.api.batch.ControlRecord;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.BatchOrder;
+import io.jofka.node.broker.ProduceOutcome;
+import io.jofka.node.broker.ProduceService.ProduceOptions;
+import io.jofka.node.broker.ProduceService.Transaction;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.partition.FirstSequence;
+import io.jofka.node.partition.LeaderEvent;
+import io.jofka.node.partition.LeaderMachine;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** A command for the owner of a partition. Single use. */
+abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
+    @Override
+    long sizeBytes() {
+        return 0;
+    }
+
+    /**
+     * The marker of a control batch.
+     *
+     * @param number of its transaction, or -1
+     * @param lastOffset see {@link LeaderEvent.MarkerProposed}
+     */
+    record Marker(ControlRecord content, long number, long lastOffset) {}
+
+    /** Batches to append; {@code marker} is set if they end a transaction. */
+    static final class Append extends LeaderCommand {
+        final ByteBuffer batches;
+        final List<BatchHeader> headers;
+        final LeaderEvent.Ack ack;
+        final long deadlineNanos;
+        final @Nullable Marker marker;
+        final @Nullable Transaction transaction;
+        final BatchOrder.@Nullable Check order;
+        private final FirstSequence firstSequence;
+        final CompletableFuture<ProduceOutcome> future = new CompletableFuture<>();
+
+        Append(
+                ByteBuffer batches,
+                List<BatchHeader> headers,
+                LeaderEvent.Ack ack,
+                long deadlineNanos,
+                @Nullable Marker marker,
+                @Nullable ProduceOptions options) {
+            this.batches = batches;
+            this.headers = headers;
+            this.ack = ack;
+            this.deadlineNanos = deadlineNanos;
+            this.marker = marker;
+            this.transaction = options == null ? null : options.transaction().orElse(null);
+            this.order = options == null ? null : options.order().orElse(null);
+            this.firstSequence = options == null ? FirstSequence.ANY_IF_FORGOTTEN : options.first();
+        }
+
+        /** Empty if this would be the first batch of its producer here, although an earlier one may still come. */
+        Optional<FirstSequence> firstSequence(LeaderReplica leader, LeaderMachine<?> machine) {
+            BatchHeader first = headers.getFirst();
+            if (order == null
+                    || !first.hasProducerId()
+                    || first.baseSequence() <= 0
+                    || machine.checksSequenceOf(first)) {
+                return Optional.of(firstSequence);
+            }
+            return order.admits(leader.partition(), first) ? Optional.of(FirstSequence.ANY) : Optional.empty();
+        }
+
+        LeaderEvent<LeaderCommand> proposal(long nowMs, FirstSequence first) {
+            return marker == null
+                    ? new LeaderEvent.Proposed<>(this, headers, ack, deadlineNanos, nowMs, first)
+                    : new LeaderEvent.MarkerProposed<>(
+                            this,
+                            headers.getFirst(),
+                            marker.content(),
+                            marker.number(),
+                            marker.lastOffset(),
+                            deadlineNanos,
+                            nowMs);
+        }
+
+        @Override
+        long sizeBytes() {
+            return batches.remaining();
+        }
+    }
+
+    static final class DeleteRecords extends LeaderCommand {
+        final long beforeOffset;
+        final long deadlineNanos;
+        final CompletableFuture<Outcome<Long>> future = new CompletableFuture<>();
+
+        DeleteRecords(long beforeOffset, long deadlineNanos) {
+            this.beforeOffset = beforeOffset;
+            this.deadlineNanos = deadlineNanos;
+        }
+    }
+
+    /** An event for the leader machine that needs no answer. */
+    static final class Step extends LeaderCommand {
+        final LeaderEvent<LeaderCommand> event;
+
+        Step(LeaderEvent<LeaderCommand> event) {
+            this.event = event;
+        }
+    }
+
+    /** A newer image of the partition, which this node still leads. */
+    static final class Reassign extends LeaderCommand {
+        final PartitionImage image;
+
+        Reassign(PartitionImage image) {
+            this.image = image;
+        }
+    }
+
+    static final class Configure extends LeaderCommand {
+        final PartitionSettings settings;
+
+        Configure(PartitionSettings settings) {
+            this.settings = settings;
+        }
+    }
+
+    /** Flushes the log and stores the producer state, if anything has changed since the last checkpoint. */
+    static final class Checkpoint extends LeaderCommand {}
+
+    static final class Expire extends LeaderCommand {
+        final long nowMs;
+        final long expiryMs;
+
+        Expire(long nowMs, long expiryMs) {
+            this.nowMs = nowMs;
+            this.expiryMs = expiryMs;
+        }
+    }
+
+    static final class ForceEnded extends LeaderCommand {
+        final long offset;
+        final @Nullable Throwable failure;
+
+        ForceEnded(long offset, @Nullable Throwable failure) {
+            this.offset = offset;
+            this.failure = failure;
+        }
+    }
+
+    /** Takes the partition offline; the files stay. */
+    static final class Fail extends LeaderCommand {
+        final Fault fault;
+        final String detail;
+
+        Fail(Fault fault, String detail) {
+            this.fault = fault;
+            this.detail = detail;
+        }
+    }
+
+    /**
+     * Stops serving with the given reason; {@code delete} deletes the files. Completes when the log is closed or
+     * deleted.
+     */
+    static final class Finish extends LeaderCommand {
+        final boolean delete;
+        final Fault fault;
+        final String detail;
+        final CompletableFuture<@Nullable Void> future = new CompletableFuture<>();
+
+        Finish(boolean delete, Fault fault, String detail) {
+            this.delete = delete;
+            this.fault = fault;
+            this.detail = detail;
+        }
+    }
+
+    /** Retention or compaction has ended on the housekeeper's thread; the log start may have moved. */
+    static final class MaintenanceEnded extends LeaderCommand {}
+
+    /** Reads the owner's state. */
+    static final class Ask<R> extends LeaderCommand {
+        final Function<LeaderExecutor, R> question;
+        final CompletableFuture<R> future = new CompletableFuture<>();
+
+        Ask(Function<LeaderExecutor, R> question) {
+            this.question = question;
+        }
+
+        void answer(LeaderExecutor owner) {
+            future.complete(question.apply(owner));
+        }
+    }
+}

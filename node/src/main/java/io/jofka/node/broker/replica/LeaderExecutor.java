@@ -1,0 +1,484 @@
+package io.jofka.node.broker.replica;
+
+import io.jofka.api.batch.BatchFields;
+import io.jofka.api.batch.BatchHeader;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.AppendOutcomes;
+import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.broker.ProduceOutcome;
+import io.jofka.node.broker.replica.LeaderCommand.Append;
+import io.jofka.node.broker.replica.LeaderCommand.DeleteRecords;
+import io.jofka.node.common.Invariant;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.partition.AppendAnswer;
+import io.jofka.node.partition.CommittedReplicas;
+import io.jofka.node.partition.LeaderEffect;
+import io.jofka.node.partition.LeaderEvent;
+import io.jofka.node.partition.LeaderMachine;
+import io.jofka.node.partition.ProducerSnapshot;
+import io.jofka.node.storage.Log;
+import io.jofka.node.storage.Log.StateSnapshot;
+import io.jofka.node.storage.StorageFailure;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * State that only a partition's owner may touch: the leader machine, the write side of the log, and operations in
+ * progress. Carries out the machine's effects in the order that {@link LeaderEffect} defines. Not thread-safe; {@link
+ * LeaderReplica} lets in one thread at a time.
+ */
+final class LeaderExecutor {
+    private final LeaderReplica leader;
+    private final LeaderReplica.Context context;
+    private final Log log;
+    private final LeaderMachine<LeaderCommand> machine;
+    private final RemoteDecisions remote;
+
+    /** Effects of the machine that are not carried out yet. */
+    private final List<LeaderEffect<LeaderCommand>> effects = new ArrayList<>(4);
+
+    /** Batches accepted in this drain and not yet written. */
+    private final List<ByteBuffer> buffers = new ArrayList<>();
+
+    private final List<BatchHeader> headers = new ArrayList<>();
+    private long gatheredBytes;
+
+    private boolean forcing;
+    private long snapshotOffset;
+    /** Producer state to store once the log is flushed up to its offset. */
+    private @Nullable StateSnapshot pendingSnapshot;
+
+    private final List<OrphanedAppend> orphaned = new ArrayList<>();
+    private LeaderCommand.@Nullable Finish finishing;
+    private boolean finished;
+    private boolean failed;
+    private boolean inWaitingList;
+
+    LeaderExecutor(
+            LeaderReplica leader,
+            LeaderReplica.Context context,
+            Log log,
+            LeaderMachine<LeaderCommand> machine,
+            long snapshotOffset) {
+        this.leader = leader;
+        this.context = context;
+        this.log = log;
+        this.machine = machine;
+        this.remote = new RemoteDecisions(leader, context);
+        this.snapshotOffset = snapshotOffset;
+    }
+
+    LeaderMachine<LeaderCommand> machine() {
+        return machine;
+    }
+
+    /**
+     * Executes a run of commands as one batch. Never throws: an internal error takes this partition offline and is
+     * reported.
+     */
+    void run(LeaderCommand first) {
+        LeaderCommand command = first;
+        while (command != null) {
+            LeaderCommand next = command.next();
+            try {
+                carryOut(command);
+                if (next == null) {
+                    flush();
+                }
+            } catch (StorageFailure e) {
+                storageFailed(e);
+                abandon(command);
+            } catch (RuntimeException e) {
+                context.bug(leader.partition(), e);
+                fail(Fault.INTERNAL, "The partition stopped after an internal error: " + e.getMessage());
+                abandon(command);
+            }
+            command = next;
+        }
+        boolean waiting = machine.isWaiting();
+        if (waiting != inWaitingList) {
+            inWaitingList = waiting;
+            context.waiting(leader, waiting);
+        }
+    }
+
+    private void carryOut(LeaderCommand command) {
+        switch (command) {
+            case Append a -> append(a);
+            case DeleteRecords d -> {
+                flush();
+                if (refusing() == null) {
+                    step(new LeaderEvent.StartAsked<>(d, d.beforeOffset, d.deadlineNanos));
+                } else {
+                    refuse(d);
+                }
+            }
+            case LeaderCommand.Step s -> {
+                flush();
+                if (!finished && !failed) {
+                    step(s.event);
+                }
+            }
+            case LeaderCommand.Reassign r -> {
+                flush();
+                if (!finished && !failed) {
+                    reassign(r.image);
+                }
+            }
+            case LeaderCommand.Configure c -> {
+                flush();
+                if (!finished && !failed) {
+                    log.configure(c.settings.log());
+                    step(new LeaderEvent.RulesChanged<>(c.settings.rules()));
+                }
+            }
+            case LeaderCommand.ForceEnded f -> forceEnded(f);
+            case LeaderCommand.Checkpoint c -> {
+                flush();
+                if (refusing() == null) {
+                    checkpoint();
+                }
+            }
+            case LeaderCommand.Expire x -> {
+                flush();
+                machine.producers().expire(x.nowMs, x.expiryMs);
+            }
+            case LeaderCommand.MaintenanceEnded m -> {
+                flush();
+                if (!finished) {
+                    step(new LeaderEvent.StartMoved<>(Math.min(log.logStartOffset(), machine.highWatermark())));
+                }
+                finishIfIdle();
+            }
+            case LeaderCommand.Fail f -> fail(f.fault, f.detail);
+            case LeaderCommand.Finish f -> finish(f);
+            case LeaderCommand.Ask<?> a -> a.answer(this);
+        }
+    }
+
+    static CommittedReplicas committed(PartitionImage image) {
+        return new CommittedReplicas(
+                image.partitionEpoch(),
+                Set.copyOf(image.isr()),
+                Set.copyOf(image.replicas()),
+                Set.copyOf(image.adding()));
+    }
+
+    private void reassign(PartitionImage image) {
+        if (image.leaderEpoch() > machine.epoch()) {
+            log.assignEpoch(image.leaderEpoch());
+            step(new LeaderEvent.EpochRaised<>(image.leaderEpoch()));
+        }
+        step(new LeaderEvent.IsrCommitted<>(committed(image)));
+    }
+
+    private LeaderReplica.@Nullable Offline refusing() {
+        return leader.offline();
+    }
+
+    /** Ends a command that failed; a log must be closed even if the appends before it failed. */
+    private void abandon(LeaderCommand command) {
+        if (command instanceof LeaderCommand.Finish f && finishing != f) {
+            finish(f);
+        } else {
+            refuse(command);
+        }
+    }
+
+    /** Rejects a command; has no effect if it was already answered. */
+    private void refuse(LeaderCommand command) {
+        LeaderReplica.Offline why = refusing();
+        Fault fault = why == null ? Fault.INTERNAL : why.fault();
+        String detail = why == null ? "The partition stopped." : why.detail();
+        if (command instanceof Append a) {
+            a.future.complete(new ProduceOutcome.Refused(fault, detail));
+        } else if (command instanceof DeleteRecords d) {
+            d.future.complete(new Outcome.Refused<>(fault, detail));
+        } else if (command instanceof LeaderCommand.Ask<?> ask) {
+            ask.future.completeExceptionally(new IllegalStateException(detail));
+        }
+    }
+
+    private void append(Append append) {
+        if (refusing() != null) {
+            refuse(append);
+            return;
+        }
+        if (gatheredBytes > 0
+                && gatheredBytes + append.sizeBytes() > context.config().drainBytes()) {
+            flush();
+        }
+        var first = append.firstSequence(leader, machine);
+        if (first.isEmpty()) {
+            append.future.complete(new ProduceOutcome.Refused(
+                    Fault.UNKNOWN_PRODUCER_ID, "An earlier batch of the producer may be missing; retry in order."));
+            return;
+        }
+        step(append.proposal(context.clock().wallMs(), first.get()));
+    }
+
+    /** Writes the gathered batches with one append. */
+    private void flush() {
+        if (!machine.isPlanning()) {
+            return;
+        }
+        LeaderEvent<LeaderCommand> outcome = new LeaderEvent.Written<>();
+        try {
+            if (!buffers.isEmpty()) {
+                log.append(buffers.toArray(ByteBuffer[]::new), List.copyOf(headers));
+            }
+        } catch (StorageFailure e) {
+            if (e.scope() != StorageFailure.Scope.FULL) {
+                throw e;
+            }
+            outcome = new LeaderEvent.WriteFailed<>(Fault.DISK_FULL, context.full(leader.partition(), e), true);
+        } finally {
+            buffers.clear();
+            headers.clear();
+            gatheredBytes = 0;
+        }
+        step(outcome);
+    }
+
+    private void step(LeaderEvent<LeaderCommand> event) {
+        int from = effects.size();
+        machine.step(event, effects);
+        for (int i = from; i < effects.size(); i++) {
+            carryOut(effects.get(i));
+        }
+        effects.subList(from, effects.size()).clear();
+    }
+
+    private void carryOut(LeaderEffect<LeaderCommand> effect) {
+        switch (effect) {
+            case LeaderEffect.Store<LeaderCommand> e -> gather((Append) e.ticket(), e.batches());
+            case LeaderEffect.Admit<LeaderCommand> e -> remote.admit(e);
+            case LeaderEffect.Aborted<LeaderCommand> e -> log.addAborted(e.transaction());
+            case LeaderEffect.Moved<LeaderCommand> e -> leader.publish(positions());
+            case LeaderEffect.Answer<LeaderCommand> e -> answer((Append) e.ticket(), e.answer());
+            case LeaderEffect.Force<LeaderCommand> e -> {
+                forcing = true;
+                var _ = context.forces().forceSoon(log).whenComplete(leader::forceEnded);
+            }
+            case LeaderEffect.ProposeIsr<LeaderCommand> e -> remote.propose(e);
+            case LeaderEffect.MoveStart<LeaderCommand> e -> moveStart((DeleteRecords) e.ticket(), e.offset());
+            case LeaderEffect.StartConfirmed<LeaderCommand> e ->
+                ((DeleteRecords) e.ticket()).future.complete(new Outcome.Ok<>(e.offset()));
+            case LeaderEffect.StartRefused<LeaderCommand> e ->
+                ((DeleteRecords) e.ticket()).future.complete(new Outcome.Refused<>(e.fault(), e.detail()));
+        }
+    }
+
+    private void moveStart(DeleteRecords command, long offset) {
+        try {
+            log.advanceStart(offset);
+        } catch (StorageFailure e) {
+            if (e.scope() != StorageFailure.Scope.FULL) {
+                throw e;
+            }
+            command.future.complete(new Outcome.Refused<>(Fault.DISK_FULL, context.full(leader.partition(), e)));
+            return;
+        }
+        step(new LeaderEvent.StartMoved<>(offset));
+        step(new LeaderEvent.StartAsked<>(command, offset, command.deadlineNanos));
+    }
+
+    /**
+     * Writes the assigned offsets, epoch and append time into the batches. Offset and epoch are not covered by the CRC,
+     * the append time is. It is therefore written into a copy: the caller may send its bytes again, and leaders reject
+     * batches of producers that have an append time.
+     */
+    private void gather(Append append, List<BatchHeader> decided) {
+        BatchHeader first = decided.getFirst();
+        ByteBuffer bytes = first.isLogAppendTime() && !first.isControl() ? copy(append.batches) : append.batches;
+        int position = bytes.position();
+        for (int i = 0; i < decided.size(); i++) {
+            BatchHeader header = decided.get(i);
+            BatchFields.setBaseOffset(bytes, position, header.baseOffset());
+            BatchFields.setLeaderEpoch(bytes, position, header.leaderEpoch());
+            if (header.isLogAppendTime() && !header.isControl()) {
+                BatchFields.setLogAppendTime(bytes, position, header.maxTimestampMs());
+            }
+            position += header.sizeBytes();
+        }
+        Invariant.check(position == bytes.limit(), "batches end at %s, the buffer at %s", position, bytes.limit());
+        buffers.add(bytes);
+        headers.addAll(decided);
+        gatheredBytes += append.sizeBytes();
+    }
+
+    private static ByteBuffer copy(ByteBuffer bytes) {
+        return ByteBuffer.allocate(bytes.remaining()).put(bytes.duplicate()).flip();
+    }
+
+    /**
+     * Keeps a written but unacknowledged append for the follower that this node becomes; false if it is to be answered
+     * now.
+     */
+    private boolean orphan(Append append, AppendAnswer answer) {
+        LeaderCommand.Finish finish = finishing;
+        if (finish == null
+                || finish.delete
+                || finish.fault != Fault.NOT_LEADER
+                || !(answer instanceof AppendAnswer.Unknown unknown)
+                || unknown.written().isEmpty()) {
+            return false;
+        }
+        orphaned.add(new OrphanedAppend(
+                append.future,
+                unknown.written().get(),
+                append.deadlineNanos,
+                context.limits().handOver()));
+        return true;
+    }
+
+    private void answer(Append append, AppendAnswer answer) {
+        if (orphan(append, answer)) {
+            return;
+        }
+        if (answer instanceof AppendAnswer.Done d && d.lastOffset() >= machine.highWatermark() && machine.isAlone()) {
+            leader.acknowledgedBeforeFlush(d.lastOffset() + 1);
+        }
+        append.future.complete(
+                AppendOutcomes.of(answer, machine.logStartOffset(), leader.mayLackEnd(), context::isDoubtful));
+    }
+
+    PartitionOffsets positions() {
+        return new PartitionOffsets(
+                machine.logStartOffset(),
+                machine.lastStableOffset(),
+                machine.highWatermark(),
+                machine.logEndOffset(),
+                machine.epoch());
+    }
+
+    private void forceEnded(LeaderCommand.ForceEnded ended) {
+        forcing = false;
+        flush();
+        Throwable failure = ended.failure;
+        if (failed || finished) {
+            finishIfIdle();
+            return;
+        }
+        if (failure instanceof StorageFailure e) {
+            storageFailed(e);
+        } else if (failure != null) {
+            context.bug(leader.partition(), failure);
+            fail(Fault.INTERNAL, "A flush failed with an internal error: " + failure);
+        } else {
+            step(new LeaderEvent.Forced<>(ended.offset));
+            storePendingSnapshot();
+        }
+        finishIfIdle();
+    }
+
+    private void checkpoint() {
+        long end = machine.logEndOffset();
+        if (end > snapshotOffset && pendingSnapshot == null) {
+            pendingSnapshot = new StateSnapshot(end, ProducerSnapshot.encode(machine.producers(), end));
+        }
+        step(new LeaderEvent.ForceAsked<>());
+        storePendingSnapshot();
+    }
+
+    private void storePendingSnapshot() {
+        StateSnapshot snapshot = pendingSnapshot;
+        if (snapshot != null && snapshot.offset() <= machine.forcedOffset()) {
+            pendingSnapshot = null;
+            try {
+                log.writeSnapshot(snapshot);
+                snapshotOffset = snapshot.offset();
+            } catch (StorageFailure e) {
+                if (e.scope() != StorageFailure.Scope.FULL) {
+                    throw e;
+                }
+                context.full(
+                        leader.partition(), e); // the next checkpoint tries again; until then recovery replays more
+            }
+        }
+    }
+
+    private void finish(LeaderCommand.Finish finish) {
+        flush();
+        if (finished) {
+            finish.future.complete(null);
+            return;
+        }
+        LeaderCommand.Finish before = finishing;
+        if (before != null) {
+            var _ = finish.future.whenComplete((v, e) -> before.future.complete(null));
+        }
+        finishing = finish;
+        boolean serving = refusing() == null;
+        if (finish.delete) {
+            leader.takeOffline(finish.fault, finish.detail);
+            step(new LeaderEvent.Stopped<>(finish.fault, finish.detail));
+        } else if (serving) {
+            leader.takeOffline(finish.fault, finish.detail);
+            checkpoint();
+        }
+        finishIfIdle();
+    }
+
+    /** Closes or deletes the log once neither a flush nor maintenance works on it. */
+    private void finishIfIdle() {
+        LeaderCommand.Finish finish = finishing;
+        if (finish == null || finished || forcing || !leader.endMaintenanceForGood()) {
+            return;
+        }
+        finished = true;
+        try {
+            if (finish.delete) {
+                log.delete();
+            } else {
+                step(new LeaderEvent.Stopped<>(finish.fault, finish.detail));
+                log.close();
+            }
+        } catch (StorageFailure e) {
+            context.storageFailed(leader.partition(), e);
+        } finally {
+            leader.publish(positions());
+            leader.closed(List.copyOf(orphaned), machine);
+            finish.future.complete(null);
+        }
+    }
+
+    private void storageFailed(StorageFailure e) {
+        context.storageFailed(leader.partition(), e);
+        if (e.scope() == StorageFailure.Scope.FULL) {
+            fail(Fault.DISK_FULL, "The disk is full: " + e.getMessage());
+        } else {
+            fail(Fault.STORAGE_OFFLINE, "The storage of the partition failed: " + e.getMessage());
+        }
+    }
+
+    /**
+     * Takes the partition offline. Appends acknowledged in this drain, planned or waiting get an unknown outcome: their
+     * records may be in the log after a restart.
+     */
+    private void fail(Fault fault, String detail) {
+        failed = true;
+        buffers.clear();
+        headers.clear();
+        gatheredBytes = 0;
+        pendingSnapshot = null;
+        leader.takeOffline(fault, detail);
+        machine.step(new LeaderEvent.Stopped<>(fault, detail), effects);
+        for (LeaderEffect<LeaderCommand> effect : effects) {
+            if (effect instanceof LeaderEffect.Answer<LeaderCommand> a) {
+                answer(
+                        (Append) a.ticket(),
+                        a.answer() instanceof AppendAnswer.Done ? new AppendAnswer.Unknown(fault, detail) : a.answer());
+            } else if (effect instanceof LeaderEffect.StartRefused<?>
+                    || effect instanceof LeaderEffect.StartConfirmed<?>) {
+                carryOut(effect);
+            }
+        }
+        effects.clear();
+        finishIfIdle();
+    }
+}

@@ -1,0 +1,240 @@
+package io.jofka.node.broker.replica;
+
+import io.jofka.api.batch.BadBatch;
+import io.jofka.api.batch.BatchHeader;
+import io.jofka.api.batch.BatchReader;
+import io.jofka.api.batch.ControlRecord;
+import io.jofka.api.batch.InflationLimits;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.partition.EndedTransaction;
+import io.jofka.node.partition.LeaderMachine;
+import io.jofka.node.partition.LeaderStart;
+import io.jofka.node.partition.ProducerSnapshot;
+import io.jofka.node.partition.ProducerState;
+import io.jofka.node.storage.DamagedRecords;
+import io.jofka.node.storage.Log;
+import io.jofka.node.storage.Log.AbortedTransaction;
+import io.jofka.node.storage.Log.StateSnapshot;
+import io.jofka.node.storage.LogSlice;
+import io.jofka.node.storage.StorageFailure;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Creates a leader from a log on disk: rebuilds its state from snapshot and log. Thread-safe. */
+final class LeaderOpener {
+    /** More than there can be between the high watermark and the end of a log. */
+    private static final int MAX_ENDED = 10_000;
+
+    private final int self;
+    private final LeaderReplica.Context context;
+
+    private final Repair repair;
+
+    /** Repairs a log that is being opened. */
+    @FunctionalInterface
+    interface Repair {
+        /** Returns whether the log is free of known damage afterwards. May block. */
+        boolean run(TopicPartition partition, Log log);
+    }
+
+    LeaderOpener(int self, LeaderReplica.Context context, Repair repair) {
+        this.repair = repair;
+        this.self = self;
+        this.context = context;
+    }
+
+    int self() {
+        return self;
+    }
+
+    long nowNanos() {
+        return context.clock().nanos();
+    }
+
+    BrokerConfig config() {
+        return context.config();
+    }
+
+    /**
+     * @param log just opened; owned by the new leader from now on, or by the caller if this throws
+     * @param previous the role of this node before; a leader that is reopened in its epoch must remember its proposals
+     * @throws StorageFailure if the log is damaged before its last flushed offset or ends before the known high
+     *     watermark: it is not truncated and cannot lead
+     */
+    LeaderReplica open(
+            TopicPartition partition,
+            Log log,
+            PartitionImage image,
+            PartitionSettings settings,
+            PreviousRole previous) {
+
+        Log.RecoveryReport report = log.recovery();
+        if (report.damagedAt() >= 0 && !repair.run(partition, log)) {
+            throw new StorageFailure(
+                    StorageFailure.Scope.PARTITION,
+                    "damaged at offset " + report.damagedAt()
+                            + ", before the last flushed offset; the log was not truncated (" + report.detail() + ")");
+        }
+        long end = log.logEndOffset();
+        long knownHighWatermark =
+                Math.max(previous.highWatermark(), log.integrity().highWatermark());
+        if (end < knownHighWatermark) {
+            throw new StorageFailure(
+                    StorageFailure.Scope.PARTITION,
+                    "the log ends at offset " + end + ", but records up to " + knownHighWatermark + " were committed");
+        }
+        State state = repairedState(partition, log);
+        List<EndedTransaction> ended =
+                Stream.concat(state.ended().stream(), previous.ended().stream()).toList();
+        boolean hasMarkers = settings.rules().forcedMarkers() && !ended.isEmpty();
+        if ((settings.rules().forced() || hasMarkers) && log.forcedOffset() < end) {
+            // records acknowledged before a kill must be readable from the first moment on
+            log.force();
+        }
+        log.assignEpoch(image.leaderEpoch());
+        boolean mayLackEnd = image.leaderEpoch() > 0 && !log.integrity().isEndConfirmed();
+        LeaderMachine<LeaderCommand> machine = new LeaderMachine<>(
+                self,
+                new LeaderStart(
+                        image.leaderEpoch(),
+                        log.logStartOffset(),
+                        end,
+                        log.forcedOffset(),
+                        Math.max(log.logStartOffset(), knownHighWatermark),
+                        awaitedReplicas(image, previous, mayLackEnd),
+                        ended),
+                settings.rules(),
+                state.producers(),
+                LeaderExecutor.committed(image));
+        LeaderReplica leader = new LeaderReplica(partition, log, machine, state.snapshotOffset(), settings, context);
+        if (mayLackEnd) {
+            leader.compareEndWith(image);
+        }
+        return leader;
+    }
+
+    /** The replicas that the high watermark waits for until the in-sync replicas change or are reviewed. */
+    private static Set<Integer> awaitedReplicas(PartitionImage image, PreviousRole previous, boolean mayLackEnd) {
+        return mayLackEnd && image.isr().size() == 1 && image.replicas().size() > 1
+                ? Set.copyOf(image.replicas())
+                : previous.undecidedIsr().in(image.leaderEpoch(), image.partitionEpoch());
+    }
+
+    /**
+     * Producer state of a log.
+     *
+     * @param snapshotOffset -1 if no stored snapshot was usable
+     * @param ended the newest transactions that ended after the snapshot: their markers may not be replicated
+     */
+    record State(ProducerState producers, long snapshotOffset, List<EndedTransaction> ended) {}
+
+    /** The {@link #state} of a log that was just opened; damaged batches that it depends on are repaired first. */
+    State repairedState(TopicPartition partition, Log log) {
+        long repairedTo = -1;
+        while (true) {
+            try {
+                log.integrity().restoreAborted();
+                return state(log);
+            } catch (DamagedRecords damaged) {
+                if (damaged.range().toOffset() == repairedTo) {
+                    throw damaged;
+                }
+                repairedTo = damaged.range().toOffset();
+                var _ = repair.run(partition, log);
+            }
+        }
+    }
+
+    /** Rebuilds the producer state of a log from its newest usable snapshot and the batches after it. */
+    State state(Log log) {
+        long end = log.logEndOffset();
+        // replays all batches still in the files, even below the log start; a snapshot older than the first segment is
+        // not used: batches are missing after it, and a correct next sequence would look like a gap
+        long first = log.segments().getFirst().baseOffset();
+        Optional<StateSnapshot> stored =
+                log.latestSnapshot().filter(s -> s.offset() <= end && s.offset() >= Math.min(first, end));
+        Optional<ProducerState> decoded = stored.flatMap(s ->
+                ProducerSnapshot.decode(s.bytes(), s.offset(), context.config().maxProducers()));
+        ProducerState producers =
+                decoded.orElseGet(() -> new ProducerState(context.config().maxProducers()));
+        long from = decoded.isPresent() ? stored.map(StateSnapshot::offset).orElse(first) : first;
+        Deque<EndedTransaction> ended = new ArrayDeque<>();
+        if (from < end) {
+            replay(log, producers, from, one -> {
+                if (ended.size() == MAX_ENDED) {
+                    ended.remove();
+                }
+                ended.add(one);
+            });
+        }
+        return new State(producers, decoded.isPresent() ? from : -1, List.copyOf(ended));
+    }
+
+    /** Replays the batches of a log from an offset on, and reports the transactions that end there. */
+    private void replay(Log log, ProducerState producers, long from, Consumer<EndedTransaction> reports) {
+        log.scan(from, replaying(log, producers, from, reports));
+    }
+
+    /** The same for batches that were just appended at this offset, whose headers need not be read again. */
+    void replay(
+            Log log,
+            ProducerState producers,
+            long from,
+            List<BatchHeader> appended,
+            Consumer<EndedTransaction> reports) {
+        Log.BatchVisitor replaying = replaying(log, producers, from, reports);
+        appended.forEach(replaying::visit);
+    }
+
+    private Log.BatchVisitor replaying(
+            Log log, ProducerState producers, long from, Consumer<EndedTransaction> reports) {
+        long nowMs = context.clock().wallMs();
+        long[] next = {from};
+        return header -> {
+            if (header.baseOffset() > next[0]) {
+                producers.batchesAreGone();
+            }
+            next[0] = header.nextOffset();
+            if (header.lastOffset() >= from && header.hasProducerId()) {
+                Optional<ControlRecord> marker = header.isControl() ? marker(log, header) : Optional.empty();
+                producers.replay(header, marker, nowMs).ifPresent(ended -> {
+                    reports.accept(ended);
+                    if (ended.aborted()) {
+                        index(log, ended, producers);
+                    }
+                });
+            }
+            return true;
+        };
+    }
+
+    /** Restores entries of the index of aborted transactions: the newest may have been lost in a power failure. */
+    private static void index(Log log, EndedTransaction ended, ProducerState producers) {
+        boolean known = log.abortedIn(ended.lastOffset(), ended.lastOffset() + 1).stream()
+                .anyMatch(a -> a.producerId() == ended.producerId() && a.lastOffset() == ended.lastOffset());
+        if (!known) {
+            log.addAborted(new AbortedTransaction(
+                    ended.producerId(),
+                    ended.firstOffset(),
+                    ended.lastOffset(),
+                    Math.min(producers.firstOpenTransaction(), ended.lastOffset() + 1)));
+        }
+    }
+
+    private static Optional<ControlRecord> marker(Log log, BatchHeader header) {
+        try (LogSlice slice = log.read(header.baseOffset(), header.sizeBytes(), header.nextOffset(), true)) {
+            return BatchReader.of(slice.toBuffer(), 0, InflationLimits.defaults()).toList().stream()
+                    .findFirst()
+                    .flatMap(ControlRecord::parse);
+        } catch (BadBatch e) {
+            throw new StorageFailure(
+                    StorageFailure.Scope.PARTITION, "unreadable control batch at " + header.baseOffset(), e);
+        }
+    }
+}

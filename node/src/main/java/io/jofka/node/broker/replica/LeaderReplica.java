@@ -1,0 +1,439 @@
+package io.jofka.node.broker.replica;
+
+import io.jofka.api.batch.BatchHeader;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.IsrProposals;
+import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.broker.ProduceOutcome;
+import io.jofka.node.broker.ProduceService.Acks;
+import io.jofka.node.broker.ProduceService.ProduceOptions;
+import io.jofka.node.broker.TransactionAdmission;
+import io.jofka.node.common.Clock;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.partition.EndedTransaction;
+import io.jofka.node.partition.LeaderEvent;
+import io.jofka.node.partition.LeaderMachine;
+import io.jofka.node.partition.UndecidedIsr;
+import io.jofka.node.storage.Log;
+import io.jofka.node.storage.StorageFailure;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A partition that this node leads: gives its state one owner at a time and publishes its offsets. Thread-safe.
+ *
+ * <p>It has no thread of its own. A caller that submits a command and finds no owner becomes the owner and executes
+ * everything queued as one batch: one append and, with {@code durability=forced}, one flush for all (see {@link
+ * FlatCombiner} and docs/internals/decisions/0010-flat-combining.md). While a flush runs on a flush thread, appends continue; the
+ * next flush covers them together. Futures complete on the owner's thread, in log order.
+ */
+public final class LeaderReplica {
+    /** Less than the time that REST and other nodes wait for the answer. */
+    private static final long DELETION_NANOS = 8_000_000_000L;
+
+    record Offline(Fault fault, String detail) {}
+
+    /** Services that all leader replicas of a node share. Thread-safe. */
+    interface Context {
+        BrokerConfig config();
+
+        FlatCombiner.Limits limits();
+
+        Clock clock();
+
+        FlushQueue forces();
+
+        IsrProposals isrProposals();
+
+        TransactionAdmission transactions();
+
+        /**
+         * Whether another node may already lead partitions that this node's image assigns to it; producer state may be
+         * stale.
+         */
+        boolean isDoubtful();
+
+        /** Called when appends start or stop waiting for the high watermark, so that their deadlines are checked. */
+        void waiting(LeaderReplica leader, boolean waiting);
+
+        /** Reports a full disk; returns the message for the sender. */
+        String full(TopicPartition partition, StorageFailure failure);
+
+        /** Reports a storage failure of the partition or, depending on its scope, of the whole directory. */
+        void storageFailed(TopicPartition partition, StorageFailure failure);
+
+        /** Reports an internal error. */
+        void bug(TopicPartition partition, Throwable bug);
+    }
+
+    private static final int MAINTENANCE_NONE = 0;
+    private static final int MAINTENANCE_RUNS = 1;
+    private static final int MAINTENANCE_OVER = 2;
+
+    private final TopicPartition partition;
+    private final Log log;
+    private final LeaderExecutor owner;
+    private final FlatCombiner<LeaderCommand> commands;
+    private final FetchWaiters waiters = new FetchWaiters();
+    private final FollowerPositions followers = new FollowerPositions();
+    private final AtomicInteger maintenance = new AtomicInteger(MAINTENANCE_NONE);
+    private final AtomicReference<LeaderCommand.@Nullable Ask<Boolean>> roomAsked = new AtomicReference<>();
+    private volatile PartitionSettings settings;
+    private volatile PartitionOffsets offsets;
+    private volatile long acknowledgedEnd;
+    /** Log end offset when this node became leader. */
+    private final long inheritedEnd;
+
+    /** See {@link #mayLackEnd}. */
+    private volatile boolean endUncompared;
+
+    private volatile boolean hasInSyncFollowers;
+
+    private final Clock clock;
+    private final long startNanos;
+
+    private volatile @Nullable Offline offline;
+    private volatile List<OrphanedAppend> orphaned = List.of();
+    private volatile UndecidedIsr undecidedIsr = UndecidedIsr.NONE;
+    private volatile List<EndedTransaction> ended = List.of();
+
+    /** @param snapshotOffset offset of the newest stored producer state, or -1 */
+    LeaderReplica(
+            TopicPartition partition,
+            Log log,
+            LeaderMachine<LeaderCommand> machine,
+            long snapshotOffset,
+            PartitionSettings settings,
+            Context context) {
+        this.partition = partition;
+        this.log = log;
+        this.settings = settings;
+        this.owner = new LeaderExecutor(this, context, log, machine, snapshotOffset);
+        this.offsets = owner.positions();
+        log.integrity().committed(offsets.highWatermark());
+        this.inheritedEnd = offsets.logEndOffset();
+        this.clock = context.clock();
+        this.startNanos = clock.nanos();
+        this.commands = new FlatCombiner<>(context.limits(), owner::run);
+    }
+
+    public TopicPartition partition() {
+        return partition;
+    }
+
+    /** The offsets after the latest change. */
+    public PartitionOffsets offsets() {
+        return offsets;
+    }
+
+    /**
+     * Whether the high watermark covers everything that the previous leader may have exposed. A new leader learns it
+     * from its followers shortly after its election (KIP-207).
+     */
+    boolean isSettled(PartitionOffsets at) {
+        return at.highWatermark() >= inheritedEnd && !awaitsComparison();
+    }
+
+    /** Whether an in-sync follower is about to show whether this log {@linkplain #mayLackEnd lacks its end}. */
+    boolean awaitsComparison() {
+        return hasInSyncFollowers && mayLackEnd();
+    }
+
+    /**
+     * Whether another electable replica may turn out to have records that this log has lost. Readers beyond the end are
+     * then asked to retry.
+     */
+    boolean mayLackEnd() {
+        return endUncompared && offsets.highWatermark() <= inheritedEnd;
+    }
+
+    /** Called before the first use, if the end of the log is unconfirmed. */
+    void compareEndWith(PartitionImage image) {
+        endUncompared = true;
+        reviewElectable(image);
+    }
+
+    private void reviewElectable(PartitionImage image) {
+        hasInSyncFollowers = image.isr().size() > 1;
+        if (!hasInSyncFollowers && image.eligible().isEmpty()) {
+            endUncompared = false;
+        }
+        waiters.wakeAll();
+    }
+
+    /** Called when an electable follower has fetched, and has no further records. */
+    void endCompared() {
+        endUncompared = false;
+        waiters.wakeAll();
+    }
+
+    /** Waits until this leader {@linkplain #isSettled is settled} or offline, the deadline, or an interrupt. */
+    void awaitSettled(long deadlineNanos) {
+        await(() -> isSettled(offsets), deadlineNanos);
+    }
+
+    /** Waits until the high watermark has reached the offset, this leader is offline, the deadline, or an interrupt. */
+    void awaitHighWatermark(long offset, long deadlineNanos) {
+        await(() -> offsets.highWatermark() >= offset, deadlineNanos);
+    }
+
+    private void await(BooleanSupplier condition, long deadlineNanos) {
+        while (offline == null
+                && !condition.getAsBoolean()
+                && deadlineNanos - clock.nanos() > 0
+                && !Thread.currentThread().isInterrupted()) {
+            FetchWaiter waiter = new FetchWaiter();
+            register(waiter);
+            try {
+                if (offline == null && !condition.getAsBoolean()) {
+                    waiter.await(deadlineNanos - clock.nanos());
+                }
+            } finally {
+                unregister(waiter);
+            }
+        }
+    }
+
+    /** The end of the records that this leader, as the only in-sync replica, acknowledged before it flushed them. */
+    long acknowledgedEnd() {
+        return acknowledgedEnd;
+    }
+
+    /** Called by the owner. */
+    void acknowledgedBeforeFlush(long end) {
+        acknowledgedEnd = Math.max(acknowledgedEnd, end);
+    }
+
+    /** When this node became leader. */
+    long startNanos() {
+        return startNanos;
+    }
+
+    public PartitionSettings settings() {
+        return settings;
+    }
+
+    FollowerPositions followers() {
+        return followers;
+    }
+
+    /** For reads and lookups, which need no owner. */
+    Log log() {
+        return log;
+    }
+
+    @Nullable
+    Offline offline() {
+        return offline;
+    }
+
+    /** Appends validated data batches; the bytes belong to this replica until the future completes. */
+    CompletableFuture<ProduceOutcome> append(
+            ByteBuffer batches, List<BatchHeader> headers, LeaderEvent.Ack ack, long deadlineNanos) {
+        return submit(new LeaderCommand.Append(batches, headers, ack, deadlineNanos, null, null));
+    }
+
+    CompletableFuture<ProduceOutcome> append(
+            ByteBuffer batches, List<BatchHeader> headers, ProduceOptions options, long deadlineNanos) {
+        return submit(new LeaderCommand.Append(
+                batches,
+                headers,
+                options.acks() == Acks.ALL ? LeaderEvent.Ack.ALL : LeaderEvent.Ack.LEADER,
+                deadlineNanos,
+                null,
+                options));
+    }
+
+    /** Ends a producer's transaction in this partition; for its transaction coordinator only. */
+    CompletableFuture<ProduceOutcome> appendMarker(
+            ByteBuffer batch, BatchHeader header, LeaderCommand.Marker marker, long deadlineNanos) {
+        return submit(
+                new LeaderCommand.Append(batch, List.of(header), LeaderEvent.Ack.ALL, deadlineNanos, marker, null));
+    }
+
+    private CompletableFuture<ProduceOutcome> submit(LeaderCommand.Append append) {
+        Offline why = offline;
+        if (why != null) {
+            return CompletableFuture.completedFuture(new ProduceOutcome.Refused(why.fault(), why.detail()));
+        }
+        if (!commands.submit(append)) {
+            return CompletableFuture.completedFuture(
+                    new ProduceOutcome.Refused(Fault.OVERLOADED, "The queue of this partition is full."));
+        }
+        return append.future;
+    }
+
+    /**
+     * Completes when everything queued now is executed. All callers share one command, since the queue is already full.
+     */
+    CompletableFuture<Boolean> room() {
+        LeaderCommand.Ask<Boolean> known = roomAsked.get();
+        if (known != null && !known.future.isDone()) {
+            return known.future;
+        }
+        LeaderCommand.Ask<Boolean> ask = new LeaderCommand.Ask<>(owner -> true);
+        if (!roomAsked.compareAndSet(known, ask)) {
+            return room();
+        }
+        commands.submitAlways(ask);
+        return ask.future;
+    }
+
+    long inheritedEnd() {
+        return inheritedEnd;
+    }
+
+    /** Completes when all in-sync replicas have deleted the records. */
+    CompletableFuture<Outcome<Long>> deleteRecords(long beforeOffset) {
+        LeaderCommand.DeleteRecords command =
+                new LeaderCommand.DeleteRecords(beforeOffset, clock.nanos() + DELETION_NANOS);
+        if (!commands.submit(command)) {
+            return CompletableFuture.completedFuture(
+                    new Outcome.Refused<>(Fault.OVERLOADED, "The queue of this partition is full."));
+        }
+        return command.future;
+    }
+
+    /** Submits an event of the replication protocol or the transaction coordinator. */
+    void step(LeaderEvent<LeaderCommand> event) {
+        commands.submitAlways(new LeaderCommand.Step(event));
+    }
+
+    /** Removes followers that lag. After a restart, nodes that start at the same time first get a chance to show a longer log. */
+    void reviewFollowers(long nowNanos, long lagNanos) {
+        if (log.integrity().isEndConfirmed() || nowNanos - startNanos >= lagNanos / 2) {
+            step(new LeaderEvent.IsrReviewed<>(nowNanos, lagNanos));
+        }
+    }
+
+    /** Applies a newer leader epoch or newer in-sync replicas while this node remains the leader. */
+    void reassign(PartitionImage image) {
+        commands.submitAlways(new LeaderCommand.Reassign(image));
+        if (endUncompared) {
+            reviewElectable(image);
+        }
+    }
+
+    void configure(PartitionSettings newSettings) {
+        settings = newSettings;
+        commands.submitAlways(new LeaderCommand.Configure(newSettings));
+    }
+
+    /** Flushes the log and stores the producer state. */
+    void checkpoint() {
+        commands.submitAlways(new LeaderCommand.Checkpoint());
+    }
+
+    /** Forgets idle producers. */
+    void expireProducers(long nowMs, long expiryMs) {
+        commands.submitAlways(new LeaderCommand.Expire(nowMs, expiryMs));
+    }
+
+    void fail(Fault fault, String detail) {
+        commands.submitAlways(new LeaderCommand.Fail(fault, detail));
+    }
+
+    /**
+     * Flushes and closes the log and stores the producer state; callers are rejected with the given reason from now on.
+     */
+    CompletableFuture<@Nullable Void> close(Fault fault, String detail) {
+        LeaderCommand.Finish finish = new LeaderCommand.Finish(false, fault, detail);
+        commands.submitAlways(finish);
+        return finish.future;
+    }
+
+    /** Deletes the files; only after the deletion of the topic is committed. */
+    CompletableFuture<@Nullable Void> delete() {
+        LeaderCommand.Finish finish =
+                new LeaderCommand.Finish(true, Fault.UNKNOWN_TOPIC_OR_PARTITION, "The topic was deleted.");
+        commands.submitAlways(finish);
+        return finish.future;
+    }
+
+    /** Evaluates a function on the owner's state; the result must not keep a reference to it. */
+    <R> CompletableFuture<R> ask(Function<LeaderExecutor, R> question) {
+        LeaderCommand.Ask<R> ask = new LeaderCommand.Ask<>(question);
+        commands.submitAlways(ask);
+        return ask.future;
+    }
+
+    /**
+     * Runs retention or compaction on the calling thread, alongside appends; false if the log is closing or maintenance
+     * already runs.
+     */
+    boolean maintain(Consumer<Log> work) {
+        if (offline != null || !maintenance.compareAndSet(MAINTENANCE_NONE, MAINTENANCE_RUNS)) {
+            return false;
+        }
+        try {
+            work.accept(log);
+        } finally {
+            maintenance.set(MAINTENANCE_NONE);
+            commands.submitAlways(new LeaderCommand.MaintenanceEnded());
+        }
+        return true;
+    }
+
+    /** Called by the owner before it closes the log; false while maintenance runs. */
+    boolean endMaintenanceForGood() {
+        return maintenance.get() == MAINTENANCE_OVER || maintenance.compareAndSet(MAINTENANCE_NONE, MAINTENANCE_OVER);
+    }
+
+    /** Called on a flush thread. */
+    void forceEnded(@Nullable Long offset, @Nullable Throwable failure) {
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        commands.submitAlways(new LeaderCommand.ForceEnded(offset == null ? -1 : offset, cause));
+    }
+
+    /** Called by the owner to make new offsets visible to readers. */
+    void publish(PartitionOffsets moved) {
+        offsets = moved;
+        log.integrity().committed(moved.highWatermark());
+        waiters.wakeAll();
+    }
+
+    /** Called by the owner when the log is closed. */
+    void closed(List<OrphanedAppend> appends, LeaderMachine<?> machine) {
+        orphaned = appends;
+        undecidedIsr = machine.undecidedIsr();
+        ended = machine.ended();
+    }
+
+    /** What this node knows about the partition once the replica is closed. */
+    PreviousRole role() {
+        return new PreviousRole(offsets().highWatermark(), undecidedIsr, ended);
+    }
+
+    List<OrphanedAppend> orphaned() {
+        return orphaned;
+    }
+
+    void takeOffline(Fault fault, String detail) {
+        if (offline == null || fault == Fault.UNKNOWN_TOPIC_OR_PARTITION) {
+            offline = new Offline(fault, detail);
+        }
+        waiters.wakeAll();
+    }
+
+    /**
+     * Registers a waiter, which the next change of an offset wakes. Register first, then check {@link #offsets} again.
+     */
+    void register(FetchWaiter waiter) {
+        waiters.add(waiter);
+    }
+
+    void unregister(FetchWaiter waiter) {
+        waiters.remove(waiter);
+    }
+}

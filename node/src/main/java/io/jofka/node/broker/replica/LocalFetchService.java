@@ -1,0 +1,295 @@
+package io.jofka.node.broker.replica;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.FetchService;
+import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.common.Clock;
+import io.jofka.node.storage.DamagedRecords;
+import io.jofka.node.storage.Log.AbortedTransaction;
+import io.jofka.node.storage.Log.EpochEnd;
+import io.jofka.node.storage.LogSlice;
+import io.jofka.node.storage.StorageFailure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fetches from the partitions that this node leads. A fetch that finds too little data parks its (virtual) thread until
+ * one of its partitions changes; there is no polling. Thread-safe.
+ */
+final class LocalFetchService implements FetchService {
+    private static final long NANOS_PER_MS = 1_000_000L;
+
+    private final PartitionLookup partitions;
+    private final LeaderReplica.Context context;
+    private final Clock clock;
+    private final BrokerMetrics metrics;
+    /** One permit per waiting fetch; a fetch without a permit returns the data available. */
+    private final Semaphore waiting;
+
+    LocalFetchService(PartitionLookup partitions, LeaderReplica.Context context, BrokerMetrics metrics) {
+        this.partitions = partitions;
+        this.context = context;
+        this.clock = context.clock();
+        this.metrics = metrics;
+        this.waiting = new Semaphore(context.config().maxFetchWaiters());
+    }
+
+    /** One position of a request in progress. */
+    private static final class Reading {
+        final FetchPosition position;
+
+        @Nullable
+        LeaderReplica leader;
+        /** The offsets at the time of the read; if they differ later, the partition has changed. */
+        @Nullable
+        PartitionOffsets seen;
+
+        FetchOutcome outcome;
+
+        Reading(FetchPosition position) {
+            this.position = position;
+            this.outcome = new FetchOutcome.Refused(Fault.NOT_LEADER, "", PartitionOffsets.UNKNOWN);
+        }
+    }
+
+    @Override
+    public List<FetchOutcome> fetch(FetchRequest request) {
+        metrics.fetches.increment();
+        int waitMs = Math.clamp(request.maxWaitMs(), 0, context.config().maxWaitMs());
+        long deadlineNanos = clock.nanos() + waitMs * NANOS_PER_MS;
+        List<Reading> readings = new ArrayList<>(request.positions().size());
+        for (FetchPosition position : request.positions()) {
+            readings.add(new Reading(position));
+        }
+        boolean enough = read(request, readings, deadlineNanos);
+        if (!enough && waitMs > 0 && waiting.tryAcquire()) {
+            try {
+                while (!enough
+                        && deadlineNanos - clock.nanos() > 0
+                        && !Thread.currentThread().isInterrupted()) {
+                    awaitMove(readings, deadlineNanos);
+                    closeAll(readings);
+                    enough = read(request, readings, deadlineNanos);
+                }
+            } finally {
+                waiting.release();
+            }
+        }
+        List<FetchOutcome> outcomes = new ArrayList<>(readings.size());
+        for (Reading reading : readings) {
+            outcomes.add(reading.outcome);
+            if (reading.outcome instanceof FetchOutcome.Data data) {
+                metrics.fetchedBytes.add(data.slice().sizeBytes());
+            }
+        }
+        return outcomes;
+    }
+
+    private void awaitMove(List<Reading> readings, long deadlineNanos) {
+        metrics.fetchWaits.increment();
+        FetchWaiter waiter = new FetchWaiter();
+        try {
+            for (Reading reading : readings) {
+                LeaderReplica leader = reading.leader;
+                if (leader != null) {
+                    leader.register(waiter);
+                    if (!leader.offsets().equals(reading.seen) || leader.offline() != null) {
+                        return;
+                    }
+                }
+            }
+            waiter.await(deadlineNanos - clock.nanos());
+        } finally {
+            for (Reading reading : readings) {
+                LeaderReplica leader = reading.leader;
+                if (leader != null) {
+                    leader.unregister(waiter);
+                }
+            }
+        }
+    }
+
+    /** Reads all positions once; returns true if the response should be sent. */
+    private boolean read(FetchRequest request, List<Reading> readings, long deadlineNanos) {
+        long bytes = 0;
+        boolean enough = readings.isEmpty();
+        try {
+            for (Reading reading : readings) {
+                long left = Math.max(0, request.maxBytes() - bytes);
+                enough |= readOne(reading, (int) left, bytes == 0, request.isolation(), deadlineNanos);
+                if (reading.outcome instanceof FetchOutcome.Data data) {
+                    bytes += data.slice().sizeBytes();
+                }
+            }
+        } catch (RuntimeException e) {
+            closeAll(readings);
+            throw e;
+        }
+        return enough || bytes >= request.minBytes();
+    }
+
+    private static void closeAll(List<Reading> readings) {
+        for (Reading reading : readings) {
+            if (reading.outcome instanceof FetchOutcome.Data data) {
+                data.slice().close();
+                reading.outcome = new FetchOutcome.Data(
+                        LogSlice.empty(reading.position.offset()), data.offsets(), data.aborted());
+            }
+        }
+    }
+
+    /** Reads one position; returns true if its outcome alone requires a response. */
+    private boolean readOne(
+            Reading reading, int bytesLeft, boolean nothingYet, Isolation isolation, long deadlineNanos) {
+        PartitionLookup.Found found = partitions.find(reading.position.partition());
+        if (found instanceof PartitionLookup.Found.Opening opening) {
+            found = opened(opening, deadlineNanos);
+        }
+        if (!(found instanceof PartitionLookup.Found.Here here)) {
+            PartitionLookup.Found.NotHere not = found instanceof PartitionLookup.Found.NotHere n
+                    ? n
+                    : new PartitionLookup.Found.NotHere(Fault.LEADER_NOT_AVAILABLE, "The partition is being opened.");
+            reading.leader = null;
+            reading.outcome = new FetchOutcome.Refused(not.fault(), not.detail(), PartitionOffsets.UNKNOWN);
+            return true;
+        }
+        LeaderReplica leader = here.leader();
+        if (isWaitingForFollowers(leader, leader.offsets())) {
+            long untilNanos = waitEndNanos(leader);
+            leader.awaitSettled(untilNanos - deadlineNanos < 0 ? untilNanos : deadlineNanos);
+        }
+        PartitionOffsets offsets = leader.offsets();
+        reading.leader = leader;
+        reading.seen = offsets;
+        Optional<FetchOutcome> objection = objection(reading.position, leader, offsets);
+        if (objection.isPresent()) {
+            reading.outcome = objection.get();
+            return true;
+        }
+        try {
+            return readData(reading, leader, offsets, bytesLeft, nothingYet, isolation);
+        } catch (DamagedRecords e) {
+            DamageRefusal why = DamageRefusal.of(e, offsets.highWatermark());
+            reading.outcome = new FetchOutcome.Refused(why.fault(), why.detail(), offsets);
+            return true;
+        } catch (StorageFailure e) {
+            LeaderReplica.Offline why = leader.offline();
+            if (why == null && e.scope() == StorageFailure.Scope.FULL) {
+                why = new LeaderReplica.Offline(Fault.OVERLOADED, String.valueOf(e.getMessage()));
+            } else if (why == null) {
+                context.storageFailed(leader.partition(), e);
+                leader.fail(Fault.STORAGE_OFFLINE, "A read of the partition failed: " + e.getMessage());
+                why = new LeaderReplica.Offline(Fault.STORAGE_OFFLINE, "A read of the partition failed.");
+            }
+            reading.outcome = new FetchOutcome.Refused(why.fault(), why.detail(), offsets);
+            return true;
+        }
+    }
+
+    /** See {@link UnsettledLeader}. */
+    private boolean isWaitingForFollowers(LeaderReplica leader, PartitionOffsets offsets) {
+        return !leader.isSettled(offsets) && waitEndNanos(leader) - clock.nanos() > 0;
+    }
+
+    private long waitEndNanos(LeaderReplica leader) {
+        return leader.startNanos() + context.config().highWatermarkWaitMs() * NANOS_PER_MS;
+    }
+
+    private PartitionLookup.Found opened(PartitionLookup.Found.Opening opening, long deadlineNanos) {
+        try {
+            return opening.opened().get(Math.max(0, deadlineNanos - clock.nanos()), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (TimeoutException | ExecutionException e) {
+            // reported as not available
+        }
+        return opening;
+    }
+
+    private Optional<FetchOutcome> objection(FetchPosition position, LeaderReplica leader, PartitionOffsets offsets) {
+        LeaderReplica.Offline why = leader.offline();
+        if (why != null) {
+            return Optional.of(new FetchOutcome.Refused(why.fault(), why.detail(), offsets));
+        }
+        Optional<Fault> fence = EpochFence.check(position.currentLeaderEpoch(), offsets.leaderEpoch());
+        if (fence.isPresent()) {
+            String detail = EpochFence.detail(position.currentLeaderEpoch(), offsets.leaderEpoch());
+            return Optional.of(new FetchOutcome.Refused(fence.get(), detail, offsets));
+        }
+        if (isWaitingForFollowers(leader, offsets)
+                || (leader.mayLackEnd() && position.offset() > leader.inheritedEnd())) {
+            return Optional.of(UnsettledLeader.fetchRejected(offsets));
+        }
+        if (position.lastFetchedEpoch() >= 0) {
+            EpochEnd end = leader.log().endOffsetFor(position.lastFetchedEpoch());
+            if (end.epoch() < 0) {
+                return Optional.of(outOfRange(position, offsets));
+            }
+            if (end.epoch() < position.lastFetchedEpoch() || end.endOffset() < position.offset()) {
+                return Optional.of(new FetchOutcome.Diverged(end, offsets));
+            }
+        }
+        if (position.offset() > offsets.logEndOffset() && context.isDoubtful()) {
+            // isolated: another leader may have appended records from here on
+            return Optional.of(new FetchOutcome.Refused(
+                    Fault.LEADER_NOT_AVAILABLE,
+                    "Offset " + position.offset()
+                            + " is beyond the end of the log, and no controller has confirmed recently that this node"
+                            + " still leads the partition.",
+                    offsets));
+        }
+        // between high watermark and log end nothing is visible yet, but the offset is valid (as in Kafka)
+        return position.offset() < offsets.logStartOffset() || position.offset() > offsets.logEndOffset()
+                ? Optional.of(outOfRange(position, offsets))
+                : Optional.empty();
+    }
+
+    private static FetchOutcome outOfRange(FetchPosition position, PartitionOffsets offsets) {
+        return new FetchOutcome.Refused(
+                Fault.OFFSET_OUT_OF_RANGE,
+                "Offset " + position.offset() + " is out of range; the log has " + offsets.logStartOffset() + " to "
+                        + offsets.logEndOffset() + ".",
+                offsets);
+    }
+
+    private static boolean readData(
+            Reading reading,
+            LeaderReplica leader,
+            PartitionOffsets offsets,
+            int bytesLeft,
+            boolean nothingYet,
+            Isolation isolation) {
+        FetchPosition position = reading.position;
+        long end = isolation == Isolation.READ_COMMITTED ? offsets.lastStableOffset() : offsets.highWatermark();
+        if (!leader.isSettled(offsets)) {
+            end = position.offset() < end ? UnsettledLeader.readableEnd(leader.log(), end) : end;
+            if (position.offset() >= end) {
+                reading.outcome = UnsettledLeader.endUnknown(offsets);
+                return false;
+            }
+        }
+        int bytes = Math.min(position.maxBytes(), bytesLeft);
+        if (position.offset() >= end || (bytes == 0 && !nothingYet)) {
+            reading.outcome = new FetchOutcome.Data(LogSlice.empty(position.offset()), offsets, List.of());
+            return false;
+        }
+        LogSlice slice = leader.log().read(position.offset(), bytes, end, nothingYet);
+        try {
+            List<AbortedTransaction> aborted = isolation == Isolation.READ_COMMITTED && !slice.isEmpty()
+                    ? leader.log().abortedIn(slice.baseOffset(), slice.nextOffset())
+                    : List.of();
+            reading.outcome = new FetchOutcome.Data(slice, offsets, aborted);
+        } catch (RuntimeException e) {
+            slice.close();
+            throw e;
+        }
+        // a slice ends with its segment: the next segment already has more, so waiting gains nothing
+        return !slice.isEmpty() && slice.nextOffset() < end;
+    }
+}

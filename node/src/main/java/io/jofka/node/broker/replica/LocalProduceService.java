@@ -1,0 +1,173 @@
+package io.jofka.node.broker.replica;
+
+import io.jofka.api.batch.BatchHeader;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.AppendCheck;
+import io.jofka.node.broker.BatchOrder;
+import io.jofka.node.broker.ProduceOutcome;
+import io.jofka.node.broker.ProduceService;
+import io.jofka.node.broker.replica.BatchValidation.Validated;
+import io.jofka.node.common.Clock;
+import io.jofka.node.common.TopicPartition;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Produces to the partitions that this node leads. Thread-safe. */
+final class LocalProduceService implements ProduceService {
+    private static final System.Logger LOGGER = System.getLogger(LocalProduceService.class.getName());
+    private static final long NANOS_PER_MS = 1_000_000L;
+
+    private final PartitionLookup partitions;
+    private final IsolationCheck isolation;
+    private final BatchValidation validation;
+    private final Clock clock;
+    private final BrokerMetrics metrics;
+    private final List<AppendCheck> checks = new CopyOnWriteArrayList<>();
+
+    LocalProduceService(
+            PartitionLookup partitions,
+            IsolationCheck isolation,
+            BatchValidation validation,
+            Clock clock,
+            BrokerMetrics metrics) {
+        this.partitions = partitions;
+        this.isolation = isolation;
+        this.validation = validation;
+        this.clock = clock;
+        this.metrics = metrics;
+    }
+
+    @Override
+    public CompletableFuture<ProduceOutcome> produce(
+            TopicPartition partition, ByteBuffer batches, ProduceOptions options) {
+        long deadlineNanos = clock.nanos() + options.timeoutMs() * NANOS_PER_MS;
+        PartitionLookup.Found found = partitions.find(partition);
+        if (!(found instanceof PartitionLookup.Found.Here)) {
+            notStored(partition, batches, options);
+        }
+        return produce(found, batches, options, deadlineNanos);
+    }
+
+    private static void notStored(TopicPartition partition, ByteBuffer batches, ProduceOptions options) {
+        options.order().ifPresent(check -> check.notStored(partition, batches));
+    }
+
+    @Override
+    public CompletableFuture<?> room(TopicPartition partition) {
+        return partitions.find(partition) instanceof PartitionLookup.Found.Here here
+                ? here.leader().room()
+                : CompletableFuture.completedFuture(true);
+    }
+
+    private CompletableFuture<ProduceOutcome> produce(
+            PartitionLookup.Found found, ByteBuffer batches, ProduceOptions options, long deadlineNanos) {
+        return switch (found) {
+            case PartitionLookup.Found.Here h -> append(h.leader(), batches, options, deadlineNanos);
+            case PartitionLookup.Found.NotHere n -> refused(new ProduceOutcome.Refused(n.fault(), n.detail()));
+            case PartitionLookup.Found.Opening o ->
+                o.opened().thenCompose(later -> {
+                    if (deadlineNanos - clock.nanos() <= 0) {
+                        return refused(new ProduceOutcome.Refused(
+                                Fault.LEADER_NOT_AVAILABLE, "The partition did not open in time."));
+                    }
+                    return produce(later, batches, options.delayed(options.timeoutMs()), deadlineNanos);
+                });
+        };
+    }
+
+    /** Appends only during this leadership, even if this node leads the partition again later. */
+    CompletableFuture<ProduceOutcome> produce(LeaderReplica leader, ByteBuffer batches, ProduceOptions options) {
+        return append(leader, batches, options, clock.nanos() + options.timeoutMs() * NANOS_PER_MS);
+    }
+
+    private CompletableFuture<ProduceOutcome> append(
+            LeaderReplica leader, ByteBuffer batches, ProduceOptions options, long deadlineNanos) {
+        if (options.acks() == Acks.ALL && isolation.isIsolated(leader)) {
+            notStored(leader.partition(), batches, options);
+            return refused(new ProduceOutcome.Refused(
+                    Fault.LEADER_NOT_AVAILABLE,
+                    "The leader is isolated from the controllers and from at least one in-sync replica."));
+        }
+        return switch (checked(leader, validation.validate(batches, options, leader.settings(), clock.wallMs()))) {
+            case Validated.Bad(ProduceOutcome.Refused why) -> {
+                notStored(leader.partition(), batches, options);
+                yield refused(new ProduceOutcome.Refused(
+                        why.fault(),
+                        why.detail(),
+                        why.recordErrors(),
+                        leader.offsets().logStartOffset()));
+            }
+            case Validated.Good g -> {
+                int bytes = g.batches().remaining();
+                CompletableFuture<ProduceOutcome> future =
+                        leader.append(g.batches(), g.headers(), options, deadlineNanos);
+                if (future.isDone()) {
+                    ended(leader, options, future.resultNow(), bytes, g.headers());
+                } else {
+                    var _ = future.thenAccept(outcome -> ended(leader, options, outcome, bytes, g.headers()));
+                }
+                yield future;
+            }
+        };
+    }
+
+    void add(AppendCheck check) {
+        checks.add(check);
+    }
+
+    private Validated checked(LeaderReplica leader, Validated validated) {
+        if (checks.isEmpty() || !(validated instanceof Validated.Good good)) {
+            return validated;
+        }
+        try {
+            for (AppendCheck check : checks) {
+                Optional<ProduceOutcome.Refused> refusal =
+                        check.refusal(leader.partition(), good.batches().asReadOnlyBuffer());
+                if (refusal.isPresent()) {
+                    return new Validated.Bad(refusal.get());
+                }
+            }
+            return good;
+        } catch (RuntimeException bug) {
+            LOGGER.log(System.Logger.Level.ERROR, "checking records for " + leader.partition() + " failed", bug);
+            return new Validated.Bad(new ProduceOutcome.Refused(Fault.INTERNAL, "The records could not be checked."));
+        }
+    }
+
+    private void ended(
+            LeaderReplica leader,
+            ProduceOptions options,
+            ProduceOutcome outcome,
+            int bytes,
+            List<BatchHeader> headers) {
+        count(outcome, bytes, headers);
+        BatchOrder.Check check = options.order().orElse(null);
+        if (check != null && !(outcome instanceof ProduceOutcome.Appended)) {
+            check.notStored(leader.partition(), headers.getFirst());
+        }
+    }
+
+    private void count(ProduceOutcome outcome, int bytes, List<BatchHeader> headers) {
+        switch (outcome) {
+            case ProduceOutcome.Appended a -> {
+                if (a.duplicate()) {
+                    metrics.duplicateBatches.increment();
+                } else {
+                    metrics.producedBytes.add(bytes);
+                    metrics.producedRecords.add(a.lastOffset() - a.baseOffset() + 1);
+                    metrics.producedBatches.add(headers.size());
+                }
+            }
+            case ProduceOutcome.Refused r -> metrics.refusedProduces.increment();
+            case ProduceOutcome.Unknown u -> metrics.unknownProduces.increment();
+        }
+    }
+
+    private CompletableFuture<ProduceOutcome> refused(ProduceOutcome.Refused refusal) {
+        metrics.refusedProduces.increment();
+        return CompletableFuture.completedFuture(refusal);
+    }
+}

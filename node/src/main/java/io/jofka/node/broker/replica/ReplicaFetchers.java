@@ -1,0 +1,267 @@
+package io.jofka.node.broker.replica;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.jofka.node.common.Clock;
+import io.jofka.node.common.Network;
+import io.jofka.node.common.Timeouts;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fetches for all followers of this node, on virtual threads; one request covers many partitions of a leader. The next
+ * request acknowledges what was appended, so it is sent after the flushes if acknowledgements require them.
+ * Thread-safe.
+ */
+final class ReplicaFetchers {
+    private static final System.Logger LOG = System.getLogger(ReplicaFetchers.class.getName());
+    /** How long a leader may wait for new records; afterwards, the follower learns the high watermark. */
+    private static final int WAIT_MS = 500;
+    /** The same while nothing changes: each request of an idle cluster costs both nodes several wake-ups. */
+    private static final int IDLE_WAIT_MS = 1_500;
+    /** Requests in the time after which a follower leaves the in-sync replicas. */
+    private static final int REQUESTS_IN_LAG = 5;
+
+    private static final int TIMEOUT_MS = 3_000;
+    private static final int FIRST_PAUSE_MS = 20;
+    private static final int LAST_PAUSE_MS = 500;
+    /** Partitions whose request costs both nodes about a millisecond of work. */
+    private static final int PARTITIONS_IN_MS = 100;
+    /** Partitions of a leader above which idle ones are fetched separately. */
+    private static final int MANY = 100;
+
+    /** Time without records after which a partition is idle. */
+    private static final int QUIET_MS = 1_000;
+
+    /** Interval at which the quiet thread checks a leader of few partitions, unless partitions are added before. */
+    private static final int FEW_MS = 60_000;
+
+    private final UUID incarnation;
+    private final FollowerReplicas followers;
+    private final LogStore store;
+    private final Network net;
+    private final Clock clock;
+    private final int idleWaitMs;
+    private final ReplicaThrottle throttle = new ReplicaThrottle();
+    private final Map<Integer, Leader> leaders = new ConcurrentHashMap<>();
+    private volatile boolean stopped;
+
+    /**
+     * @param incarnation incarnation id with which this node registered
+     * @param replicaLagMs time after which a follower that has not caught up leaves the in-sync replicas
+     */
+    ReplicaFetchers(
+            UUID incarnation, FollowerReplicas followers, LogStore store, Network net, Clock clock, int replicaLagMs) {
+        this.idleWaitMs = Math.clamp(replicaLagMs / REQUESTS_IN_LAG, WAIT_MS, IDLE_WAIT_MS);
+        this.incarnation = incarnation;
+        this.clock = clock;
+        this.followers = followers;
+        this.store = store;
+        this.net = net;
+    }
+
+    /** Limits the total rate for replicas that are being moved to this node. */
+    void limit(long bytesPerSecond) {
+        if (throttle.limit(bytesPerSecond, clock.nanos())) {
+            leaders.values().forEach(Leader::changed);
+        }
+    }
+
+    /**
+     * Called when this leader may have more to fetch. A request that waits there is abandoned, since it may lack a
+     * partition.
+     */
+    void changed(int leader) {
+        if (leader >= 0 && !stopped) {
+            boolean[] made = {false};
+            Leader known = leaders.computeIfAbsent(leader, node -> {
+                made[0] = true;
+                return new Leader(node);
+            });
+            if (!made[0]) {
+                known.changed();
+            }
+        }
+    }
+
+    void stop() {
+        stopped = true;
+        leaders.values().forEach(Leader::interrupt);
+    }
+
+    /**
+     * The two threads that fetch from one node. If it leads many partitions here, most are idle for long: the quiet
+     * thread fetches these at intervals, so that the busy thread has few partitions to request again and again. A
+     * partition with new records moves to the busy thread immediately.
+     */
+    private final class Leader {
+        private final int node;
+        private volatile CompletableFuture<@Nullable Void> changes = new CompletableFuture<>();
+        private final Thread busy;
+        private final Thread quiet;
+
+        Leader(int node) {
+            this.node = node;
+            this.busy = Thread.ofVirtual().name("jofka-replica-fetch-" + node).start(() -> run(this::fetchBusy));
+            this.quiet = Thread.ofVirtual().name("jofka-replica-quiet-" + node).start(() -> run(this::fetchQuiet));
+        }
+
+        void changed() {
+            CompletableFuture<@Nullable Void> before;
+            synchronized (this) {
+                before = changes;
+                changes = new CompletableFuture<>();
+            }
+            before.complete(null);
+        }
+
+        void interrupt() {
+            busy.interrupt();
+            quiet.interrupt();
+        }
+
+        /** No fault may end the thread: no other thread fetches from this leader. */
+        private void run(Fetching fetching) {
+            try {
+                while (!stopped) {
+                    try {
+                        fetching.run();
+                    } catch (RuntimeException e) {
+                        LOG.log(
+                                System.Logger.Level.ERROR,
+                                "Internal error while fetching from node " + node + "; retrying",
+                                e);
+                        await(changes, LAST_PAUSE_MS);
+                    }
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+
+        private void fetchBusy() throws InterruptedException {
+            int pauseMs = FIRST_PAUSE_MS;
+            int waitMs = WAIT_MS;
+            CompletableFuture<@Nullable Void> known = CompletableFuture.completedFuture(null);
+            List<FollowerReplica> replicas = List.of();
+            for (int turn = 0; !stopped; turn++) {
+                if (known.isDone()) {
+                    known = changes;
+                    replicas = led(false);
+                }
+                ReplicaFetch asked =
+                        ReplicaFetch.with(node, followers, replicas, throttle.available(clock.nanos()), turn);
+                Optional<CompletableFuture<Void>> unforced = asked.startForces(store);
+                if (unforced.isPresent()) {
+                    unforced.get().join();
+                } else if (asked.isEmpty()) {
+                    await(known, waitMs(LAST_PAUSE_MS));
+                } else {
+                    Round round = round(node, asked, waitMs, known);
+                    waitMs = round == Round.IDLE ? idleWaitMs : WAIT_MS;
+                    if (round == Round.FAILED) {
+                        await(known, pauseMs);
+                        pauseMs = Math.min(LAST_PAUSE_MS, 2 * pauseMs);
+                        continue;
+                    }
+                    pauseMs = FIRST_PAUSE_MS;
+                    if (known.isDone()) {
+                        // changes come in bursts, and a round over many partitions is expensive
+                        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(asked.size() / PARTITIONS_IN_MS));
+                    }
+                }
+            }
+        }
+
+        private void fetchQuiet() throws InterruptedException {
+            CompletableFuture<@Nullable Void> never = new CompletableFuture<>();
+            while (!stopped) {
+                CompletableFuture<@Nullable Void> known = changes;
+                List<FollowerReplica> more = led(false);
+                boolean many = more.size() > MANY;
+                if (many) {
+                    long since = clock.nanos() - TimeUnit.MILLISECONDS.toNanos(QUIET_MS);
+                    if (more.stream()
+                                    .filter(replica -> replica.restIfIdle(since))
+                                    .count()
+                            > 0) {
+                        changed();
+                    }
+                }
+                ReplicaFetch asked = ReplicaFetch.with(node, followers, led(true), ReplicaThrottle.UNLIMITED, 0);
+                Optional<CompletableFuture<Void>> unforced = asked.startForces(store);
+                if (unforced.isPresent()) {
+                    unforced.get().join();
+                } else if (asked.isEmpty()) {
+                    await(many ? never : known, many ? QUIET_MS : FEW_MS);
+                } else if (round(node, asked, idleWaitMs, never) == Round.FAILED) {
+                    await(never, LAST_PAUSE_MS);
+                }
+                if (asked.hasAppended()) {
+                    changed();
+                }
+            }
+        }
+
+        private List<FollowerReplica> led(boolean resting) {
+            return followers.all().stream()
+                    .filter(replica -> replica.leader() == node && replica.isResting() == resting)
+                    .toList();
+        }
+    }
+
+    private enum Round {
+        /** A pause should follow. */
+        FAILED,
+        CHANGED,
+        /** No partition has new records, and all followers know the high watermark. */
+        IDLE
+    }
+
+    private interface Fetching {
+        void run() throws InterruptedException;
+    }
+
+    private static void await(CompletableFuture<?> future, int ms) throws InterruptedException {
+        Timeouts.await(future, TimeUnit.MILLISECONDS.toNanos(ms));
+    }
+
+    /**
+     * Maximum pause or wait for new data, so that replicas held back by the throttle are fetched as soon as it allows.
+     */
+    private int waitMs(int otherwiseMs) {
+        long waitMs = throttle.waitMs(clock.nanos());
+        return waitMs == 0 ? otherwiseMs : Math.clamp(waitMs, 1, LAST_PAUSE_MS);
+    }
+
+    /** Sends one request, for whose answer the leader may wait so long. */
+    private Round round(int leader, ReplicaFetch asked, int longestMs, CompletableFuture<?> changed)
+            throws InterruptedException {
+        int waitMs = waitMs(longestMs);
+        byte[] request = asked.request(incarnation, waitMs, store.hasRoom());
+        CompletableFuture<byte[]> call = net.call(leader, Network.Call.REPLICA, request, waitMs + TIMEOUT_MS);
+        await(CompletableFuture.anyOf(call, changed), waitMs + 2 * TIMEOUT_MS);
+        if (!call.isDone()) {
+            return Round.CHANGED;
+        }
+        try {
+            ReplicaFetch.Taken taken = asked.take(call.join(), store);
+            throttle.took(taken.arrivedBytes(), clock.nanos());
+            taken.forced().join();
+            return !taken.good() ? Round.FAILED : taken.idle() ? Round.IDLE : Round.CHANGED;
+        } catch (CompletionException e) {
+            LOG.log(System.Logger.Level.DEBUG, "fetching from node {0} failed: {1}", leader, e.getMessage());
+            return Round.FAILED;
+        } catch (InvalidProtocolBufferException e) {
+            LOG.log(System.Logger.Level.WARNING, "node " + leader + " sent an unreadable response", e);
+            return Round.FAILED;
+        }
+    }
+}

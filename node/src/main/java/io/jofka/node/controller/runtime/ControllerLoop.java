@@ -1,0 +1,429 @@
+package io.jofka.node.controller.runtime;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Clock;
+import io.jofka.node.consensus.MetadataLog;
+import io.jofka.node.consensus.MetadataLog.Committed;
+import io.jofka.node.controller.FatalFaultListener;
+import io.jofka.node.controller.MetadataHistory;
+import io.jofka.node.metadata.ImageReplay;
+import io.jofka.node.metadata.MetadataCommand;
+import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.codec.RecordCodec;
+import io.jofka.node.metadata.decide.MetadataMachine;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Owns the metadata state of this node: applies committed records and, on the active controller, decides commands.
+ *
+ * <p>One thread, one queue. All waiting commands are decided together, each based on the image that results from the
+ * ones before it, and appended as one batch. The next batch is decided only when this one is committed and applied, so
+ * no decision depends on uncommitted records of an earlier batch. Callers get their reply after the listeners of the
+ * image have run.
+ *
+ * <p>The published image never goes back: if the engine restarts within the process and replays the log, the image is
+ * published again only once the replay has passed it.
+ */
+final class ControllerLoop implements MetadataLog.Listener {
+    /** Maximum number of queued engine events before the engine has to wait. */
+    private static final int QUEUE = 1 << 16;
+
+    /** Target size of one append, well below the engine's limit of 8 MiB; a single command is never split. */
+    private static final int BATCH_BYTES = 1 << 20;
+
+    private static final long TICK_MS = 500;
+    private static final String ENDED = "The node is shutting down";
+
+    private final int nodeId;
+    private final int maxWaiting;
+    private final MetadataLog log;
+    private final MetadataMachine machine;
+    private final LocalMetadataImages images;
+    private final ImageSnapshots snapshots;
+    private final MetadataEvents events;
+    private final MetadataHistory history = new MetadataHistory();
+    private final Clock clock;
+    private final FatalFaultListener faults;
+    private final BlockingQueue<LoopEvent> queue = new LinkedBlockingQueue<>(QUEUE);
+    private final AtomicInteger waitingCount = new AtomicInteger();
+    private final CompletableFuture<Integer> firstLeader = new CompletableFuture<>();
+    private final Thread thread;
+    private volatile boolean ended;
+    /** Written only by the loop's thread. */
+    private volatile int leader = -1;
+
+    private volatile int term;
+    private volatile Runnable leaderWatcher = () -> {};
+
+    // confined to the loop's thread
+    private final Deque<PendingCall<?>> waiting = new ArrayDeque<>();
+    private final List<PendingCall<?>> inFlight = new ArrayList<>();
+    private MetadataImage applied = MetadataImage.empty();
+    private boolean appending;
+    private boolean stopped;
+
+    ControllerLoop(
+            int nodeId,
+            int maxWaiting,
+            MetadataLog log,
+            MetadataMachine machine,
+            MetadataOutputs outputs,
+            Clock clock,
+            FatalFaultListener faults) {
+        this.nodeId = nodeId;
+        this.maxWaiting = maxWaiting;
+        this.log = log;
+        this.machine = machine;
+        this.images = outputs.images();
+        this.snapshots = outputs.snapshots();
+        this.events = outputs.events();
+        this.clock = clock;
+        this.faults = faults;
+        this.thread = Thread.ofPlatform().name("jofka-controller").daemon().unstarted(this::run);
+    }
+
+    void start() {
+        thread.start();
+        log.start(this);
+    }
+
+    /** Completes with the first known leader, after everything committed before its election is applied here. */
+    CompletableFuture<Integer> firstLeader() {
+        return firstLeader;
+    }
+
+    /** The active controller known to this node, -1 if there is none. */
+    int leader() {
+        return leader;
+    }
+
+    int term() {
+        return term;
+    }
+
+    /** Sets what to call after each change of the leader or its term; it must not block. */
+    void watchLeader(Runnable watcher) {
+        leaderWatcher = watcher;
+    }
+
+    int waitingCalls() {
+        return waitingCount.get();
+    }
+
+    /** Never blocks; the future never fails. */
+    <A> CompletableFuture<ControllerReply<A>> call(MetadataCommand<A> command, boolean validateOnly, long timeoutMs) {
+        long deadline = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        PendingCall<A> call = new PendingCall<>(command, validateOnly, deadline);
+        if (waitingCount.incrementAndGet() > maxWaiting || !queue.offer(new LoopEvent.Call(call))) {
+            waitingCount.decrementAndGet();
+            call.fail(Fault.OVERLOADED, "Too many metadata changes are queued at the controller");
+            return call.reply();
+        }
+        if (ended) {
+            call.fail(Fault.SHUTTING_DOWN, ENDED);
+        }
+        return call.reply();
+    }
+
+    CompletableFuture<Long> snapshot() {
+        CompletableFuture<Long> done = new CompletableFuture<>();
+        put(new LoopEvent.TakeSnapshot(done));
+        if (ended) {
+            done.completeExceptionally(new IllegalStateException(ENDED));
+        }
+        return done;
+    }
+
+    /** Completes with the applied index once everything that was committed before the call is applied. */
+    CompletableFuture<Long> appliedIndex() {
+        CompletableFuture<Long> done = new CompletableFuture<>();
+        if (!queue.offer(new LoopEvent.CatchUp(done)) || ended) {
+            done.completeExceptionally(new IllegalStateException("The controller loop is full or has ended"));
+        }
+        return done;
+    }
+
+    /** Stops the loop after its current turn; waiting callers receive an error. */
+    void stop() throws InterruptedException {
+        put(new LoopEvent.Stop());
+        thread.join(TimeUnit.SECONDS.toMillis(10));
+    }
+
+    @Override
+    public void loaded(long index, int atTerm, java.util.Iterator<byte[]> records) {
+        put(new LoopEvent.Loaded(snapshots.load(index, atTerm, records)));
+    }
+
+    @Override
+    public void committed(int atTerm, List<Committed> records) {
+        put(new LoopEvent.Commit(atTerm, records));
+    }
+
+    @Override
+    public void leader(int node, int atTerm) {
+        put(new LoopEvent.Leader(node, atTerm));
+    }
+
+    @Override
+    public void failed(Throwable fault) {
+        fail("The metadata log failed", fault);
+    }
+
+    private void fail(String what, Throwable cause) {
+        faults.fatal(what, cause);
+        firstLeader.completeExceptionally(cause);
+    }
+
+    private void put(LoopEvent event) {
+        try {
+            queue.put(event);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void run() {
+        try {
+            while (!stopped) {
+                turn(TICK_MS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException | Error e) {
+            fail("The controller loop failed", e);
+        } finally {
+            ended = true;
+            failAll();
+        }
+    }
+
+    /**
+     * Handles queued events, then decides commands and takes a snapshot if possible. Simulations call this instead of
+     * running the loop's thread.
+     */
+    void turn(long waitMs) throws InterruptedException {
+        LoopEvent first = queue.poll(waitMs, TimeUnit.MILLISECONDS);
+        if (first != null) {
+            List<LoopEvent> drained = new ArrayList<>();
+            drained.add(first);
+            queue.drainTo(drained);
+            drained.forEach(this::handle);
+        }
+        expire();
+        decideWaiting();
+        snapshots.takeIfDue(images.image());
+    }
+
+    private void handle(LoopEvent event) {
+        switch (event) {
+            case LoopEvent.Call(PendingCall<?> call) -> waiting.add(call);
+            case LoopEvent.Loaded(MetadataImage image) -> {
+                applied = image;
+                history.loaded(image.index());
+                publish();
+            }
+            case LoopEvent.Commit commit -> apply(commit);
+            case LoopEvent.Leader change -> changeLeader(change);
+            case LoopEvent.Appended appended -> answer(appended);
+            case LoopEvent.TakeSnapshot(CompletableFuture<Long> done) -> snapshots.take(images.image(), done);
+            case LoopEvent.CatchUp(CompletableFuture<Long> done) ->
+                done.complete(Math.max(applied.index(), images.image().index()));
+            case LoopEvent.Stop _ -> stopped = true;
+        }
+    }
+
+    private void apply(LoopEvent.Commit commit) {
+        ImageReplay replay = new ImageReplay(applied);
+        List<MetadataRecord> records = new ArrayList<>(commit.records().size());
+        long bytes = 0;
+        for (Committed committed : commit.records()) {
+            if (committed.index() > applied.index()) {
+                MetadataRecord record = RecordCodec.record(committed.bytes());
+                replay.replay(record, committed.index(), commit.term());
+                records.add(record);
+                bytes += committed.bytes().length;
+            }
+        }
+        MetadataImage before = applied;
+        applied = replay.image();
+        snapshots.applied(bytes);
+        remember(records, commit.term(), before);
+        if (publish() && firstLeader.isDone()) {
+            events.committed(records, before, applied);
+        }
+    }
+
+    private void remember(List<MetadataRecord> records, int atTerm, MetadataImage before) {
+        long index = applied.index() - records.size();
+        for (MetadataRecord record : records) {
+            Optional<UUID> topic = MetadataEvents.topic(record);
+            String name = topic.flatMap(id -> applied.topic(id).or(() -> before.topic(id)))
+                    .map(TopicImage::name)
+                    .orElse("");
+            history.add(new MetadataHistory.Entry(++index, atTerm, record, name));
+        }
+    }
+
+    MetadataHistory history() {
+        return history;
+    }
+
+    private boolean publish() {
+        if (applied.index() <= images.image().index()) {
+            return false;
+        }
+        images.publish(applied);
+        return true;
+    }
+
+    private void changeLeader(LoopEvent.Leader change) {
+        leader = change.node();
+        term = change.term();
+        events.leader(leader, term);
+        if (leader == nodeId && applied.clusterId().isEmpty()) {
+            nameCluster();
+        } else if (leader >= 0) {
+            firstLeader.complete(leader);
+        }
+        leaderWatcher.run();
+    }
+
+    /** Records the cluster id; the first command in a new cluster. */
+    private void nameCluster() {
+        var _ = call(new MetadataCommand.NameCluster(log.clusterId()), false, TICK_MS * 20)
+                .thenAccept(reply -> {
+                    if (reply instanceof ControllerReply.Done<?>) {
+                        firstLeader.complete(nodeId);
+                    }
+                });
+    }
+
+    private void decideWaiting() {
+        if (leader >= 0 && leader != nodeId && !waiting.isEmpty()) {
+            List<PendingCall<?>> refused = List.copyOf(waiting);
+            waiting.clear();
+            refuse(refused, "Node " + leader + " is the controller");
+        }
+        if (appending || leader != nodeId || waiting.isEmpty()) {
+            return;
+        }
+        MetadataImage image = applied;
+        AppendBatch batch = new AppendBatch();
+        while (!waiting.isEmpty() && batch.bytes() < BATCH_BYTES) {
+            PendingCall<?> call = waiting.element();
+            List<MetadataRecord> records = call.decide(machine, image);
+            List<byte[]> encoded = AppendBatch.encode(records);
+            if (!batch.fits(encoded)) {
+                // decided again for the next batch
+                break;
+            }
+            waiting.remove();
+            waitingCount.decrementAndGet();
+            if (records.isEmpty() && batch.isEmpty()) {
+                call.done(image.index());
+                continue;
+            }
+            if (!records.isEmpty()) {
+                ImageReplay replay = new ImageReplay(image);
+                long index = image.index();
+                for (MetadataRecord record : records) {
+                    replay.replay(record, ++index, term);
+                }
+                batch.add(encoded);
+                image = replay.image();
+            }
+            // even without records of its own, its answer may depend on those of an earlier call in this batch
+            inFlight.add(call);
+            if (call.isUnfinished()) {
+                // its next part must come before any other command
+                break;
+            }
+        }
+        if (!batch.isEmpty()) {
+            append(batch.records());
+        }
+    }
+
+    private void append(List<byte[]> batch) {
+        appending = true;
+        var _ = log.append(term, batch)
+                .whenComplete((index, failure) -> put(new LoopEvent.Appended(failure == null ? index : -1, failure)));
+    }
+
+    private void answer(LoopEvent.Appended appended) {
+        appending = false;
+        Throwable failure = appended.failure();
+        if (failure == null) {
+            if (applied.index() < appended.index()) {
+                throw new IllegalStateException("index " + appended.index() + " was committed but not applied");
+            }
+            List<PendingCall<?>> unfinished = inFlight.stream()
+                    .filter(call -> !call.done(appended.index()))
+                    .toList();
+            waitingCount.addAndGet(unfinished.size());
+            unfinished.reversed().forEach(waiting::addFirst);
+        } else {
+            Fault fault = fault(failure);
+            String detail = String.valueOf(failure.getMessage());
+            inFlight.forEach(call -> call.fail(fault, detail));
+        }
+        inFlight.clear();
+    }
+
+    private static Fault fault(Throwable failure) {
+        Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+        return switch (cause) {
+            case MetadataLog.NotLeader _ -> Fault.NOT_CONTROLLER;
+            case MetadataLog.TooLarge _ -> Fault.POLICY_VIOLATION;
+            default -> Fault.OUTCOME_UNKNOWN;
+        };
+    }
+
+    private void expire() {
+        long now = clock.nanos();
+        List<PendingCall<?>> late =
+                waiting.stream().filter(call -> call.deadlineNanos - now <= 0).toList();
+        waiting.removeAll(late);
+        refuse(late, "No controller accepted the change in time; nothing was changed");
+        for (PendingCall<?> call : inFlight) {
+            if (!call.isDone() && call.deadlineNanos - now <= 0) {
+                call.fail(Fault.OUTCOME_UNKNOWN, "The change was not committed in time, but may still be");
+            }
+        }
+    }
+
+    /** Updates the count before replying, so that a caller can submit its next command immediately. */
+    private void refuse(List<PendingCall<?>> calls, String detail) {
+        waitingCount.addAndGet(-calls.size());
+        calls.forEach(call -> call.fail(Fault.NOT_CONTROLLER, detail));
+    }
+
+    private void failAll() {
+        inFlight.forEach(call -> call.fail(Fault.OUTCOME_UNKNOWN, ENDED));
+        waiting.forEach(call -> call.fail(Fault.SHUTTING_DOWN, ENDED));
+        waiting.clear();
+        LoopEvent left = queue.poll();
+        while (left != null) {
+            if (left instanceof LoopEvent.Call(PendingCall<?> call)) {
+                call.fail(Fault.SHUTTING_DOWN, ENDED);
+            } else if (left instanceof LoopEvent.TakeSnapshot(CompletableFuture<Long> done)) {
+                done.completeExceptionally(new IllegalStateException(ENDED));
+            } else if (left instanceof LoopEvent.CatchUp(CompletableFuture<Long> done)) {
+                done.completeExceptionally(new IllegalStateException(ENDED));
+            }
+            left = queue.poll();
+        }
+    }
+}

@@ -1,0 +1,400 @@
+package io.jofka.node.controller.runtime;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Clock;
+import io.jofka.node.common.Network;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.controller.proto.HeartbeatRequest;
+import io.jofka.node.controller.proto.HeartbeatResponse;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.MetadataCommand;
+import io.jofka.node.metadata.MetadataCommand.ElectLeaders;
+import io.jofka.node.metadata.MetadataCommand.ElectLeaders.Election;
+import io.jofka.node.metadata.MetadataCommand.FenceNode;
+import io.jofka.node.metadata.NodeImage;
+import io.jofka.node.metadata.PreferredLeaders;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends this node's heartbeats and, on the active controller, monitors all nodes: fences nodes without heartbeats,
+ * unfences them when they return, and gives leadership back to preferred leaders. A node that misses a heartbeat is
+ * probed immediately; if it refuses connections, it is fenced without waiting for its session to time out. {@link
+ * #tick} is called by a single thread; everything else is thread-safe.
+ */
+final class Heartbeats {
+    private static final System.Logger LOGGER = System.getLogger(Heartbeats.class.getName());
+    private static final int COMMAND_MS = 5_000;
+    private static final int PROBE_MS = 300;
+    /**
+     * How long a node must refuse connections before it is fenced: a channel may report an attempt made before the node
+     * restarted.
+     */
+    private static final long REFUSED_NANOS = TimeUnit.MILLISECONDS.toNanos(120);
+
+    /** Refused connections further apart than this are not counted together. */
+    private static final long REFUSED_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final int MAX_BALANCED = 500;
+    private static final long LOST_SESSIONS = 3;
+
+    private final int self;
+    private final UUID incarnation;
+    private final ControllerLoop loop;
+    private final LocalMetadataImages images;
+    private final Network net;
+    private final Clock clock;
+    private final HeartbeatConfig config;
+    private final BooleanSupplier pulse;
+    /** Send time of the latest heartbeat that the active controller answered. */
+    private final AtomicLong contactNanos;
+
+    /** After a missed session, the image is not trusted until it has reached this index. */
+    private volatile long neededIndex = -1;
+
+    private volatile BooleanSupplier ready = () -> false;
+    private volatile Runnable wake = () -> {};
+
+    /** Set when the next heartbeat must not wait for its time. */
+    private volatile boolean urgent;
+
+    private record Refusals(long sinceNanos, long lastNanos) {}
+
+    // confined to the thread that calls tick
+    private int lastLeader = -1;
+    private long lastSentNanos;
+
+    // guarded by this
+    private final Liveness liveness;
+    /**
+     * Nodes that refuse connections. Also recorded while this node does not lead, so that a new controller knows them
+     * immediately.
+     */
+    private final Map<Integer, Refusals> refused = new HashMap<>();
+
+    private final Set<Integer> probing = new HashSet<>();
+    private final Set<Integer> fencing = new HashSet<>();
+    private int leadTerm = -1;
+    private long balancedNanos;
+    private boolean balancing;
+
+    /** @param pulse whether this node sends heartbeats */
+    Heartbeats(
+            Incarnation self,
+            ControllerLoop loop,
+            LocalMetadataImages images,
+            Network net,
+            Clock clock,
+            HeartbeatConfig config,
+            BooleanSupplier pulse) {
+        this.self = self.nodeId();
+        this.incarnation = self.id();
+        this.loop = loop;
+        this.images = images;
+        this.net = net;
+        this.clock = clock;
+        this.config = config;
+        this.pulse = pulse;
+        this.contactNanos = new AtomicLong(clock.nanos());
+        this.liveness = new Liveness(
+                TimeUnit.MILLISECONDS.toNanos(config.sessionMs()),
+                TimeUnit.MILLISECONDS.toNanos(config.heartbeatMs() + config.heartbeatMs() / 4));
+        net.serve(Network.Call.HEARTBEAT, (from, bytes) -> answer(bytes));
+    }
+
+    /**
+     * Called when the partitions of this node are open. The node can be online as long as {@code serves} returns true.
+     */
+    void ready(BooleanSupplier serves) {
+        ready = serves;
+        urgent = true;
+        wake.run();
+    }
+
+    /** Sets what to call when {@link #tick} should be called at once. Also called when the controller changes. */
+    void wakeBy(Runnable waker) {
+        wake = waker;
+        loop.watchLeader(waker);
+    }
+
+    /**
+     * Sends a heartbeat if one is due, immediately if the controller is new, and checks the other nodes if this one is
+     * the active controller.
+     *
+     * @return time in ms until the next call is due
+     */
+    int tick() {
+        int leader = loop.leader();
+        long now = clock.nanos();
+        long intervalNanos = TimeUnit.MILLISECONDS.toNanos(intervalMs());
+        boolean sends = pulse.getAsBoolean() && leader >= 0;
+        if (sends && (now - lastSentNanos >= intervalNanos || leader != lastLeader || urgent)) {
+            urgent = false;
+            lastLeader = leader;
+            lastSentNanos = now;
+            send(leader);
+        }
+        long leftNanos = sends ? lastSentNanos + intervalNanos - now : intervalNanos;
+        if (leader == self) {
+            leftNanos = Math.min(leftNanos, watch());
+        }
+        return Math.clamp(
+                TimeUnit.NANOSECONDS.toMillis(leftNanos) + 1, config.shortestTickMs(), config.heartbeatMs() + 1);
+    }
+
+    /** A node that could be online sends heartbeats more often until the controller has unfenced it. */
+    private int intervalMs() {
+        return ready.getAsBoolean() && isFenced(self) ? config.shortestTickMs() : config.heartbeatMs();
+    }
+
+    private void send(int leader) {
+        long applied = images.current().index();
+        if (leader == self) {
+            // an active controller that is cut off notices late that another one was elected
+            contacted(clock.nanos() - TimeUnit.MILLISECONDS.toNanos(config.sessionMs()));
+            received(self, incarnation, applied, ready.getAsBoolean());
+            return;
+        }
+        byte[] message = HeartbeatRequest.newBuilder()
+                .setNode(self)
+                .setIncarnationHigh(incarnation.getMostSignificantBits())
+                .setIncarnationLow(incarnation.getLeastSignificantBits())
+                .setAppliedIndex(applied)
+                .setReady(ready.getAsBoolean())
+                .build()
+                .toByteArray();
+        long sentNanos = clock.nanos();
+        var _ = net.call(leader, Network.Call.HEARTBEAT, message, config.sessionMs())
+                .thenAccept(bytes -> answered(bytes, sentNanos))
+                .exceptionally(_ -> null);
+    }
+
+    /**
+     * Returns the index up to which the active controller has applied metadata. Fails if there is none, or if it does not
+     * answer.
+     */
+    CompletableFuture<Long> committedIndex() {
+        int leader = loop.leader();
+        if (leader == self) {
+            return loop.appliedIndex();
+        }
+        if (leader < 0) {
+            return CompletableFuture.failedFuture(new IllegalStateException("no active controller"));
+        }
+        byte[] message = HeartbeatRequest.newBuilder()
+                .setNode(self)
+                .setProbe(true)
+                .build()
+                .toByteArray();
+        return net.call(leader, Network.Call.HEARTBEAT, message, config.sessionMs())
+                .thenApply(Heartbeats::controllerIndex);
+    }
+
+    private static long controllerIndex(byte[] bytes) {
+        try {
+            HeartbeatResponse answer = HeartbeatResponse.parseFrom(bytes);
+            if (answer.getController()) {
+                return answer.getIndex();
+            }
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("invalid response to a heartbeat", e);
+        }
+        throw new IllegalStateException("the active controller has changed");
+    }
+
+    private void answered(byte[] bytes, long sentNanos) {
+        try {
+            HeartbeatResponse answer = HeartbeatResponse.parseFrom(bytes);
+            if (answer.getController()) {
+                if (sentNanos - contactNanos.get() > TimeUnit.MILLISECONDS.toNanos(config.sessionMs())) {
+                    // this node may have been fenced in the meantime: it must first apply what was decided then
+                    neededIndex = answer.getIndex();
+                }
+                contacted(sentNanos);
+            }
+        } catch (InvalidProtocolBufferException e) {
+            LOGGER.log(System.Logger.Level.WARNING, "invalid response to a heartbeat", e);
+        }
+    }
+
+    /**
+     * Conservative: the controller counts this node's session from when it receives a heartbeat, which is later than
+     * the send time used here.
+     */
+    MetadataImages.ControllerContact contact() {
+        int leader = loop.leader();
+        if (!pulse.getAsBoolean()) {
+            // this node sends no heartbeats, so the controller does not expect any
+            return leader >= 0 ? MetadataImages.ControllerContact.CURRENT : MetadataImages.ControllerContact.DOUBTFUL;
+        }
+        long silentMs = TimeUnit.NANOSECONDS.toMillis(clock.nanos() - contactNanos.get());
+        if (leader == self || silentMs < config.sessionMs()) {
+            return images.current().index() >= neededIndex
+                    ? MetadataImages.ControllerContact.CURRENT
+                    : MetadataImages.ControllerContact.DOUBTFUL;
+        }
+        return silentMs < LOST_SESSIONS * config.sessionMs()
+                ? MetadataImages.ControllerContact.DOUBTFUL
+                : MetadataImages.ControllerContact.LOST;
+    }
+
+    private void contacted(long nanos) {
+        contactNanos.accumulateAndGet(nanos, (a, b) -> b - a > 0 ? b : a);
+    }
+
+    private void received(int node, UUID of, long appliedIndex, boolean nodeReady) {
+        synchronized (this) {
+            liveness.received(node, of, appliedIndex, nodeReady, clock.nanos());
+            refused.remove(node);
+        }
+        if (node != self && (!nodeReady || isFenced(node))) {
+            // it may have to be fenced or unfenced
+            wake.run();
+        }
+    }
+
+    private boolean isFenced(int node) {
+        return images.current().node(node).filter(NodeImage::fenced).isPresent();
+    }
+
+    private CompletableFuture<byte[]> answer(byte[] bytes) {
+        HeartbeatRequest message;
+        try {
+            message = HeartbeatRequest.parseFrom(bytes);
+        } catch (InvalidProtocolBufferException e) {
+            throw new Network.Rejected("invalid heartbeat");
+        }
+        if (loop.leader() != self) {
+            return CompletableFuture.completedFuture(
+                    answer(false, images.current().index()));
+        }
+        if (message.getProbe()) {
+            // the caller wants to know what is committed; another node may have applied it before this one
+            return loop.appliedIndex().thenApply(index -> answer(loop.leader() == self, index));
+        }
+        received(
+                message.getNode(),
+                new UUID(message.getIncarnationHigh(), message.getIncarnationLow()),
+                message.getAppliedIndex(),
+                message.getReady());
+        return CompletableFuture.completedFuture(answer(true, images.current().index()));
+    }
+
+    private static byte[] answer(boolean controller, long index) {
+        return HeartbeatResponse.newBuilder()
+                .setController(controller)
+                .setIndex(index)
+                .build()
+                .toByteArray();
+    }
+
+    /**
+     * Called when a connection to the node was refused: the active controller probes the node before it has missed a
+     * heartbeat.
+     */
+    void refused(int node) {
+        var _ = refusedSince(node, clock.nanos());
+        if (loop.leader() == self && !isFenced(node)) {
+            wake.run();
+        }
+    }
+
+    private synchronized long refusedSince(int node, long now) {
+        Refusals known = refused.get(node);
+        long since = known != null && now - known.lastNanos() < REFUSED_AGAIN_NANOS ? known.sinceNanos() : now;
+        refused.put(node, new Refusals(since, now));
+        return since;
+    }
+
+    /** Returns the time until the next check in ns; 0 for as soon as possible. */
+    private synchronized long watch() {
+        long now = clock.nanos();
+        if (loop.term() != leadTerm) {
+            leadTerm = loop.term();
+            liveness.startLeading(now);
+            balancedNanos = now;
+        }
+        ClusterImage image = images.current();
+        for (FenceNode fence : liveness.due(image, now)) {
+            fence(fence);
+        }
+        List<Integer> missing = liveness.missing(image, refused.keySet(), now);
+        for (int node : missing) {
+            if (node != self && probing.add(node)) {
+                probe(image, node);
+            }
+        }
+        if (now - balancedNanos > TimeUnit.MILLISECONDS.toNanos(config.balanceMs()) && !balancing) {
+            balancedNanos = now;
+            balance();
+        }
+        return missing.isEmpty() && fencing.isEmpty() ? liveness.untilMissingNanos(image, now) : 0;
+    }
+
+    private void probe(ClusterImage image, int node) {
+        UUID registered = image.node(node).map(NodeImage::incarnation).orElse(incarnation);
+        byte[] message = HeartbeatRequest.newBuilder()
+                .setNode(self)
+                .setProbe(true)
+                .build()
+                .toByteArray();
+        var _ = net.call(node, Network.Call.HEARTBEAT, message, PROBE_MS).whenComplete((bytes, failure) -> {
+            probed(node, registered, failure);
+        });
+    }
+
+    private synchronized void probed(int node, UUID registered, @Nullable Throwable failure) {
+        probing.remove(node);
+        if (!ConnectionFailureMonitor.isRefused(failure)) {
+            refused.remove(node);
+        } else if (loop.leader() == self) {
+            long now = clock.nanos();
+            if (now - refusedSince(node, now) >= REFUSED_NANOS) {
+                fence(new FenceNode(node, registered, true));
+            }
+        }
+    }
+
+    private synchronized void fence(FenceNode command) {
+        if (!fencing.add(command.id())) {
+            return;
+        }
+        var _ = loop.call(command, false, COMMAND_MS).thenAccept(reply -> {
+            fenced(command, reply);
+        });
+    }
+
+    private synchronized void fenced(FenceNode command, ControllerReply<Outcome<OptionalInt>> reply) {
+        fencing.remove(command.id());
+        if (reply instanceof ControllerReply.Failed<Outcome<OptionalInt>>(Fault fault, String detail)) {
+            LOGGER.log(System.Logger.Level.INFO, "{0} failed: {1} {2}", command, fault, detail);
+        }
+    }
+
+    private void balance() {
+        List<TopicPartition> partitions = PreferredLeaders.missing(images.image(), MAX_BALANCED);
+        if (partitions.isEmpty()) {
+            return;
+        }
+        balancing = true;
+        MetadataCommand<List<Outcome<Integer>>> command = new ElectLeaders(Election.PREFERRED, partitions);
+        var _ = loop.call(command, false, COMMAND_MS).thenAccept(_ -> balanced());
+    }
+
+    private synchronized void balanced() {
+        balancing = false;
+    }
+}

@@ -1,0 +1,51 @@
+package io.jofka.node.controller.runtime;
+
+import com.google.protobuf.ByteString;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.controller.TableAdmin;
+import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.metadata.MetadataCommand;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** Submits commands that have an outcome for each of their items. Thread-safe. */
+record ItemCommands(CommandSubmitter submitter, LocalMetadataImages images, MetadataPropagation propagation)
+        implements TableAdmin {
+    private static final int MIN_TIMEOUT_MS = 1_000;
+    private static final int MAX_TIMEOUT_MS = 300_000;
+
+    /** @param count number of items, all of which are refused if the command fails */
+    <A, V> CompletableFuture<Answer<V>> submit(
+            MetadataCommand<A> command,
+            int count,
+            boolean validateOnly,
+            int timeoutMs,
+            Function<A, List<Outcome<V>>> items) {
+        return submitter
+                .submit(command, validateOnly, Math.clamp(timeoutMs, MIN_TIMEOUT_MS, MAX_TIMEOUT_MS))
+                .thenApply(reply -> switch (reply) {
+                    case ControllerReply.Done<A>(long index, A results) -> new Answer<>(index, items.apply(results));
+                    case ControllerReply.Failed<A>(Fault fault, String detail) ->
+                        new Answer<>(
+                                images.image().index(),
+                                Collections.nCopies(count, new Outcome.Refused<>(fault, detail, "")));
+                });
+    }
+
+    /** Completes when all nodes that answer have applied the change. */
+    <V> CompletableFuture<Answer<V>> everywhere(CompletableFuture<Answer<V>> change) {
+        return change.thenCompose(answer -> propagation.await(answer.index()).thenApply(_ -> answer));
+    }
+
+    @Override
+    public CompletableFuture<Answer<Long>> change(
+            String table, long revision, Map<String, Optional<ByteString>> rows, int timeoutMs) {
+        return everywhere(submit(
+                new MetadataCommand.ChangeTable(table, revision, Map.copyOf(rows)), 1, false, timeoutMs, List::of));
+    }
+}

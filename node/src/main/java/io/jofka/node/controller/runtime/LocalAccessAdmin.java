@@ -1,0 +1,57 @@
+package io.jofka.node.controller.runtime;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.access.AclFilter;
+import io.jofka.node.access.AclRule;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.controller.AccessAdmin;
+import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.metadata.MetadataCommand.AddSessionKey;
+import io.jofka.node.metadata.MetadataCommand.AlterQuotas;
+import io.jofka.node.metadata.MetadataCommand.CreateAcls;
+import io.jofka.node.metadata.MetadataCommand.DeleteAcls;
+import io.jofka.node.metadata.MetadataCommand.DeletedAcls;
+import io.jofka.node.metadata.MetadataCommand.QuotaChange;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Implements {@link AccessAdmin} by submitting commands to the active controller. Thread-safe and stateless. */
+record LocalAccessAdmin(ItemCommands commands) implements AccessAdmin {
+
+    @Override
+    public CompletableFuture<Answer<Integer>> createAcls(List<AclRule> acls, int timeoutMs) {
+        return commands.everywhere(
+                commands.submit(new CreateAcls(acls), acls.size(), false, timeoutMs, results -> results));
+    }
+
+    @Override
+    public CompletableFuture<Answer<List<AclRule>>> deleteAcls(
+            List<AclFilter> filters, boolean validateOnly, int timeoutMs) {
+        return commands.everywhere(commands.submit(
+                        new DeleteAcls(filters), filters.size(), validateOnly, timeoutMs, results -> results))
+                .thenApply(answer -> new Answer<>(
+                        answer.index(),
+                        answer.outcomes().stream()
+                                .map(LocalAccessAdmin::deleted)
+                                .toList()));
+    }
+
+    private static Outcome<List<AclRule>> deleted(Outcome<DeletedAcls> outcome) {
+        return switch (outcome) {
+            case Outcome.Ok<DeletedAcls>(DeletedAcls deleted) -> new Outcome.Ok<>(deleted.acls());
+            case Outcome.Refused<DeletedAcls>(Fault fault, String detail, String pointer) ->
+                new Outcome.Refused<>(fault, detail, pointer);
+        };
+    }
+
+    @Override
+    public CompletableFuture<Answer<Integer>> alterQuotas(
+            List<QuotaChange> changes, boolean validateOnly, int timeoutMs) {
+        return commands.submit(new AlterQuotas(changes), changes.size(), validateOnly, timeoutMs, results -> results);
+    }
+
+    @Override
+    public CompletableFuture<Answer<Integer>> addSessionKey(int node, String key, int timeoutMs) {
+        return commands.submit(new AddSessionKey(node, key), 1, false, timeoutMs, List::of);
+    }
+}

@@ -1,0 +1,315 @@
+package io.jofka.node.controller.runtime;
+
+import io.jofka.node.common.Clock;
+import io.jofka.node.common.Disk;
+import io.jofka.node.common.EventSink;
+import io.jofka.node.common.Network;
+import io.jofka.node.common.NodeContext;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.PeriodicThread;
+import io.jofka.node.consensus.MetadataLog;
+import io.jofka.node.controller.AccessAdmin;
+import io.jofka.node.controller.ClientChange;
+import io.jofka.node.controller.ClusterAdmin;
+import io.jofka.node.controller.FatalFaultListener;
+import io.jofka.node.controller.MetadataHistory;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.controller.ProducerIdBlocks;
+import io.jofka.node.controller.QuorumAdmin;
+import io.jofka.node.controller.TableAdmin;
+import io.jofka.node.controller.TopicAdmin;
+import io.jofka.node.controller.UserAdmin;
+import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.MetadataCommand.FenceNode;
+import io.jofka.node.metadata.NodeImage;
+import io.jofka.node.metadata.NodeImage.Endpoint;
+import io.jofka.node.metadata.decide.MetadataMachine;
+import io.jofka.node.storage.snapshot.H2Images;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Creates and connects the metadata components of a node: log, state machine, loop, images and snapshots. Call {@link
+ * #start}, then {@link #register} once the listeners are bound, and finally {@link #close}.
+ */
+public final class MetadataPlane implements AutoCloseable {
+    private final MetadataPlaneConfig config;
+    private final MetadataLog log;
+    private final UUID incarnation;
+    private final LocalMetadataImages images = new LocalMetadataImages();
+    private final EffectiveConfigs configs;
+    private final SnapshotStore snapshots;
+    private final ControllerLoop loop;
+    private final LocalTopicAdmin topics;
+    private final LocalQuorumAdmin quorum;
+    private final LocalProducerIdBlocks producerIds;
+    private final CommandSubmitter submitter;
+    private final NodeRegistration registration;
+    private final LocalClusterAdmin cluster;
+    private final LocalUserAdmin users;
+    private final LocalAccessAdmin access;
+    private final ItemCommands commands;
+    private final IsrChanges isrChanges;
+    private final Heartbeats heartbeats;
+    private final Decommissioning decommissioning;
+    private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
+            Thread.ofVirtual().name("jofka-command-", 0).factory());
+    private final PeriodicThread heartbeatThread = new PeriodicThread("jofka-heartbeat", this::tick);
+    private volatile boolean pulse;
+
+    /**
+     * @param log opened but not started; closed together with this object
+     * @param events of this node only, since every node publishes the same changes of the metadata
+     */
+    public MetadataPlane(
+            MetadataPlaneConfig config,
+            MetadataLog log,
+            Network net,
+            Disk disk,
+            NodeContext node,
+            EventSink events,
+            FatalFaultListener faults) {
+        int nodeId = node.nodeId();
+        Clock clock = node.clock();
+        this.config = config;
+        this.log = log;
+        this.incarnation = node.random().nextUuid();
+        Incarnation self = new Incarnation(nodeId, incarnation);
+        this.configs = new EffectiveConfigs(nodeId, config.startConfigs());
+        H2Images stored = new H2Images(config.raft().directory().resolve("images"), disk);
+        MetadataEvents changes = new MetadataEvents(events);
+        this.snapshots =
+                new SnapshotStore(log, stored, changes, clock, config.snapshotBytes(), config.snapshotIntervalMs());
+        MetadataMachine machine = new MetadataMachine(config.limits(), configs);
+        this.loop = new ControllerLoop(
+                nodeId,
+                config.maxWaiting(),
+                log,
+                machine,
+                new MetadataOutputs(images, snapshots, changes),
+                clock,
+                faults);
+        this.submitter = new CommandSubmitter(nodeId, config.alone(), loop, images, net, clock, MetadataPlane::later);
+        this.registration = new NodeRegistration(submitter, images, clock, MetadataPlane::later);
+        this.topics = new LocalTopicAdmin(submitter, images, node.random(), configs);
+        this.cluster = new LocalClusterAdmin(submitter, images);
+        MetadataPropagation propagation = new MetadataPropagation(nodeId, images, net, MetadataPlane::later);
+        this.commands = new ItemCommands(submitter, images, propagation);
+        this.users = new LocalUserAdmin(commands, node.random());
+        this.access = new LocalAccessAdmin(commands);
+        this.isrChanges = new IsrChanges(submitter, self);
+        this.heartbeats =
+                new Heartbeats(self, loop, images, net, clock, config.heartbeats(), () -> pulse && config.broker());
+        heartbeats.wakeBy(heartbeatThread::wake);
+        if (!config.alone()) {
+            images.watchContact(heartbeats::contact);
+            images.readCommittedIndexBy(heartbeats::committedIndex);
+        }
+        this.decommissioning = new Decommissioning(nodeId, loop, images, clock);
+        QuorumClient client = new QuorumClient(
+                nodeId, log, loop, net, clock, threads, config.raft().votersMayChange());
+        this.quorum = new LocalQuorumAdmin(
+                log, loop, images, stored, new LocalQuorum(log, clock), client, submitter.clientChanges());
+        this.producerIds = new LocalProducerIdBlocks(submitter, nodeId, config.producerIdBlock());
+        export(node.metrics());
+    }
+
+    /** Still works after {@link #close}, so that waiting callers get a reply. */
+    static void later(long ms, Runnable task) {
+        Executor fresh = run -> Thread.ofVirtual().name("jofka-command").start(run);
+        (ms <= 0 ? fresh : CompletableFuture.delayedExecutor(ms, TimeUnit.MILLISECONDS, fresh)).execute(task);
+    }
+
+    private void export(MeterRegistry metrics) {
+        Gauge.builder("jofka.metadata.index", images, held -> held.image().index())
+                .description("Last metadata index applied on this node")
+                .register(metrics);
+        Gauge.builder("jofka.metadata.term", images, held -> held.image().term())
+                .description("Raft term of the last metadata record applied on this node")
+                .register(metrics);
+        Gauge.builder(
+                        "jofka.metadata.topics",
+                        images,
+                        held -> held.image().topics().size())
+                .description("Topics in the cluster")
+                .register(metrics);
+        Gauge.builder("jofka.metadata.partitions", images, held -> held.image().partitionCount())
+                .description("Partitions in the cluster")
+                .register(metrics);
+        Gauge.builder("jofka.controller.waiting", loop, ControllerLoop::waitingCalls)
+                .description("Metadata changes queued at the controller")
+                .register(metrics);
+        FunctionCounter.builder("jofka.metadata.snapshots", snapshots, SnapshotStore::snapshotsTaken)
+                .description("Metadata snapshots written by this node")
+                .register(metrics);
+    }
+
+    /**
+     * Opens the log and returns when there is an active controller and all committed records are applied here. Throws
+     * {@link io.jofka.node.consensus.UnusableMetadataFolderException} if the metadata folder cannot be used, and {@link
+     * IllegalStateException} if no leader is elected in time.
+     */
+    public void start() {
+        loop.start();
+        try {
+            int leader = loop.firstLeader().get(config.startTimeoutMs(), TimeUnit.MILLISECONDS);
+            if (leader < 0) {
+                throw new IllegalStateException("there is no active controller");
+            }
+            if (!config.alone()) {
+                heartbeatThread.start();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while waiting for a controller", e);
+        } catch (TimeoutException e) {
+            throw new IllegalStateException("no active controller after " + config.startTimeoutMs() + " ms", e);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("the metadata log failed to start", e.getCause());
+        }
+    }
+
+    /**
+     * Registers this incarnation of the node with its endpoints. A single node, or one without partitions, is online
+     * immediately, any other when the controller learns that it is {@link #ready}. Completes with the index of the
+     * registration; fails if no controller accepts it.
+     */
+    public CompletableFuture<Long> register(Map<String, Endpoint> endpoints) {
+        int nodeId = config.raft().nodeId();
+        NodeImage node = new NodeImage(
+                nodeId,
+                incarnation,
+                config.broker(),
+                config.controller(),
+                true,
+                config.rack(),
+                NodeImage.withLevel(endpoints),
+                config.logDirectories());
+        CompletableFuture<Long> registered = registration.register(node);
+        if (config.alone() || !config.broker()) {
+            return registered.thenCompose(_ -> registration.bringOnline(node));
+        }
+        pulse = true;
+        heartbeatThread.wake();
+        return registered;
+    }
+
+    private long tick() {
+        int nextMs = heartbeats.tick();
+        decommissioning.tick();
+        return nextMs;
+    }
+
+    /** Reports the changes that clients of this node ask for. */
+    public void reportTo(Consumer<ClientChange> listener) {
+        submitter.clientChanges().reportTo(listener);
+    }
+
+    /**
+     * Wraps the network for calls to partition leaders, so that the active controller learns immediately of nodes that
+     * refuse connections.
+     */
+    public Network watched(Network net) {
+        return config.alone() ? net : new ConnectionFailureMonitor(net, heartbeats::refused);
+    }
+
+    /**
+     * Called when the partitions of this node are open. When {@code serves} returns false, other nodes take over
+     * leadership.
+     */
+    public void ready(BooleanSupplier serves) {
+        heartbeats.ready(serves);
+    }
+
+    /**
+     * Called before shutdown: hands over partition leadership and removes this node from all in-sync replicas.
+     * Completes with whether the controller committed this; nothing else depends on it.
+     */
+    public CompletableFuture<Boolean> leave(int timeoutMs) {
+        pulse = false;
+        if (config.alone() || !config.broker()) {
+            return CompletableFuture.completedFuture(true);
+        }
+        return submitter
+                .submit(new FenceNode(config.raft().nodeId(), incarnation, true), false, timeoutMs)
+                .thenApply(reply -> reply instanceof ControllerReply.Done<Outcome<OptionalInt>>);
+    }
+
+    /** The latest records of the metadata log. */
+    public MetadataHistory history() {
+        return loop.history();
+    }
+
+    public ClusterAdmin cluster() {
+        return cluster;
+    }
+
+    public UserAdmin users() {
+        return users;
+    }
+
+    public TableAdmin tables() {
+        return commands;
+    }
+
+    public AccessAdmin access() {
+        return access;
+    }
+
+    /** Identifies this run of the node: a random id generated at startup and included in the registration. */
+    public UUID incarnation() {
+        return incarnation;
+    }
+
+    public IsrChanges isrChanges() {
+        return isrChanges;
+    }
+
+    public TopicAdmin topics() {
+        return topics;
+    }
+
+    public MetadataImages images() {
+        return images;
+    }
+
+    public QuorumAdmin quorum() {
+        return quorum;
+    }
+
+    public ProducerIdBlocks producerIds() {
+        return producerIds;
+    }
+
+    /** Resolves configurations with this node's own settings. */
+    public EffectiveConfigs configs() {
+        return configs;
+    }
+
+    /** Replies to waiting callers, finishes a running snapshot and closes the log. */
+    @Override
+    public void close() {
+        heartbeatThread.close();
+        threads.shutdown();
+        try {
+            loop.stop();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        snapshots.close();
+        log.close();
+    }
+}

@@ -1,0 +1,110 @@
+package io.jofka.node.controller.runtime;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Clock;
+import io.jofka.node.common.LeaderCall;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.SafeRetries;
+import io.jofka.node.common.SafeRetries.Proof;
+import io.jofka.node.common.Scheduler;
+import io.jofka.node.metadata.MetadataCommand;
+import io.jofka.node.metadata.MetadataCommand.FenceNode;
+import io.jofka.node.metadata.MetadataCommand.RegisterNode;
+import io.jofka.node.metadata.NodeImage;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Registers an incarnation of a node. Retries while controllers change, which is safe because the commands can be
+ * repeated, and also when this node has only now learned of its previous registration. Never blocks.
+ */
+final class NodeRegistration {
+    /** When a whole cluster starts, the other nodes may start minutes later. */
+    private static final long TIMEOUT_MS = 590_000;
+    /** Time after which the active controller is looked up again. */
+    private static final long ATTEMPT_MS = 5_000;
+
+    private static final long PAUSE_MS = 100;
+
+    private final CommandSubmitter submitter;
+    private final LocalMetadataImages images;
+    private final Clock clock;
+    private final Scheduler scheduler;
+
+    NodeRegistration(CommandSubmitter submitter, LocalMetadataImages images, Clock clock, Scheduler scheduler) {
+        this.submitter = submitter;
+        this.images = images;
+        this.clock = clock;
+        this.scheduler = scheduler;
+    }
+
+    /** Completes with the index of the registration; fails if no controller accepts it. */
+    CompletableFuture<Long> register(NodeImage node) {
+        return submit(() -> RegisterNode.of(images.image(), node), true);
+    }
+
+    /** Like {@link #register}, but brings a registered node online. */
+    CompletableFuture<Long> bringOnline(NodeImage node) {
+        return submit(() -> new FenceNode(node.id(), node.incarnation(), false), false);
+    }
+
+    /** @param refersToImage whether the command is rejected if this node's image was behind, and then built again */
+    private CompletableFuture<Long> submit(
+            Supplier<MetadataCommand<Outcome<OptionalInt>>> command, boolean refersToImage) {
+        long deadlineNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS);
+        return new LeaderCall<>(
+                        () -> submitter.submit(command.get(), false, Math.clamp(leftMs(deadlineNanos), 1, ATTEMPT_MS)),
+                        new SafeRetries<>(reply -> proof(reply, refersToImage), true, reply -> reply),
+                        new Pacing(deadlineNanos))
+                .start()
+                .thenCompose(NodeRegistration::index);
+    }
+
+    private long leftMs(long deadlineNanos) {
+        return TimeUnit.NANOSECONDS.toMillis(deadlineNanos - clock.nanos());
+    }
+
+    private static Proof proof(ControllerReply<Outcome<OptionalInt>> reply, boolean refersToImage) {
+        return switch (reply) {
+            case ControllerReply.Done<Outcome<OptionalInt>>(var _, Outcome.Ok<OptionalInt> _) -> Proof.EXECUTED;
+            case ControllerReply.Done<Outcome<OptionalInt>>(var _, Outcome.Refused<OptionalInt> refused) ->
+                refersToImage && refused.fault() == Fault.PRECONDITION_FAILED ? Proof.TRANSIENT : Proof.REJECTED;
+            case ControllerReply.Failed<Outcome<OptionalInt>> _ -> Proof.TRANSIENT;
+        };
+    }
+
+    private static CompletableFuture<Long> index(ControllerReply<Outcome<OptionalInt>> reply) {
+        return switch (reply) {
+            case ControllerReply.Done<Outcome<OptionalInt>>(long index, Outcome.Ok<OptionalInt> _) ->
+                CompletableFuture.completedFuture(index);
+            case ControllerReply.Done<Outcome<OptionalInt>>(var _, Outcome.Refused<OptionalInt> refused) ->
+                failed(refused.detail());
+            case ControllerReply.Failed<Outcome<OptionalInt>> failed -> failed(failed.detail());
+        };
+    }
+
+    private static CompletableFuture<Long> failed(String detail) {
+        return CompletableFuture.failedFuture(new IllegalStateException("cannot register the node: " + detail));
+    }
+
+    private final class Pacing implements LeaderCall.Pacing<ControllerReply<Outcome<OptionalInt>>> {
+        private final long deadlineNanos;
+
+        Pacing(long deadlineNanos) {
+            this.deadlineNanos = deadlineNanos;
+        }
+
+        @Override
+        public boolean hasTime(ControllerReply<Outcome<OptionalInt>> last) {
+            return clock.nanos() - deadlineNanos < 0;
+        }
+
+        @Override
+        public void pause(ControllerReply<Outcome<OptionalInt>> last, Runnable retry) {
+            // after a rejection, the missing registration has been applied here
+            scheduler.run(last instanceof ControllerReply.Done ? 0 : PAUSE_MS, retry);
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package io.jofka.node.groups.coordinator;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.groups.message.GroupAnswer.Listed;
+import io.jofka.node.groups.message.GroupAnswer.Listing;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Combines the groups of several coordinators into one list. */
+final class GroupListings {
+    private GroupListings() {}
+
+    static CompletableFuture<Outcome<Listing>> merged(List<CompletableFuture<Outcome<?>>> answers) {
+        return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
+                .thenApply(_ -> merge(answers.stream()
+                        .<Outcome<?>>map(CompletableFuture::resultNow)
+                        .toList()));
+    }
+
+    private static Outcome<Listing> merge(List<Outcome<?>> outcomes) {
+        List<Listed> all = new ArrayList<>();
+        for (Outcome<?> outcome : outcomes) {
+            switch (outcome) {
+                case Outcome.Ok<?>(Listing listing) -> all.addAll(listing.groups());
+                case Outcome.Ok<?> other -> throw new IllegalStateException("expected a listing, not " + other);
+                case Outcome.Refused<?>(Fault fault, String detail, String _) -> {
+                    return new Outcome.Refused<>(fault, detail);
+                }
+            }
+        }
+        return new Outcome.Ok<>(new Listing(all));
+    }
+}

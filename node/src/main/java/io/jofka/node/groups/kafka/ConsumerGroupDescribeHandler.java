@@ -1,0 +1,133 @@
+package io.jofka.node.groups.kafka;
+
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.groups.message.GroupAnswer.Description;
+import io.jofka.node.groups.message.GroupAnswer.MemberDescription;
+import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
+import io.jofka.node.groups.message.GroupType;
+import io.jofka.node.kafka.HandlerReply;
+import io.jofka.node.kafka.RequestContext;
+import io.jofka.node.kafka.handler.AuthorizedOperations;
+import io.jofka.node.kafka.handler.TopicIds;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.shard.PartitionSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
+import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
+import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.Assignment;
+import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.DescribedGroup;
+import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.Member;
+import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.TopicPartitions;
+import org.apache.kafka.common.protocol.Errors;
+
+/** ConsumerGroupDescribe (KIP-848): groups whose partitions are assigned by the coordinator. */
+final class ConsumerGroupDescribeHandler {
+    private final GroupService service;
+    private final MetadataImages images;
+
+    ConsumerGroupDescribeHandler(GroupService service, MetadataImages images) {
+        this.service = service;
+        this.images = images;
+    }
+
+    HandlerReply handle(ConsumerGroupDescribeRequestData request, RequestContext call) {
+        return HandlerReply.together(
+                request.groupIds().stream()
+                        .map(group -> describe(group, request.includeAuthorizedOperations(), call))
+                        .toList(),
+                groups -> new ConsumerGroupDescribeResponseData().setGroups(groups));
+    }
+
+    private CompletableFuture<DescribedGroup> describe(String group, boolean withOperations, RequestContext call) {
+        if (!call.permits(ResourceType.GROUP, group)) {
+            Errors error = Errors.GROUP_AUTHORIZATION_FAILED;
+            return CompletableFuture.completedFuture(refused(group, error, error.message()));
+        }
+        return service.ask(new DescribeGroup(group), GroupService.TIMEOUT_MS)
+                .thenApply(outcome -> GroupService.map(
+                        outcome,
+                        found -> found.type() == GroupType.CONSUMER
+                                ? visible(
+                                        described(found)
+                                                .setAuthorizedOperations(
+                                                        AuthorizedOperations.ofGroup(withOperations, call, group)),
+                                        call)
+                                : refused(
+                                        group,
+                                        Errors.GROUP_ID_NOT_FOUND,
+                                        "Group " + group + " is not a consumer group."),
+                        (error, detail) -> refused(group, error, detail)));
+    }
+
+    /** A group whose members use topics that the client may not describe is shown without them, as in Kafka. */
+    private static DescribedGroup visible(DescribedGroup group, RequestContext call) {
+        boolean visible = group.members().stream()
+                .flatMap(member -> Stream.of(
+                                member.subscribedTopicNames().stream(),
+                                member.assignment().topicPartitions().stream().map(TopicPartitions::topicName),
+                                member.targetAssignment().topicPartitions().stream()
+                                        .map(TopicPartitions::topicName))
+                        .flatMap(names -> names))
+                .distinct()
+                .allMatch(topic -> call.permits(ResourceType.TOPIC, topic));
+        return visible
+                ? group
+                : refused(
+                        group.groupId(),
+                        Errors.TOPIC_AUTHORIZATION_FAILED,
+                        "The group has described topic(s) that the client is not authorized to describe.");
+    }
+
+    private static DescribedGroup refused(String group, Errors error, String detail) {
+        return new DescribedGroup().setGroupId(group).setErrorCode(error.code()).setErrorMessage(detail);
+    }
+
+    private DescribedGroup described(Description group) {
+        ClusterImage image = images.current();
+        return new DescribedGroup()
+                .setGroupId(group.group())
+                .setGroupState(GroupNames.of(group.state()))
+                .setGroupEpoch(group.epoch())
+                .setAssignmentEpoch(group.assignmentEpoch())
+                .setAssignorName(group.protocol())
+                .setMembers(group.members().stream()
+                        .map(member -> member(image, member))
+                        .toList());
+    }
+
+    private static Member member(ClusterImage image, MemberDescription member) {
+        return new Member()
+                .setMemberId(member.member())
+                .setInstanceId(member.instance().orElse(null))
+                .setRackId(member.rack().orElse(null))
+                .setMemberEpoch(member.epoch())
+                .setClientId(member.client().id())
+                .setClientHost(member.client().host())
+                .setSubscribedTopicNames(member.topics())
+                .setSubscribedTopicRegex(member.pattern())
+                .setAssignment(assignment(image, member.assigned()))
+                .setTargetAssignment(assignment(image, member.target()))
+                .setMemberType((byte) (member.type() == GroupType.CONSUMER ? 1 : 0));
+    }
+
+    private static Assignment assignment(ClusterImage image, PartitionSet partitions) {
+        Map<String, TopicPartitions> topics = new TreeMap<>();
+        for (TopicPartition partition : partitions) {
+            image.topic(partition.topicId())
+                    .ifPresent(topic -> topics.computeIfAbsent(
+                                    topic.name(),
+                                    name -> new TopicPartitions()
+                                            .setTopicName(name)
+                                            .setTopicId(TopicIds.of(topic.id())))
+                            .partitions()
+                            .add(partition.partition()));
+        }
+        return new Assignment().setTopicPartitions(List.copyOf(topics.values()));
+    }
+}

@@ -1,0 +1,71 @@
+package io.jofka.node.groups.kafka;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.groups.coordinator.ConsumerGroups;
+import io.jofka.node.groups.message.GroupAnswer;
+import io.jofka.node.groups.message.GroupRequest;
+import io.jofka.node.groups.message.GroupRequest.Client;
+import io.jofka.node.kafka.HandlerReply;
+import io.jofka.node.kafka.RequestContext;
+import io.jofka.node.kafka.handler.GroupErrors;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/** Shared code of the group handlers: sends requests to the coordinator and answers without blocking a thread. */
+public record GroupService(ConsumerGroups groups) {
+    /** Less than the 30 s after which clients time out. */
+    public static final int TIMEOUT_MS = 25_000;
+
+    /** Responds with {@code done} or {@code refused} once the coordinator has answered. */
+    <A extends GroupAnswer> HandlerReply answer(
+            GroupRequest<A> request,
+            int timeoutMs,
+            Function<A, ? extends ApiMessage> done,
+            BiFunction<Errors, String, ? extends ApiMessage> refused) {
+        return new HandlerReply.Later(
+                ask(request, timeoutMs).thenApply(outcome -> new HandlerReply.Now(map(outcome, done, refused))));
+    }
+
+    /** Refuses the empty group id, except for commits: old clients without a group use it to store offsets. */
+    <A extends GroupAnswer> CompletableFuture<Outcome<A>> ask(GroupRequest<A> request, int timeoutMs) {
+        return request.group().isEmpty() && !(request instanceof GroupRequest.CommitOffsets)
+                ? CompletableFuture.completedFuture(
+                        new Outcome.Refused<>(Fault.INVALID_GROUP_ID, "A group id must not be empty"))
+                : groups.ask(request, timeoutMs);
+    }
+
+    static <A extends GroupAnswer, R> R map(
+            Outcome<A> outcome, Function<A, ? extends R> done, BiFunction<Errors, String, ? extends R> refused) {
+        return switch (outcome) {
+            case Outcome.Ok<A>(A answer) -> done.apply(answer);
+            case Outcome.Refused<A>(Fault fault, String detail, String _) ->
+                refused.apply(GroupErrors.of(fault), detail);
+        };
+    }
+
+    static Client client(RequestContext call) {
+        String address = call.client().address();
+        int port = address.lastIndexOf(':');
+        return new Client(call.clientId(), "/" + (port < 0 ? address : address.substring(0, port)));
+    }
+
+    public static Optional<String> text(@Nullable String text) {
+        return Optional.ofNullable(text);
+    }
+
+    /** Whether one of the ids is present but has nothing except spaces. */
+    static boolean anyBlank(@Nullable String... ids) {
+        return Arrays.stream(ids).anyMatch(id -> id != null && id.isBlank());
+    }
+
+    static short code(Optional<Fault> fault) {
+        return fault.map(GroupErrors::of).orElse(Errors.NONE).code();
+    }
+}

@@ -1,0 +1,201 @@
+package io.jofka.node.groups.machine;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.groups.machine.ConsumerProtocol.Assignment;
+import io.jofka.node.groups.message.GroupAnswer;
+import io.jofka.node.groups.message.GroupRecord.ClassicGroup;
+import io.jofka.node.groups.message.GroupRecord.ConsumerGroup;
+import io.jofka.node.groups.message.GroupRecord.Member;
+import io.jofka.node.groups.message.GroupRequest.ClassicHeartbeat;
+import io.jofka.node.groups.message.GroupRequest.JoinGroup;
+import io.jofka.node.groups.message.GroupRequest.SyncGroup;
+import io.jofka.node.groups.message.GroupState;
+import io.jofka.node.groups.message.GroupTopics;
+import io.jofka.node.shard.Topics.Topic;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** Handles JoinGroup, SyncGroup and Heartbeat requests of classic groups. */
+final class ClassicDecisions {
+    private final ClassicRebalance generations;
+
+    ClassicDecisions(ClassicRebalance generations) {
+        this.generations = generations;
+    }
+
+    /** @param id of the member, which is already in the group or joins it now */
+    void join(Step step, long ticket, JoinGroup request, Group group, String id) {
+        Optional<Member> known = group.member(id).map(GroupMember::self);
+        Member self = self(request, id, step.topics);
+        GroupState state = group.state();
+        boolean same = known.isPresent() && known.get().protocols().equals(self.protocols());
+        boolean leads = group.head().orElse(null) instanceof ClassicGroup head
+                && head.leader().equals(id);
+        // The answer may have been lost. Only the leader of a stable group rejoins to trigger a new assignment.
+        if (same && (state == GroupState.COMPLETING_REBALANCE || (state == GroupState.STABLE && !leads))) {
+            answer(step, ticket, group, group.member(id).orElseThrow(), Optional.empty());
+            return;
+        }
+        generations.gather(step, group, request.protocolType());
+        if (!known.equals(Optional.of(self))) {
+            step.write(self);
+        }
+        if (known.isEmpty()) {
+            generations.prolong(step, group);
+        }
+        park(step, ticket, group.member(id).orElseThrow());
+        generations.beginWhenGathered(step, group);
+    }
+
+    /** A static member rejoins with a new member id, which causes no rebalance unless something else has changed. */
+    void comeBack(Step step, long ticket, JoinGroup request, Group group, GroupMember old) {
+        List<String> topics = old.self().topics();
+        String protocol = ClassicRebalance.head(group).protocol();
+        String id = request.freshMember();
+        Member self = self(request, id, step.topics);
+        MemberReplacement.replace(step, group, old, self);
+        GroupMember member = group.member(id).orElseThrow();
+        boolean same = self.topics().equals(topics)
+                && ClassicRebalance.vote(group.members()).equals(protocol);
+        if (group.state() == GroupState.STABLE && same) {
+            answer(step, ticket, group, member, Optional.of(old.id()));
+            return;
+        }
+        generations.gather(step, group, request.protocolType());
+        park(step, ticket, member);
+        generations.beginWhenGathered(step, group);
+    }
+
+    private static void answer(Step step, long ticket, Group group, GroupMember member, Optional<String> formerId) {
+        ClassicRebalance.lives(step, group, member);
+        ClassicRebalance.isDue(step, group, member);
+        step.done(ticket, ClassicRebalance.joined(group, member, formerId));
+    }
+
+    /** A waiting member is alive. A repeated request replaces the earlier one. */
+    private static void park(Step step, long ticket, GroupMember member) {
+        long before = member.presence.take();
+        if (before != MemberTimers.NOBODY) {
+            step.refuse(before, Fault.REBALANCE_IN_PROGRESS, "The member has sent a newer request");
+        }
+        member.presence.waiting = ticket;
+        member.presence.sessionEndsMs = MemberTimers.NEVER;
+        member.presence.lateAtMs = MemberTimers.NEVER;
+    }
+
+    /** The member as it describes itself. Its topics are known only if the protocol type is {@code consumer}. */
+    static Member self(JoinGroup request, String id, GroupTopics topics) {
+        List<String> subscribed = request.protocolType().equals(ConsumerGroup.PROTOCOL_TYPE)
+                ? ConsumerProtocol.subscription(request.protocols().getFirst().metadata(), topics)
+                        .map(subscription -> subscription.topics().stream()
+                                .distinct()
+                                .sorted()
+                                .toList())
+                        .orElse(List.of())
+                : List.of();
+        return new Member(
+                request.group(),
+                id,
+                request.instance(),
+                Optional.empty(),
+                request.client(),
+                request.sessionTimeoutMs(),
+                Math.max(request.rebalanceTimeoutMs(), 0),
+                "",
+                subscribed,
+                "",
+                request.protocols());
+    }
+
+    void sync(Step step, long ticket, SyncGroup request, Group group, GroupMember member) {
+        ClassicGroup head = ClassicRebalance.head(group);
+        boolean checksProtocol =
+                request.generation() == head.epoch() && !head.protocol().isEmpty();
+        Optional<GroupRefusal> refusal = protocol(request, head.protocolType(), head.protocol())
+                .filter(_ -> checksProtocol)
+                .or(() -> generation(head, member, request.generation()));
+        if (refusal.isPresent()) {
+            refusal.get().answer(step, ticket);
+            return;
+        }
+        if (head.state() == GroupState.STABLE) {
+            boolean staticLeader = head.leader().equals(member.id())
+                    && member.self().instance().isPresent();
+            if (staticLeader && hasOtherPartitions(group, step.topics)) {
+                step.refuse(ticket, Fault.REBALANCE_IN_PROGRESS, "There are new partitions to assign: rejoin");
+            } else {
+                ClassicRebalance.synced(step, ticket, group, member);
+            }
+            return;
+        }
+        park(step, ticket, member);
+        if (head.leader().equals(member.id())) {
+            generations.assign(step, group, request.assignments());
+        }
+    }
+
+    /**
+     * Whether topics have more or fewer partitions than at the last assignment; the latter if a topic was deleted and
+     * created again. A leader starts a rebalance for changes that it sees, but a static leader that returns sees only
+     * later ones: it must rejoin once more for what changed while it was away. If the topics have never changed, its
+     * assignor has left partitions out on purpose.
+     */
+    private static boolean hasOtherPartitions(Group group, GroupTopics topics) {
+        Set<TopicPartition> assigned = new HashSet<>();
+        for (GroupMember member : group.members()) {
+            Optional<Assignment> assignment =
+                    ConsumerProtocol.assignment(member.current().assignment(), topics);
+            if (assignment.isEmpty()) {
+                return false;
+            }
+            assigned.addAll(assignment.get().partitions().toList());
+        }
+        List<Topic> subscribed = ClassicRebalance.subscribed(group, topics);
+        if (group.initialTopics.equals(OptionalLong.of(Subscriptions.hash(subscribed)))) {
+            // the leader may not have known a new topic yet
+            Set<UUID> known = assigned.stream().map(TopicPartition::topicId).collect(Collectors.toSet());
+            return subscribed.stream().anyMatch(topic -> !known.contains(topic.id()));
+        }
+        return subscribed.stream()
+                .anyMatch(topic -> !assigned.contains(new TopicPartition(topic.id(), topic.partitions() - 1))
+                        || assigned.contains(new TopicPartition(topic.id(), topic.partitions())));
+    }
+
+    static Optional<GroupRefusal> protocol(SyncGroup request, String type, String protocol) {
+        return request.protocolType().orElse(type).equals(type)
+                        && request.protocol().orElse(protocol).equals(protocol)
+                ? Optional.empty()
+                : MemberValidation.refusal(
+                        Fault.INCONSISTENT_GROUP_PROTOCOL,
+                        "The group uses the assignor '" + protocol + "' of protocol type '" + type + "'");
+    }
+
+    /** Accepts only the current generation. During a rebalance, the caller must rejoin. */
+    private static Optional<GroupRefusal> generation(ClassicGroup head, GroupMember member, int generation) {
+        if (!MemberValidation.isCurrent(head, member, generation)) {
+            return MemberValidation.refusal(
+                    Fault.ILLEGAL_GENERATION, "The generation is " + head.epoch() + ", not " + generation);
+        }
+        return head.state() == GroupState.PREPARING_REBALANCE
+                ? MemberValidation.refusal(Fault.REBALANCE_IN_PROGRESS, "The group is rebalancing: rejoin")
+                : Optional.empty();
+    }
+
+    void heartbeat(Step step, long ticket, ClassicHeartbeat request, Group group, GroupMember member) {
+        if (member.presence.waiting == MemberTimers.NOBODY) {
+            ClassicRebalance.lives(step, group, member);
+        }
+        Optional<GroupRefusal> refusal = generation(ClassicRebalance.head(group), member, request.generation());
+        if (refusal.isPresent()) {
+            refusal.get().answer(step, ticket);
+        } else {
+            step.done(ticket, new GroupAnswer.Beat());
+        }
+    }
+}

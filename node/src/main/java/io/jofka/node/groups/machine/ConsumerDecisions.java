@@ -1,0 +1,274 @@
+package io.jofka.node.groups.machine;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.groups.message.GroupAnswer.ConsumerBeat;
+import io.jofka.node.groups.message.GroupRecord.ClassicGroup;
+import io.jofka.node.groups.message.GroupRecord.Current;
+import io.jofka.node.groups.message.GroupRecord.Member;
+import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
+import io.jofka.node.groups.message.GroupSettings;
+import io.jofka.node.groups.message.GroupType;
+import io.jofka.node.shard.PartitionSet;
+import java.util.List;
+import java.util.Optional;
+
+/** Handles the consumer protocol (KIP-848): members join, stay alive, get their partitions and leave by heartbeats. */
+final class ConsumerDecisions {
+    private static final int DEFAULT_REBALANCE_TIMEOUT_MS = 300_000;
+
+    private final GroupSettings settings;
+    private final Assignments assignments;
+    private final MemberDepartures departures;
+    private final MemberHeartbeats heartbeats;
+
+    ConsumerDecisions(GroupSettings settings, Assignments assignments, MemberDepartures departures) {
+        this.settings = settings;
+        this.assignments = assignments;
+        this.departures = departures;
+        this.heartbeats = new MemberHeartbeats(settings);
+    }
+
+    void heartbeat(Step step, long ticket, ConsumerHeartbeat request) {
+        Optional<GroupRefusal> refusal = problem(step, request);
+        if (refusal.isPresent()) {
+            refusal.get().answer(step, ticket);
+            return;
+        }
+        switch (request.epoch()) {
+            case ConsumerHeartbeat.JOIN -> join(step, ticket, request);
+            case ConsumerHeartbeat.LEAVE, ConsumerHeartbeat.LEAVE_FOR_A_WHILE -> leave(step, ticket, request);
+            default -> live(step, ticket, request);
+        }
+    }
+
+    private Optional<GroupRefusal> problem(Step step, ConsumerHeartbeat request) {
+        if (request.group().isEmpty()) {
+            return MemberValidation.refusal(Fault.INVALID_GROUP_ID, "A group id must not be empty");
+        }
+        if (request.member().isEmpty() || request.epoch() < ConsumerHeartbeat.LEAVE_FOR_A_WHILE) {
+            return MemberValidation.refusal(
+                    Fault.INVALID_PARAMETER, "The member id is empty, or the member epoch is below -2");
+        }
+
+        int session = request.sessionTimeoutMs().orElse(settings.minSessionTimeoutMs());
+        if (session < settings.minSessionTimeoutMs() || session > settings.maxSessionTimeoutMs()) {
+            return MemberValidation.refusal(
+                    Fault.INVALID_SESSION_TIMEOUT,
+                    "The session timeout must be between " + settings.minSessionTimeoutMs() + " and "
+                            + settings.maxSessionTimeoutMs() + " ms");
+        }
+        if (request.assignor().isPresent()
+                && Assignor.named(request.assignor().get()).isEmpty()) {
+            return MemberValidation.refusal(Fault.UNSUPPORTED_ASSIGNOR, "The assignor must be 'uniform' or 'range'");
+        }
+        return request.pattern()
+                .filter(pattern -> !pattern.isEmpty())
+                .flatMap(pattern -> assignments.subscriptions.patterns.refusal(pattern, step.topics))
+                .map(problem -> new GroupRefusal(Fault.INVALID_REGULAR_EXPRESSION, problem));
+    }
+
+    private void join(Step step, long ticket, ConsumerHeartbeat request) {
+        if (request.topics().isEmpty() && request.pattern().isEmpty()) {
+            step.refuse(ticket, Fault.INVALID_PARAMETER, "To join, a member must subscribe to topics or a pattern");
+            return;
+        }
+        Optional<Group> found = step.shard.group(request.group());
+        Optional<GroupRefusal> refusal = found.flatMap(group -> mayJoin(group, request));
+        boolean assignedThemselves = found.isPresent()
+                && !found.get().members().isEmpty()
+                && found.get().head().orElse(null) instanceof ClassicGroup;
+        if (refusal.isEmpty() && assignedThemselves) {
+            refusal = AssignmentConversion.toConsumer(step, found.get());
+        }
+        if (refusal.isPresent()) {
+            refusal.get().answer(step, ticket);
+            return;
+        }
+        found.ifPresent(group -> StreamsAssignments.end(step, group));
+        Optional<GroupMember> old = found.flatMap(
+                group -> request.instance().flatMap(group::instance).or(() -> group.member(request.member())));
+        Optional<Member> before = old.map(GroupMember::self);
+        Member self = self(before, request);
+        if (old.isPresent() && !old.get().id().equals(request.member())) {
+            MemberReplacement.replace(step, found.orElseThrow(), old.get(), self);
+        } else if (!before.equals(Optional.of(self))) {
+            step.write(self);
+        }
+        Group group = step.shard.group(request.group()).orElseThrow();
+        if (assignedThemselves || before.isEmpty() || hasOtherSubscription(before.get(), self)) {
+            assignments.rebalance(step, group);
+        }
+        GroupMember member = group.member(request.member()).orElseThrow();
+        Current current = assignments.reconcile(step, group, member, Optional.of(PartitionSet.NONE));
+        member.presence.reported = PartitionSet.NONE;
+        answer(step, ticket, group, member, Optional.of(current.assigned()));
+    }
+
+    private Optional<GroupRefusal> mayJoin(Group group, ConsumerHeartbeat request) {
+        Optional<GroupMember> sameInstance = request.instance().flatMap(group::instance);
+        if (sameInstance.isPresent()
+                && !sameInstance.get().id().equals(request.member())
+                && sameInstance.get().self().type() == GroupType.CONSUMER
+                && !sameInstance.get().isAway()) {
+            return MemberValidation.refusal(
+                    Fault.UNRELEASED_INSTANCE_ID,
+                    "Member '" + sameInstance.get().id() + "' uses this instance id and has not left");
+        }
+        Optional<GroupRefusal> other = StreamsAssignments.refusal(group, Fault.GROUP_ID_NOT_FOUND);
+        if (other.isPresent()) {
+            return other;
+        }
+        boolean isNew = sameInstance.isEmpty() && group.member(request.member()).isEmpty();
+        return isNew ? MemberReplacement.tooMany(group, settings) : Optional.empty();
+    }
+
+    private void live(Step step, long ticket, ConsumerHeartbeat request) {
+        Optional<Group> found = step.shard.group(request.group());
+        Optional<GroupMember> known = found.flatMap(group -> group.member(request.member()));
+        Optional<GroupRefusal> refusal = MemberValidation.heartbeats(
+                        found, GroupType.CONSUMER, request.member(), request.instance())
+                .or(() -> MemberValidation.fenced(known.orElseThrow().current(), request.epoch(), request.owned()))
+                .or(() -> matchesNothing(step, known.orElseThrow().self(), request));
+        if (refusal.isPresent()) {
+            refusal.get().answer(step, ticket);
+            return;
+        }
+        Group group = found.orElseThrow();
+        GroupMember member = known.orElseThrow();
+        Member before = member.self();
+        Member self = self(Optional.of(before), request);
+        if (!self.equals(before)) {
+            step.write(self);
+        }
+        if (hasOtherSubscription(before, self)) {
+            assignments.rebalance(step, group);
+        }
+        Current current = request.epoch() == member.current().epoch()
+                ? assignments.reconcile(step, group, member, request.owned())
+                : assignments.repeat(step, member, request.owned().orElseThrow());
+        request.owned().ifPresent(owned -> member.presence.reported = owned);
+        if (isFull(request)) {
+            member.presence.told = null;
+        }
+        boolean news = member.presence.hasNews(current.assigned());
+        if (!news && request.waitMs() > 0 && current.epoch() == request.epoch()) {
+            park(step, ticket, group, member, request.waitMs());
+        } else {
+            answer(step, ticket, group, member, news ? Optional.of(current.assigned()) : Optional.empty());
+        }
+    }
+
+    /**
+     * Whether the request has the member's full state. Kafka's consumers, which never wait, send it again if they may
+     * have missed the last answer.
+     */
+    private static boolean isFull(ConsumerHeartbeat request) {
+        return request.waitMs() == 0
+                && request.rebalanceTimeoutMs().isPresent()
+                && request.owned().isPresent()
+                && (request.topics().isPresent() || request.pattern().isPresent());
+    }
+
+    /** An earlier version accepted invalid patterns: the member must learn why it gets no partitions. */
+    private Optional<GroupRefusal> matchesNothing(Step step, Member self, ConsumerHeartbeat request) {
+        return self.pattern().isEmpty() || request.pattern().isPresent()
+                ? Optional.empty()
+                : assignments
+                        .subscriptions
+                        .patterns
+                        .problem(self.pattern(), step.topics)
+                        .map(problem -> new GroupRefusal(Fault.INVALID_REGULAR_EXPRESSION, problem));
+    }
+
+    private void leave(Step step, long ticket, ConsumerHeartbeat request) {
+        Optional<Group> found = step.shard.group(request.group());
+        Optional<GroupMember> known = found.flatMap(group -> group.member(request.member()));
+        Optional<GroupRefusal> refusal =
+                MemberValidation.heartbeats(found, GroupType.CONSUMER, request.member(), request.instance());
+        if (refusal.isPresent()) {
+            refusal.get().answer(step, ticket);
+            return;
+        }
+        GroupMember member = known.orElseThrow();
+        departures.leave(step, found.orElseThrow(), member, request.epoch());
+        step.done(ticket, new ConsumerBeat(member.id(), request.epoch(), 0, Optional.empty()));
+    }
+
+    /** The member, updated with the fields that the request contains. */
+    private Member self(Optional<Member> known, ConsumerHeartbeat request) {
+        boolean joins = request.epoch() == ConsumerHeartbeat.JOIN;
+        return new Member(
+                request.group(),
+                request.member(),
+                request.instance().or(() -> known.flatMap(Member::instance)),
+                request.rack().or(() -> known.flatMap(Member::rack)),
+                joins ? request.client() : known.map(Member::client).orElse(request.client()),
+                request.sessionTimeoutMs().isPresent()
+                        ? heartbeats.chosenSessionMs(request.sessionTimeoutMs().getAsInt())
+                        : known.map(Member::sessionTimeoutMs).orElse(settings.consumerSessionTimeoutMs()),
+                request.rebalanceTimeoutMs()
+                        .orElse(known.map(Member::rebalanceTimeoutMs).orElse(DEFAULT_REBALANCE_TIMEOUT_MS)),
+                request.assignor().or(() -> known.map(Member::assignor)).orElse(""),
+                request.topics()
+                        .map(topics -> topics.stream().distinct().sorted().toList())
+                        .or(() -> known.map(Member::topics))
+                        .orElse(List.of()),
+                request.pattern().or(() -> known.map(Member::pattern)).orElse(""),
+                List.of());
+    }
+
+    private static boolean hasOtherSubscription(Member before, Member after) {
+        return !before.topics().equals(after.topics())
+                || !before.pattern().equals(after.pattern())
+                || !before.assignor().equals(after.assignor());
+    }
+
+    /** Called after every change: immediately answers waiting members that can advance or must revoke partitions. */
+    void tellWaiting(Step step, Group group) {
+        for (GroupMember member : group.members()) {
+            if (member.presence.waiting != MemberTimers.NOBODY && member.self().type() == GroupType.CONSUMER) {
+                Current before = member.current();
+                Current current = assignments.reconcile(step, group, member, Optional.empty());
+                if (!current.equals(before)) {
+                    boolean news = member.presence.hasNews(current.assigned());
+                    long ticket = member.presence.take();
+                    answer(step, ticket, group, member, news ? Optional.of(current.assigned()) : Optional.empty());
+                }
+            }
+        }
+    }
+
+    private void park(Step step, long ticket, Group group, GroupMember member, int waitMs) {
+        beat(step, group, member);
+        int session = heartbeats.sessionMs(step, member);
+        member.presence.waiting = ticket;
+        member.presence.answerAtMs = step.nowMs + Math.min(waitMs, session);
+        member.presence.sessionEndsMs = member.presence.answerAtMs + session;
+        step.shard.wake(group, member.presence.nextMs());
+    }
+
+    private void answer(Step step, long ticket, Group group, GroupMember member, Optional<PartitionSet> assignment) {
+        beat(step, group, member);
+        assignment.ifPresent(told -> member.presence.told = told);
+        step.done(
+                ticket,
+                new ConsumerBeat(
+                        member.id(), member.current().epoch(), heartbeats.intervalMs(step, group, member), assignment));
+    }
+
+    /** Restarts the member's session, and answers an earlier request that still waits: nothing has changed. */
+    void beat(Step step, Group group, GroupMember member) {
+        long waiting = member.presence.take();
+        if (waiting != MemberTimers.NOBODY) {
+            step.done(
+                    waiting,
+                    new ConsumerBeat(
+                            member.id(),
+                            member.current().epoch(),
+                            heartbeats.intervalMs(step, group, member),
+                            Optional.empty()));
+        }
+        member.presence.sessionEndsMs = step.nowMs + heartbeats.sessionMs(step, member);
+        step.shard.wake(group, member.presence.nextMs());
+    }
+}

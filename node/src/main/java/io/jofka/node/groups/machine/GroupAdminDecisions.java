@@ -1,0 +1,168 @@
+package io.jofka.node.groups.machine;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.access.TopicScope;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.groups.message.GroupAnswer;
+import io.jofka.node.groups.message.GroupAnswer.Description;
+import io.jofka.node.groups.message.GroupAnswer.Listed;
+import io.jofka.node.groups.message.GroupAnswer.MemberDescription;
+import io.jofka.node.groups.message.GroupKey;
+import io.jofka.node.groups.message.GroupRecord.ClassicGroup;
+import io.jofka.node.groups.message.GroupRecord.ConsumerGroup;
+import io.jofka.node.groups.message.GroupRecord.Head;
+import io.jofka.node.groups.message.GroupRecord.StreamsGroup;
+import io.jofka.node.groups.message.GroupRequest.DeleteGroup;
+import io.jofka.node.groups.message.GroupRequest.DeleteOffsets;
+import io.jofka.node.groups.message.GroupRequest.ListGroups;
+import io.jofka.node.groups.message.GroupRequest.Protocol;
+import io.jofka.node.groups.message.GroupType;
+import io.jofka.node.groups.streams.TaskAssignor;
+import io.jofka.node.shard.ImmutableBytes;
+import io.jofka.node.shard.PartitionSet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Handles administrative requests: list, describe and delete groups, and delete offsets. */
+final class GroupAdminDecisions {
+    private final Assignments assignments;
+
+    GroupAdminDecisions(Assignments assignments) {
+        this.assignments = assignments;
+    }
+
+    void list(Step step, long ticket, ListGroups request) {
+        step.done(
+                ticket,
+                new GroupAnswer.Listing(step.shard.groups().stream()
+                        .filter(Group::exists)
+                        .map(group -> new Listed(group.id(), type(group), group.shownState(), protocolType(group)))
+                        .filter(listed ->
+                                request.states().isEmpty() || request.states().contains(listed.state()))
+                        .filter(listed ->
+                                request.types().isEmpty() || request.types().contains(listed.type()))
+                        .toList()));
+    }
+
+    static GroupType type(Group group) {
+        return switch (group.head().orElse(null)) {
+            case ConsumerGroup _ -> GroupType.CONSUMER;
+            case StreamsGroup _ -> GroupType.STREAMS;
+            case null, default -> GroupType.CLASSIC;
+        };
+    }
+
+    private static String protocolType(Group group) {
+        return group.head().map(Head::protocolType).orElse("");
+    }
+
+    void describe(Step step, long ticket, String id) {
+        Optional<Group> found = step.shard.group(id).filter(Group::exists);
+        if (found.isEmpty()) {
+            notFound(step, ticket, id);
+            return;
+        }
+        Group group = found.get();
+        String protocol = switch (group.head().orElse(null)) {
+            case ClassicGroup classic -> classic.protocol();
+            case ConsumerGroup _ -> assignments.assignorName(group);
+            case StreamsGroup _ -> TaskAssignor.NAME;
+            case null -> "";
+        };
+        step.done(
+                ticket,
+                new Description(
+                        id,
+                        type(group),
+                        group.shownState(),
+                        group.epoch(),
+                        group.head().map(Head::assignmentEpoch).orElse(0),
+                        protocolType(group),
+                        protocol,
+                        group.members().stream()
+                                .map(member -> description(step, group, member, protocol))
+                                .toList()));
+    }
+
+    private static MemberDescription description(Step step, Group group, GroupMember member, String protocol) {
+        return new MemberDescription(
+                member.id(),
+                member.self().instance(),
+                member.self().rack(),
+                member.self().client(),
+                member.self().type(),
+                member.current().epoch(),
+                member.self().topics(),
+                TopicScope.expression(member.self().pattern()),
+                StreamsAssignments.partitions(step.topics, group, shownAssignment(member)),
+                StreamsAssignments.partitions(step.topics, group, member.target()),
+                member.self().protocols().stream()
+                        .filter(known -> known.name().equals(protocol))
+                        .map(Protocol::metadata)
+                        .findFirst()
+                        .orElse(ImmutableBytes.EMPTY),
+                member.current().assignment());
+    }
+
+    /** As in Kafka, consumers are shown with the partitions that they still have to revoke. */
+    private static PartitionSet shownAssignment(GroupMember member) {
+        return member.isRest() || member.self().type() == GroupType.STREAMS
+                ? member.current().assigned()
+                : member.current().assigned().plus(member.current().revoking());
+    }
+
+    void delete(Step step, long ticket, DeleteGroup request) {
+        Optional<Group> group = step.shard.group(request.group()).filter(Group::exists);
+        if (group.isEmpty()) {
+            notFound(step, ticket, request.group());
+        } else if (!group.get().members().isEmpty()) {
+            step.refuse(
+                    ticket,
+                    Fault.NON_EMPTY_GROUP,
+                    "The group has " + group.get().members().size() + " members");
+        } else {
+            group.get().expected.clear();
+            List.copyOf(group.get().offsets().values()).forEach(offset -> step.remove(offset.key()));
+            group.get().pending().forEach(offset -> step.remove(offset.key()));
+            group.get().topology().ifPresent(_ -> step.remove(new GroupKey.OfTopology(request.group())));
+            step.remove(new GroupKey.OfGroup(request.group()));
+            step.done(ticket, new GroupAnswer.DeletedGroup());
+        }
+    }
+
+    void deleteOffsets(Step step, long ticket, DeleteOffsets request) {
+        Optional<Group> found = step.shard.group(request.group()).filter(Group::exists);
+        if (found.isEmpty()) {
+            notFound(step, ticket, request.group());
+            return;
+        }
+        Group group = found.get();
+        boolean opaque = !group.members().isEmpty()
+                && type(group) != GroupType.STREAMS
+                && !protocolType(group).equals(ConsumerGroup.PROTOCOL_TYPE);
+        if (opaque) {
+            step.refuse(ticket, Fault.NON_EMPTY_GROUP, "The group has members whose subscriptions are unknown");
+            return;
+        }
+        Predicate<TopicPartition> inUse = assignments.inUse(step.topics, group);
+        List<Optional<Fault>> results = new ArrayList<>();
+        for (TopicPartition partition : request.partitions()) {
+            boolean subscribed = inUse.test(partition);
+            if (!subscribed) {
+                PendingOffsets.overtake(step, group.id(), partition);
+            }
+            if (!subscribed && group.offsets().containsKey(partition)) {
+                step.remove(new GroupKey.OfOffset(group.id(), partition));
+            }
+            results.add(subscribed ? Optional.of(Fault.GROUP_SUBSCRIBED_TO_TOPIC) : Optional.empty());
+        }
+        step.keepGroup(group.id());
+        step.done(ticket, new GroupAnswer.DeletedOffsets(results));
+    }
+
+    private static void notFound(Step step, long ticket, String group) {
+        step.refuse(ticket, Fault.GROUP_ID_NOT_FOUND, "Group '" + group + "' does not exist");
+    }
+}

@@ -1,0 +1,87 @@
+package io.jofka.node.groups.machine;
+
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.groups.message.GroupKey;
+import io.jofka.node.groups.message.GroupRecord.ConsumerGroup;
+import io.jofka.node.groups.message.GroupRecord.Head;
+import io.jofka.node.groups.message.GroupRecord.Offset;
+import io.jofka.node.groups.message.GroupSettings;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Periodically deletes expired offsets, and groups that have neither members nor offsets. */
+final class OffsetExpiry {
+    static final long INTERVAL_MS = 600_000;
+    /** Maximum number of records per run; the next run follows soon after. */
+    private static final int MAX_RECORDS = 1_000;
+
+    private static final long SOON_MS = 100;
+
+    private final GroupSettings settings;
+    private final Assignments assignments;
+    private long nextMs = MemberTimers.NEVER;
+
+    OffsetExpiry(GroupSettings settings, Assignments assignments) {
+        this.settings = settings;
+        this.assignments = assignments;
+    }
+
+    void start(long nowMs) {
+        nextMs = nowMs + INTERVAL_MS;
+    }
+
+    long nextMs() {
+        return nextMs;
+    }
+
+    void elapsed(Step step) {
+        if (nextMs > step.nowMs) {
+            return;
+        }
+        for (Group group : step.shard.groups()) {
+            if (step.records.size() >= MAX_RECORDS) {
+                nextMs = step.nowMs + SOON_MS;
+                return;
+            }
+            forget(step, group);
+        }
+        nextMs = step.nowMs + INTERVAL_MS;
+    }
+
+    private void forget(Step step, Group group) {
+        // setting the wall clock forward must not expire anything; keeping offsets too long does no harm
+        long nowMs = Math.min(step.nowMs, step.wallMs);
+        long oldest = nowMs - settings.offsetRetentionMs();
+        long emptySinceMs = group.head().map(Head::emptySinceMs).orElse(0L);
+        Predicate<TopicPartition> inUse = inUse(step, group);
+        for (Offset offset : List.copyOf(group.offsets().values())) {
+            TopicPartition partition = offset.offset().partition();
+            boolean isDeleted = step.topics.withId(partition.topicId()).isEmpty();
+            long usedMs = Math.max(offset.committedAtMs(), group.members().isEmpty() ? emptySinceMs : 0);
+            boolean isExpired =
+                    offset.expiresAtMs().isPresent() ? offset.expiresAtMs().getAsLong() <= nowMs : usedMs < oldest;
+            if ((isDeleted || (isExpired && !inUse.test(partition))) && step.records.size() < MAX_RECORDS) {
+                step.remove(offset.key());
+            }
+        }
+        boolean isOver = group.members().isEmpty()
+                && group.offsets().isEmpty()
+                && group.pending().isEmpty()
+                && emptySinceMs < nowMs - INTERVAL_MS;
+        if (isOver && group.head().isPresent()) {
+            group.topology().ifPresent(_ -> step.remove(new GroupKey.OfTopology(group.id())));
+            step.remove(new GroupKey.OfGroup(group.id()));
+        }
+    }
+
+    /** Partitions that members subscribe to; all partitions if only the members know what they read. */
+    private Predicate<TopicPartition> inUse(Step step, Group group) {
+        if (group.members().isEmpty()) {
+            return _ -> false;
+        }
+        if (!group.head().map(Head::protocolType).orElse("").equals(ConsumerGroup.PROTOCOL_TYPE)) {
+            return _ -> true;
+        }
+        return assignments.inUse(step.topics, group);
+    }
+}

@@ -1,0 +1,127 @@
+package io.jofka.node.groups.machine;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Estimates the size of an RE2 expression after its counted repetitions are written out, as its compiler does: ten
+ * characters can stand for a billion. Never less than the number of parts. The compiler rejects invalid expressions.
+ */
+final class PatternExpansion {
+    private static final int MAX_DEPTH = 200;
+    private static final int NONE = -1;
+    private static final Pattern NAMED_CLASS =
+            Pattern.compile("\\[:\\^?[a-z]+:]|\\\\[dDsSwW]|\\\\[pP](?:\\{[^}]*}|[^{])");
+
+    private final String text;
+    private final long max;
+    private int at;
+
+    private PatternExpansion(String text, long max) {
+        this.text = text;
+        this.max = max;
+    }
+
+    /** Whether the expression has more than {@code max} parts, or groups nested too deeply for a recursive compiler. */
+    static boolean exceeds(String expression, int max) {
+        return new PatternExpansion(expression, max).group(0) > max;
+    }
+
+    /** Counts the parts of a group and skips its end; stops above the maximum. */
+    private long group(int depth) {
+        if (depth > MAX_DEPTH) {
+            return max + 1;
+        }
+        long parts = 0;
+        long last = 0;
+        while (at < text.length() && parts <= max) {
+            int count = repetition();
+            if (count != NONE) {
+                // the part itself is already counted; each repetition may need one more instruction to be optional
+                parts += (last + 1) * count;
+                last *= Math.max(1, count);
+                continue;
+            }
+            char next = text.charAt(at++);
+            if (next == ')') {
+                return parts;
+            }
+            last = switch (next) {
+                case '(' -> 1 + group(depth + 1);
+                case '[' -> characterClass();
+                case '\\' -> escape();
+                default -> 1;
+            };
+            parts += last;
+        }
+        return parts;
+    }
+
+    /**
+     * Maximum number of repetitions of the previous part, {@code {n}}, {@code {n,}} or {@code {n,m}}; {@link #NONE}:
+     * there is no repetition here.
+     */
+    private int repetition() {
+        if (text.charAt(at) != '{') {
+            return NONE;
+        }
+        int end = text.indexOf('}', at);
+        String[] counts = end < 0 ? new String[0] : text.substring(at + 1, end).split(",", -1);
+        int most = counts.length == 1 || counts.length == 2 ? 0 : NONE;
+        for (int i = 0; i < counts.length && most != NONE; i++) {
+            boolean open = i == 1 && counts[i].isEmpty();
+            most = open ? most : counts[i].matches("[0-9]{1,9}") ? Math.max(most, Integer.parseInt(counts[i])) : NONE;
+        }
+        if (most != NONE) {
+            at = end + 1;
+        }
+        return most;
+    }
+
+    /** After a backslash: one character, or a quotation of literal text. */
+    private long escape() {
+        if (!text.startsWith("Q", at)) {
+            at++;
+            return 1;
+        }
+        int from = at + 1;
+        int end = text.indexOf("\\E", from);
+        at = end < 0 ? text.length() : end + 2;
+        return (long) (end < 0 ? text.length() : end) - from;
+    }
+
+    /**
+     * Ends at the first closing bracket that is not the first character, escaped, or the end of a named class or range.
+     */
+    private long characterClass() {
+        if (text.startsWith("^", at)) {
+            at++;
+        }
+        int first = at;
+        while (at < text.length() && (text.charAt(at) != ']' || at == first)) {
+            if (!namedClass()) {
+                character();
+                if (text.startsWith("-", at) && !text.startsWith("-]", at)) {
+                    at++;
+                    character();
+                }
+            }
+        }
+        at++;
+        return 1;
+    }
+
+    private void character() {
+        at += text.startsWith("\\", at) ? 2 : 1;
+    }
+
+    /** Skips {@code [:alpha:]}, {@code \d} or {@code \p{Greek}}, which never begin a range. */
+    private boolean namedClass() {
+        Matcher name = NAMED_CLASS.matcher(text).region(at, text.length());
+        if (name.lookingAt()) {
+            at = name.end();
+            return true;
+        }
+        return false;
+    }
+}

@@ -1,0 +1,66 @@
+package io.jofka.node.groups.machine;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.groups.message.GroupAnswer;
+import io.jofka.node.groups.message.GroupKey;
+import io.jofka.node.groups.message.GroupRecord;
+import io.jofka.node.groups.message.GroupState;
+import io.jofka.node.groups.message.GroupTopics;
+import io.jofka.node.shard.ClockReading;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** One step of the machine: its input, and what it has decided so far. */
+final class Step {
+    record Given(long ticket, Outcome<?> outcome) {}
+
+    /** For deadlines. */
+    final long nowMs;
+    /** For stored times. */
+    final long wallMs;
+
+    final GroupTopics topics;
+    final GroupShard shard;
+    final List<GroupRecord> records = new ArrayList<>();
+    final List<Given> given = new ArrayList<>();
+    /** Groups with changes other than committed offsets. */
+    final Set<String> changed = new TreeSet<>();
+
+    Step(ClockReading now, GroupTopics topics, GroupShard shard) {
+        this.nowMs = now.ms();
+        this.wallMs = now.wallMs();
+        this.topics = topics;
+        this.shard = shard;
+    }
+
+    /** Applies the record immediately; it is durable once it is committed. */
+    void write(GroupRecord decided) {
+        shard.replay(decided);
+        records.add(decided);
+        if (!(decided.key() instanceof GroupKey.OfOffset) && !(decided.key() instanceof GroupKey.OfPending)) {
+            changed.add(decided.group());
+        }
+    }
+
+    void remove(GroupKey key) {
+        write(new GroupRecord.Gone(key));
+    }
+
+    /** Keeps a group that has lost its last offset, until it is deleted or expires. */
+    void keepGroup(String id) {
+        if (shard.group(id).filter(Group::exists).isEmpty()) {
+            write(new GroupRecord.ClassicGroup(id, GroupState.EMPTY, 0, "", "", "", wallMs));
+        }
+    }
+
+    void done(long ticket, GroupAnswer answer) {
+        given.add(new Given(ticket, new Outcome.Ok<>(answer)));
+    }
+
+    void refuse(long ticket, Fault fault, String detail) {
+        given.add(new Given(ticket, new Outcome.Refused<>(fault, detail)));
+    }
+}

@@ -1,0 +1,297 @@
+package io.jofka.node.groups.machine;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.groups.message.GroupAnswer.StreamsBeat;
+import io.jofka.node.groups.message.GroupAnswer.StreamsDescription;
+import io.jofka.node.groups.message.GroupAnswer.StreamsMemberDescription;
+import io.jofka.node.groups.message.GroupRecord.ClassicGroup;
+import io.jofka.node.groups.message.GroupRecord.ConsumerGroup;
+import io.jofka.node.groups.message.GroupRecord.Current;
+import io.jofka.node.groups.message.GroupRecord.Member;
+import io.jofka.node.groups.message.GroupRecord.StreamsClient;
+import io.jofka.node.groups.message.GroupRecord.StreamsGroup;
+import io.jofka.node.groups.message.GroupRecord.TopologyOf;
+import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
+import io.jofka.node.groups.message.GroupRequest.DescribeStreams;
+import io.jofka.node.groups.message.GroupRequest.StreamsHeartbeat;
+import io.jofka.node.groups.message.GroupRequest.TaskLists;
+import io.jofka.node.groups.message.GroupSettings;
+import io.jofka.node.groups.message.GroupType;
+import io.jofka.node.groups.streams.Task;
+import io.jofka.node.groups.streams.Task.Role;
+import io.jofka.node.groups.streams.Topology;
+import io.jofka.node.shard.PartitionSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** Handles the streams protocol (KIP-1071): instances of Kafka Streams join, get their tasks and leave by heartbeats. */
+final class StreamsDecisions {
+    private final GroupSettings settings;
+    private final Assignments assignments;
+    private final MemberDepartures departures;
+    private final StreamsAnswers answers;
+
+    StreamsDecisions(GroupSettings settings, Assignments assignments, MemberDepartures departures) {
+        this.settings = settings;
+        this.assignments = assignments;
+        this.departures = departures;
+        this.answers = new StreamsAnswers(new MemberHeartbeats(settings));
+    }
+
+    void heartbeat(Step step, long ticket, StreamsHeartbeat request) {
+        Optional<GroupRefusal> refusal = problem(request);
+        if (refusal.isPresent()) {
+            refusal.get().answer(step, ticket);
+            return;
+        }
+        switch (request.epoch()) {
+            case ConsumerHeartbeat.JOIN -> join(step, ticket, request);
+            case ConsumerHeartbeat.LEAVE, ConsumerHeartbeat.LEAVE_FOR_A_WHILE -> leave(step, ticket, request);
+            default -> live(step, ticket, request);
+        }
+    }
+
+    private static Optional<GroupRefusal> problem(StreamsHeartbeat request) {
+
+        boolean joins = request.epoch() == ConsumerHeartbeat.JOIN;
+        String problem = "";
+        if (request.member().isEmpty() || request.epoch() < ConsumerHeartbeat.LEAVE_FOR_A_WHILE) {
+            problem = "The member id is empty, or the member epoch is below -2";
+        } else if (request.epoch() == ConsumerHeartbeat.LEAVE_FOR_A_WHILE
+                && request.instance().isEmpty()) {
+            problem = "Only a member with an instance id can leave with epoch -2";
+        } else if (joins && request.rebalanceTimeoutMs().isEmpty()) {
+            problem = "To join, a member needs a rebalance timeout";
+        } else if (request.topology().isPresent() != joins) {
+            problem = "A member must send its topology when it joins, and only then";
+        } else if (joins && request.streams().isEmpty()) {
+            problem = "To join, a member needs a process id";
+        } else if (joins && !request.owned().orElse(TaskLists.NONE).equals(TaskLists.NONE)) {
+            problem = "A member that joins must not have tasks";
+        }
+        return problem.isEmpty() ? Optional.empty() : MemberValidation.refusal(Fault.INVALID_PARAMETER, problem);
+    }
+
+    private void join(Step step, long ticket, StreamsHeartbeat request) {
+        Optional<Group> found = step.shard.group(request.group());
+        Optional<GroupMember> old = found.flatMap(
+                group -> request.instance().flatMap(group::instance).or(() -> group.member(request.member())));
+        Topology topology = request.topology().orElseThrow();
+        Optional<Topology> known = found.flatMap(Group::topology);
+        boolean alone = known.isEmpty() || found.get().members().size() - (old.isPresent() ? 1 : 0) == 0;
+        Optional<GroupRefusal> refusal = found.flatMap(group -> mayJoin(group, old, request));
+        boolean stale = known.isPresent() && topology.epoch() < known.get().epoch();
+        if (refusal.isEmpty() && !alone && !stale && !known.equals(Optional.of(topology))) {
+            refusal = MemberValidation.refusal(
+                    Fault.INVALID_PARAMETER,
+                    "The topology differs from that of the other members. Stop them before you start a new version");
+        }
+        if (refusal.isPresent()) {
+            refusal.get().answer(step, ticket);
+            return;
+        }
+        boolean changed = alone && !known.equals(Optional.of(topology));
+        Optional<GroupMember> goesOn = old.filter(member -> !changed && isInSameProcess(member, request));
+        if (old.isPresent() && goesOn.isEmpty()) {
+            // its tasks are those of the old topology, or their state is elsewhere
+            MemberReplacement.remove(step, found.orElseThrow(), old.get(), Fault.UNKNOWN_MEMBER_ID);
+        }
+        Optional<Member> before = goesOn.map(GroupMember::self);
+        Member self = self(before, request);
+        enter(step, request, goesOn, self);
+        Group group = step.shard.group(request.group()).orElseThrow();
+        if (alone) {
+            group.stoppedBy = null;
+        }
+        if (changed) {
+            step.write(new TopologyOf(group.id(), topology));
+        }
+        if (!(group.head().orElse(null) instanceof StreamsGroup)) {
+            step.write(new StreamsGroup(group.id(), group.epoch(), false, 0, step.wallMs));
+        }
+        GroupMember member = group.member(request.member()).orElseThrow();
+        member.restored.report(group.topology().orElse(Topology.NONE), request.offsets(), request.endOffsets());
+        if (before.isEmpty() || !before.get().streams().equals(self.streams())) {
+            assignments.rebalance(step, group);
+        }
+        assignments.reconcile(step, group, member, Optional.of(PartitionSet.NONE));
+        member.presence.reported = PartitionSet.NONE;
+        member.presence.told = null;
+        answers.answer(step, ticket, group, member, request);
+    }
+
+    private static boolean isInSameProcess(GroupMember member, StreamsHeartbeat request) {
+        return member.self()
+                .streams()
+                .map(StreamsClient::process)
+                .equals(request.streams().map(StreamsClient::process));
+    }
+
+    private static void enter(Step step, StreamsHeartbeat request, Optional<GroupMember> old, Member self) {
+        if (old.isPresent() && !old.get().id().equals(request.member())) {
+            MemberReplacement.replace(step, step.shard.group(request.group()).orElseThrow(), old.get(), self);
+        } else if (!old.map(GroupMember::self).equals(Optional.of(self))) {
+            step.write(self);
+        }
+    }
+
+    private Optional<GroupRefusal> mayJoin(Group group, Optional<GroupMember> old, StreamsHeartbeat request) {
+        boolean other = group.head().orElse(null) instanceof ClassicGroup
+                || group.head().orElse(null) instanceof ConsumerGroup;
+        if (other && !group.members().isEmpty()) {
+            return MemberValidation.refusal(
+                    Fault.GROUP_ID_NOT_FOUND, "Group '" + group.id() + "' has members of another protocol");
+        }
+        boolean unreleased = old.isPresent()
+                && !old.get().id().equals(request.member())
+                && !old.get().isAway();
+        if (unreleased) {
+            return MemberValidation.refusal(
+                    Fault.UNRELEASED_INSTANCE_ID,
+                    "Member '" + old.get().id() + "' uses this instance id and has not left");
+        }
+        return old.isEmpty() ? MemberReplacement.tooMany(group, settings) : Optional.empty();
+    }
+
+    private void live(Step step, long ticket, StreamsHeartbeat request) {
+        Optional<Group> found = step.shard.group(request.group());
+        Optional<GroupMember> known = found.flatMap(group -> group.member(request.member()));
+        Optional<GroupRefusal> refusal =
+                MemberValidation.heartbeats(found, GroupType.STREAMS, request.member(), request.instance());
+        if (refusal.isPresent()) {
+            refusal.get().answer(step, ticket);
+            return;
+        }
+        Group group = found.orElseThrow();
+        GroupMember member = known.orElseThrow();
+        Topology topology = group.topology().orElse(Topology.NONE);
+        Current current = member.current();
+        Optional<PartitionSet> owned = request.owned()
+                .flatMap(tasks ->
+                        TaskNames.read(topology, tasks, current.assigned().plus(current.revoking())));
+        refusal = request.owned().isPresent() && owned.isEmpty()
+                ? MemberValidation.refusal(Fault.INVALID_PARAMETER, "The topology has no such tasks")
+                // after a lost answer, a member repeats its tasks, unless it has none
+                : MemberValidation.fenced(current, request.epoch(), owned.or(() -> Optional.of(PartitionSet.NONE)));
+        if (refusal.isPresent()) {
+            refusal.get().answer(step, ticket);
+            return;
+        }
+        Member self = self(Optional.of(member.self()), request);
+        if (!self.equals(member.self())) {
+            step.write(self);
+        }
+        member.restored.report(topology, request.offsets(), request.endOffsets());
+        if (request.shutdown()) {
+            group.stoppedBy = member.id();
+        }
+        if (isWarm(step, member)) {
+            assignments.rebalance(step, group);
+        }
+        if (request.epoch() == current.epoch()) {
+            assignments.reconcile(step, group, member, owned);
+        } else {
+            assignments.repeat(step, member, owned.orElse(PartitionSet.NONE));
+        }
+        owned.ifPresent(tasks -> member.presence.reported = tasks);
+        answers.answer(step, ticket, group, member, request);
+    }
+
+    /** Whether the member has copied a task that it is to take over. */
+    private static boolean isWarm(Step step, GroupMember member) {
+        PartitionSet warming = member.target().where(task -> Task.role(task) == Role.WARMUP);
+        if (warming.isEmpty()) {
+            return false;
+        }
+        long lag = step.topics.streams(member.self().group()).recoveryLag();
+        PartitionSet complete = member.restored.complete(lag).orElse(PartitionSet.NONE);
+        return !warming.where(task -> complete.contains(Task.active(task))).isEmpty();
+    }
+
+    private void leave(Step step, long ticket, StreamsHeartbeat request) {
+        Optional<Group> found = step.shard.group(request.group());
+        Optional<GroupMember> known = found.flatMap(group -> group.member(request.member()));
+        Optional<GroupRefusal> refusal =
+                MemberValidation.heartbeats(found, GroupType.STREAMS, request.member(), request.instance());
+        if (refusal.isPresent()) {
+            refusal.get().answer(step, ticket);
+            return;
+        }
+        if (request.shutdown()) {
+            found.orElseThrow().stoppedBy = request.member();
+        }
+        departures.leave(step, found.orElseThrow(), known.orElseThrow(), request.epoch());
+        step.done(
+                ticket,
+                new StreamsBeat(
+                        request.member(),
+                        request.epoch(),
+                        0,
+                        Optional.empty(),
+                        List.of(),
+                        List.of(),
+                        0,
+                        Optional.empty(),
+                        -1,
+                        0));
+    }
+
+    /** The member, updated with the fields that the request contains. */
+    private Member self(Optional<Member> known, StreamsHeartbeat request) {
+        Optional<StreamsClient> streams = request.streams()
+                .or(() -> known.flatMap(Member::streams))
+                .map(client -> new StreamsClient(
+                        client.process(),
+                        request.topology().map(Topology::epoch).orElse(client.topologyEpoch()),
+                        client.endpoint(),
+                        client.tags()));
+        boolean joins = request.epoch() == ConsumerHeartbeat.JOIN;
+        return new Member(
+                request.group(),
+                request.member(),
+                request.instance().or(() -> known.flatMap(Member::instance)),
+                request.rack().or(() -> known.flatMap(Member::rack)),
+                joins ? request.client() : known.map(Member::client).orElse(request.client()),
+                settings.consumerSessionTimeoutMs(),
+                orElse(request.rebalanceTimeoutMs(), known.map(Member::rebalanceTimeoutMs)),
+                "",
+                List.of(),
+                "",
+                List.of(),
+                streams);
+    }
+
+    private static int orElse(OptionalInt given, Optional<Integer> known) {
+        return given.isPresent() ? given.getAsInt() : known.orElseThrow();
+    }
+
+    void describe(Step step, long ticket, DescribeStreams request) {
+        Optional<Group> found =
+                step.shard.group(request.group()).filter(group -> group.head().orElse(null) instanceof StreamsGroup);
+        if (found.isEmpty()) {
+            step.refuse(ticket, Fault.GROUP_ID_NOT_FOUND, "Group '" + request.group() + "' is not a streams group");
+            return;
+        }
+        Group group = found.get();
+        Topology topology = group.topology().orElse(Topology.NONE);
+        step.done(
+                ticket,
+                new StreamsDescription(
+                        group.id(),
+                        group.shownState(),
+                        group.epoch(),
+                        topology,
+                        group.members().stream()
+                                .map(member -> new StreamsMemberDescription(
+                                        member.id(),
+                                        member.self().instance(),
+                                        member.self().rack(),
+                                        member.self().client(),
+                                        member.current().epoch(),
+                                        member.self().streams().orElseThrow(),
+                                        TaskNames.of(topology, member.current().assigned()),
+                                        TaskNames.of(topology, member.target())))
+                                .toList()));
+    }
+}

@@ -1,0 +1,106 @@
+package io.jofka.node.groups.rest;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.Timeouts;
+import io.jofka.node.coordinator.ShardLocation;
+import io.jofka.node.groups.coordinator.ConsumerGroups;
+import io.jofka.node.groups.message.GroupAnswer;
+import io.jofka.node.groups.message.GroupAnswer.Listed;
+import io.jofka.node.groups.message.GroupRequest;
+import io.jofka.node.groups.message.GroupRequest.ListGroups;
+import io.jofka.node.rest.ProblemException;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Sends requests of the REST edge to group coordinators and waits while a coordinator moves. Thread-safe; blocks. */
+public final class GroupCalls {
+    /** Maximum number of characters in the name of a group that REST creates. */
+    public static final int MAX_NAME = 249;
+
+    /** Long enough for a coordinator to fail and its successor to start. */
+    public static final int PATIENCE_MS = 10_000;
+
+    private static final int SLACK_MS = 5_000;
+
+    private final ConsumerGroups groups;
+
+    public GroupCalls(ConsumerGroups groups) {
+        this.groups = groups;
+    }
+
+    /** The groups of all coordinators. */
+    public List<Listed> list(ListGroups request) {
+        return value(await(groups.list(request, PATIENCE_MS), 0)).groups();
+    }
+
+    /** The node that currently coordinates the group, or empty if there is none. */
+    public OptionalInt coordinator(String group) {
+        try {
+            return groups.coordinator(group, PATIENCE_MS).get(PATIENCE_MS + SLACK_MS, TimeUnit.MILLISECONDS)
+                            instanceof ShardLocation.At(int node)
+                    ? OptionalInt.of(node)
+                    : OptionalInt.empty();
+        } catch (TimeoutException late) {
+            return OptionalInt.empty();
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            return OptionalInt.empty();
+        } catch (ExecutionException bug) {
+            throw new IllegalStateException("finding a coordinator must return an outcome", bug.getCause());
+        }
+    }
+
+    /** See {@link ConsumerGroups#coordinatorEpoch}. */
+    public OptionalInt coordinatorEpoch(String group) {
+        return groups.coordinatorEpoch(group);
+    }
+
+    /** Returns the answer, or throws a rejection as a problem. */
+    public <A extends GroupAnswer> A ask(GroupRequest<A> request) {
+        return value(outcome(request));
+    }
+
+    public <A extends GroupAnswer> Outcome<A> outcome(GroupRequest<A> request) {
+        return await(begin(request, 0), 0);
+    }
+
+    /**
+     * Sends the request without waiting for the answer. {@code waitMs} is how long the coordinator may hold the
+     * request.
+     */
+    public <A extends GroupAnswer> CompletableFuture<Outcome<A>> begin(GroupRequest<A> request, int waitMs) {
+        return groups.ask(request, waitMs + PATIENCE_MS);
+    }
+
+    public static <A> A value(Outcome<A> outcome) {
+        return switch (outcome) {
+            case Outcome.Ok<A>(A answer) -> answer;
+            case Outcome.Refused<A>(Fault fault, String detail, String _) ->
+                throw new ProblemException(fault, sentence(detail));
+        };
+    }
+
+    /** Adds the full stop that details from the state machines lack. */
+    public static String sentence(String detail) {
+        return detail.isEmpty() || detail.endsWith(".") ? detail : detail + ".";
+    }
+
+    /** Waits for the outcome of {@link #begin}; pass the same {@code waitMs}. */
+    public static <A> Outcome<A> await(CompletableFuture<Outcome<A>> answer, int waitMs) {
+        try {
+            return Timeouts.get(answer, (long) waitMs + PATIENCE_MS + SLACK_MS);
+        } catch (TimeoutException late) {
+            return new Outcome.Refused<>(Fault.OUTCOME_UNKNOWN, "The coordinator did not respond in time.");
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            return new Outcome.Refused<>(Fault.SHUTTING_DOWN, "The node is shutting down.");
+        } catch (ExecutionException bug) {
+            throw new IllegalStateException("a coordinator request must return an outcome", bug.getCause());
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package io.jofka.node.groups.rest;
+
+import io.jofka.api.model.GroupLag;
+import io.jofka.api.model.PartitionLag;
+import io.jofka.node.broker.ReplicaDescriptions;
+import io.jofka.node.broker.ReplicaDescriptions.Led;
+import io.jofka.node.common.Clock;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.groups.message.GroupAnswer.MemberDescription;
+import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.records.read.RecordTimes;
+import io.jofka.node.server.Platform;
+import io.jofka.node.shard.PartitionSet;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes the lag of groups: in records, from the offsets of all partitions, requested in parallel; in seconds, from
+ * the age of the first unprocessed record. Thread-safe; blocks.
+ */
+final class GroupLags {
+    /**
+     * Maximum number of partitions whose lag in seconds is looked up per response, because each costs a read.
+     * Partitions with the highest lag in records come first.
+     */
+    private static final int MAX_AGES = 1_000;
+
+    private final GroupCalls groups;
+    private final GroupOffsets offsets;
+    private final MetadataImages images;
+    private final ReplicaDescriptions replicas;
+    private final RecordTimes times;
+    private final Clock clock;
+
+    GroupLags(Platform platform, GroupCalls groups, GroupOffsets offsets) {
+        this.groups = groups;
+        this.offsets = offsets;
+        this.images = platform.images();
+        this.replicas = platform.partitions().replicas();
+        this.times = new RecordTimes(platform.partitions().fetch());
+        this.clock = platform.clock();
+    }
+
+    /** Intermediate result for one partition; -1 means unknown. */
+    private record Row(
+            TopicPartition partition,
+            String topic,
+            long committed,
+            long end,
+            @Nullable String member) {
+        long records() {
+            return committed < 0 || end < 0 ? -1 : Math.max(0, end - committed);
+        }
+    }
+
+    GroupLag of(String group) {
+        Map<TopicPartition, String> members = new HashMap<>();
+        for (MemberDescription member : groups.ask(new DescribeGroup(group)).members()) {
+            member.assigned().forEach(partition -> members.put(partition, member.member()));
+        }
+        Map<TopicPartition, Long> committed = new HashMap<>();
+        offsets.stored(group)
+                .forEach(entry ->
+                        committed.put(entry.offset().partition(), entry.offset().offset()));
+        List<Row> rows =
+                rows(PartitionSet.of(members.keySet()).plus(PartitionSet.of(committed.keySet())), committed, members);
+        Map<TopicPartition, Long> ages = ages(rows);
+        List<PartitionLag> lags =
+                rows.stream().map(row -> view(row, ages.get(row.partition()))).toList();
+        return new GroupLag(
+                group,
+                rows.stream().mapToLong(row -> Math.max(0, row.records())).sum(),
+                ages.values().stream().mapToLong(Long::longValue).max().orElse(0),
+                lags);
+    }
+
+    private List<Row> rows(
+            PartitionSet partitions, Map<TopicPartition, Long> committed, Map<TopicPartition, String> members) {
+        List<Optional<Led>> led = replicas.led(partitions.toList());
+        List<Row> rows = new ArrayList<>();
+        for (int i = 0; i < led.size(); i++) {
+            TopicPartition partition = partitions.toList().get(i);
+            long end = led.get(i)
+                    .map(description -> description.offsets().highWatermark())
+                    .orElse(-1L);
+            images.current()
+                    .topic(partition.topicId())
+                    .map(TopicImage::name)
+                    .filter(GroupViews::isVisible)
+                    .ifPresent(topic -> rows.add(new Row(
+                            partition, topic, committed.getOrDefault(partition, -1L), end, members.get(partition))));
+        }
+        rows.sort(Comparator.comparing(Row::topic)
+                .thenComparingInt(row -> row.partition().partition()));
+        return rows;
+    }
+
+    private Map<TopicPartition, Long> ages(List<Row> rows) {
+        List<Row> behind = rows.stream()
+                .filter(row -> row.records() > 0)
+                .sorted(Comparator.comparingLong(Row::records).reversed())
+                .limit(MAX_AGES)
+                .toList();
+        long nowMs = clock.wallMs();
+        Map<TopicPartition, Long> ages = new HashMap<>();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<CompletableFuture<OptionalLong>> pending = behind.stream()
+                    .map(row ->
+                            CompletableFuture.supplyAsync(() -> times.from(row.partition(), row.committed()), threads))
+                    .toList();
+            for (int i = 0; i < pending.size(); i++) {
+                OptionalLong written = pending.get(i).join();
+                if (written.isPresent()) {
+                    ages.put(behind.get(i).partition(), Math.max(0, (nowMs - written.getAsLong()) / 1_000));
+                }
+            }
+        }
+        return ages;
+    }
+
+    private static PartitionLag view(Row row, @Nullable Long age) {
+        Long records = nullIfUnknown(row.records());
+        return new PartitionLag(
+                row.topic(),
+                row.partition().partition(),
+                nullIfUnknown(row.committed()),
+                nullIfUnknown(row.end()),
+                records,
+                records != null && records == 0 ? Long.valueOf(0) : age,
+                row.member());
+    }
+
+    private static @Nullable Long nullIfUnknown(long value) {
+        return value < 0 ? null : value;
+    }
+}

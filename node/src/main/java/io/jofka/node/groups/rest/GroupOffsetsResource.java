@@ -1,0 +1,71 @@
+package io.jofka.node.groups.rest;
+
+import io.jofka.api.model.GroupOffset;
+import io.jofka.api.model.GroupOffsetPage;
+import io.jofka.api.model.OffsetReset;
+import io.jofka.api.model.OffsetResetResult;
+import io.jofka.node.rest.Paging;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.server.Platform;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PATCH;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Committed offsets of a group. */
+@Path("/groups/{group}/offsets")
+@Produces(MediaType.APPLICATION_JSON)
+public final class GroupOffsetsResource {
+    private final GroupOffsets offsets;
+    private final OffsetResets resets;
+
+    public GroupOffsetsResource(Platform platform, GroupCalls groups) {
+        this.offsets = new GroupOffsets(platform, groups);
+        this.resets = new OffsetResets(platform, groups);
+    }
+
+    @GET
+    public GroupOffsetPage list(@PathParam("group") String group, @Context UriInfo uri) {
+        Paging paging = Paging.of(new Parameters(uri.getQueryParameters(), "limit", "pageToken"));
+        return offsets.page(group, paging);
+    }
+
+    @PATCH
+    @Consumes(MediaType.APPLICATION_JSON)
+    public OffsetResetResult reset(@PathParam("group") String group, OffsetReset reset, @Context UriInfo uri) {
+        boolean dryRun = new Parameters(uri.getQueryParameters(), "dryRun")
+                .flag("dryRun")
+                .orElse(false);
+        if (group.length() > GroupCalls.MAX_NAME) {
+            throw ProblemException.parameter(
+                    "group", "A group name must have at most " + GroupCalls.MAX_NAME + " characters.");
+        }
+        return new OffsetResetResult(resets.reset(group, reset, dryRun), dryRun);
+    }
+
+    @DELETE
+    public Response delete(@PathParam("group") String group, @Context UriInfo uri) {
+        Parameters parameters = new Parameters(uri.getQueryParameters(), "topics", "dryRun");
+        boolean dryRun = parameters.flag("dryRun").orElse(false);
+        Set<String> topics = parameters
+                .text("topics")
+                .map(names -> Arrays.stream(names.split(",", -1)).collect(Collectors.toSet()))
+                .orElse(Set.of());
+        List<GroupOffset> deleted = offsets.delete(group, topics, dryRun);
+        return dryRun
+                ? Response.ok(GroupOffsets.first(deleted)).build()
+                : Response.noContent().build();
+    }
+}

@@ -1,0 +1,194 @@
+package io.jofka.node.groups.rest;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.api.model.Group;
+import io.jofka.api.model.GroupLag;
+import io.jofka.api.model.GroupPage;
+import io.jofka.api.model.LagHistory;
+import io.jofka.api.model.Member;
+import io.jofka.api.model.MemberPage;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.groups.message.GroupAnswer.Description;
+import io.jofka.node.groups.message.GroupAnswer.Listed;
+import io.jofka.node.groups.message.GroupAnswer.MemberDescription;
+import io.jofka.node.groups.message.GroupRequest.DeleteGroup;
+import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
+import io.jofka.node.groups.message.GroupRequest.ListGroups;
+import io.jofka.node.groups.message.GroupState;
+import io.jofka.node.rest.ApiNames;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.ClusterMetrics;
+import io.jofka.node.rest.Paging;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.server.Platform;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** Groups of all protocols and their members. REST members join, poll and leave on the data path. */
+@Path("/groups")
+@Produces(MediaType.APPLICATION_JSON)
+public final class GroupsResource {
+    private static final int MAX_NAME = 249;
+
+    private final GroupCalls groups;
+    private final GroupViews views;
+    private final GroupOffsets offsets;
+    private final GroupLags lags;
+    private final ClusterMetrics figures;
+
+    public GroupsResource(Platform platform, GroupCalls groups) {
+        this.groups = groups;
+        this.views = new GroupViews(platform.images());
+        this.offsets = new GroupOffsets(platform, groups);
+        this.lags = new GroupLags(platform, groups, offsets);
+        this.figures = platform.stats();
+    }
+
+    @GET
+    public GroupPage list(@Context UriInfo uri) {
+        Parameters parameters = new Parameters(
+                uri.getQueryParameters(),
+                "limit",
+                "pageToken",
+                "namePrefix",
+                "nameContains",
+                "complete",
+                "state",
+                "figures");
+        boolean complete = parameters.flag("complete").orElse(false);
+        boolean withFigures = parameters.flag("figures").orElse(false);
+        Paging paging = Paging.of(parameters);
+        String prefix = parameters.text("namePrefix", MAX_NAME).orElse("");
+        String part = parameters.text("nameContains", MAX_NAME).orElse("");
+        ListGroups request = new ListGroups(states(parameters.text("state").orElse("")), Set.of());
+        CallerAccess access = CallerAccess.current();
+        access.requireLoginForList(AclOperation.DESCRIBE, ResourceType.GROUP);
+        List<Listed> all = groups.list(request).stream()
+                // Kafka clients can commit with an empty group id, which no path can name
+                .filter(group -> !group.group().isEmpty())
+                .filter(group ->
+                        group.group().startsWith(prefix) && group.group().contains(part))
+                .filter(group -> access.lists(ResourceType.GROUP, group.group(), complete))
+                .sorted(Comparator.comparing(Listed::group))
+                .toList();
+        Paging.Slice<Listed> slice = paging.byText(all, Listed::group);
+        return new GroupPage(
+                described(slice.items(), withFigures), slice.nextPageToken().orElse(null), slice.total());
+    }
+
+    private static Set<GroupState> states(String words) {
+        Set<GroupState> states = EnumSet.noneOf(GroupState.class);
+        for (String word : words.isEmpty() ? new String[0] : words.split(",", -1)) {
+            states.add(EnumSet.allOf(GroupState.class).stream()
+                    .filter(state -> ApiNames.of(state).equals(word))
+                    .findFirst()
+                    .orElseThrow(() -> ProblemException.parameter(
+                            "state",
+                            "'state' must be empty, preparingRebalance, completingRebalance, reconciling, stable"
+                                    + " or notReady.")));
+        }
+        return states;
+    }
+
+    /** Adds the member count to each group, requested from all coordinators in parallel. */
+    private List<Group> described(List<Listed> listed, boolean withFigures) {
+        List<CompletableFuture<Outcome<Description>>> pending = listed.stream()
+                .map(group -> groups.begin(new DescribeGroup(group.group()), 0))
+                .toList();
+        List<Group> described = new ArrayList<>();
+        for (int i = 0; i < pending.size(); i++) {
+            Optional<Description> description =
+                    GroupCalls.await(pending.get(i), 0) instanceof Outcome.Ok<Description>(Description group)
+                            ? Optional.of(group)
+                            : Optional.empty();
+            Listed group = listed.get(i);
+            described.add(GroupViews.group(
+                    group,
+                    description,
+                    groups.coordinator(group.group()),
+                    withFigures ? figures.group(group.group()) : null));
+        }
+        return described;
+    }
+
+    @GET
+    @Path("/{group}")
+    public Group get(@PathParam("group") String name, @Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        Description group = groups.ask(new DescribeGroup(name));
+        return GroupViews.group(group, groups.coordinator(name), null);
+    }
+
+    @DELETE
+    @Path("/{group}")
+    public Response delete(@PathParam("group") String name, @Context UriInfo uri) {
+        boolean dryRun = new Parameters(uri.getQueryParameters(), "dryRun")
+                .flag("dryRun")
+                .orElse(false);
+        if (dryRun) {
+            int members = groups.ask(new DescribeGroup(name)).members().size();
+            if (members > 0) {
+                throw new ProblemException(Fault.NON_EMPTY_GROUP, "The group has " + members + " members.");
+            }
+            return Response.ok(GroupOffsets.first(offsets.committed(name))).build();
+        }
+        var _ = groups.ask(new DeleteGroup(name));
+        return Response.noContent().build();
+    }
+
+    @GET
+    @Path("/{group}/lag")
+    public GroupLag lag(@PathParam("group") String name, @Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        return lags.of(name);
+    }
+
+    @GET
+    @Path("/{group}/lag/history")
+    public LagHistory lagHistory(@PathParam("group") String name, @Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        Description group = groups.ask(new DescribeGroup(name));
+        return new LagHistory(group.group(), figures.lags(name));
+    }
+
+    @GET
+    @Path("/{group}/members")
+    public MemberPage members(@PathParam("group") String name, @Context UriInfo uri) {
+        Paging paging = Paging.of(new Parameters(uri.getQueryParameters(), "limit", "pageToken"));
+        List<MemberDescription> all = groups.ask(new DescribeGroup(name)).members().stream()
+                .sorted(Comparator.comparing(MemberDescription::member))
+                .toList();
+        Paging.Slice<MemberDescription> slice = paging.byText(all, MemberDescription::member);
+        return new MemberPage(slice.map(views::member), slice.nextPageToken().orElse(null), slice.total());
+    }
+
+    @GET
+    @Path("/{group}/members/{member}")
+    public Member member(@PathParam("group") String name, @PathParam("member") String member, @Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        return groups.ask(new DescribeGroup(name)).members().stream()
+                .filter(candidate -> candidate.member().equals(member))
+                .findFirst()
+                .map(views::member)
+                .orElseThrow(() -> new ProblemException(
+                        Fault.UNKNOWN_MEMBER_ID,
+                        "Group '" + name + "' has no member '" + Parameters.shown(member) + "'."));
+    }
+}

@@ -1,0 +1,215 @@
+package io.jofka.node.groups.rest;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.api.model.FetchPosition;
+import io.jofka.api.model.OffsetMove;
+import io.jofka.api.model.OffsetReset;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.broker.FetchService.Isolation;
+import io.jofka.node.broker.OffsetService;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.groups.message.GroupAnswer.Description;
+import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
+import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
+import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
+import io.jofka.node.groups.message.GroupRequest.NewOffset;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.records.read.OffsetSpec;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.server.Platform;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Plans and applies resets of committed offsets. Thread-safe; blocks. */
+final class OffsetResets {
+    private final GroupCalls groups;
+    private final MetadataImages images;
+    private final OffsetService offsets;
+
+    OffsetResets(Platform platform, GroupCalls groups) {
+        this.groups = groups;
+        this.images = platform.images();
+        this.offsets = platform.partitions().offsets();
+    }
+
+    /** A partition, its committed offset (-1 if there is none), and the new offset. */
+    private record Move(String topic, TopicPartition partition, long from, long to) {}
+
+    /** Resets the offsets and returns the changes. With {@code dryRun}, only returns them. */
+    List<OffsetMove> reset(String group, OffsetReset wanted, boolean dryRun) {
+        int ways =
+                (wanted.to() == null ? 0 : 1) + (wanted.shiftBy() == null ? 0 : 1) + (wanted.offsets() == null ? 0 : 1);
+        if (ways != 1) {
+            throw BodyFields.invalid("/to", "Specify exactly one of 'to', 'shiftBy' and 'offsets'.");
+        }
+        boolean exists = checkEmpty(group);
+        if (!exists && wanted.offsets() == null && wanted.topics() == null) {
+            throw new ProblemException(
+                    Fault.GROUP_ID_NOT_FOUND, "Group '" + group + "' does not exist. Specify 'topics' to create it.");
+        }
+        List<Move> moves = plan(committed(group), wanted);
+        moves.stream()
+                .map(Move::topic)
+                .distinct()
+                .forEach(topic -> CallerAccess.current().require(AclOperation.READ, ResourceType.TOPIC, topic));
+        if (!dryRun && !moves.isEmpty()) {
+            commit(group, moves);
+        }
+        return moves.stream().map(OffsetResets::view).toList();
+    }
+
+    /**
+     * Whether the group exists. Throws a problem if it has members, because only members may then change its offsets.
+     */
+    private boolean checkEmpty(String group) {
+        return switch (groups.outcome(new DescribeGroup(group))) {
+            case Outcome.Ok<Description>(Description found) -> {
+                if (!found.members().isEmpty()) {
+                    throw new ProblemException(
+                            Fault.NON_EMPTY_GROUP,
+                            "The group has " + found.members().size()
+                                    + " members; stop them first, or have them seek.");
+                }
+                yield true;
+            }
+            case Outcome.Refused<Description>(Fault fault, String detail, String _) -> {
+                if (fault != Fault.GROUP_ID_NOT_FOUND) {
+                    throw new ProblemException(fault, GroupCalls.sentence(detail));
+                }
+                yield false;
+            }
+        };
+    }
+
+    private Map<TopicPartition, Long> committed(String group) {
+        Map<TopicPartition, Long> committed = new TreeMap<>(
+                Comparator.comparing(TopicPartition::topicId).thenComparingInt(TopicPartition::partition));
+        groups.ask(new FetchOffsets(group, Optional.empty(), -1, Optional.empty()))
+                .positions()
+                .forEach(one ->
+                        committed.put(one.offset().partition(), one.offset().offset()));
+        return committed;
+    }
+
+    private List<Move> plan(Map<TopicPartition, Long> committed, OffsetReset wanted) {
+        List<Move> moves = new ArrayList<>();
+        if (wanted.offsets() != null) {
+            for (int i = 0; i < wanted.offsets().size(); i++) {
+                FetchPosition at = wanted.offsets().get(i);
+                String pointer = "/offsets/" + i;
+                if (at.offset() < 0) {
+                    throw BodyFields.invalid(pointer + "/offset", "The offset must be 0 or more.");
+                }
+                moves.add(move(committed, partition(at, pointer), new OffsetSpec.At(at.offset())));
+            }
+            return moves;
+        }
+        Collection<TopicPartition> partitions = partitions(committed, wanted.topics());
+        OffsetSpec to = wanted.to() == null
+                ? new OffsetSpec.Earliest()
+                : parse(wanted.to()).among(offsets, partitions, Isolation.READ_COMMITTED);
+        for (TopicPartition partition : partitions) {
+            Long shift = wanted.shiftBy();
+            if (shift == null) {
+                moves.add(move(committed, partition, to));
+            } else if (committed.containsKey(partition)) {
+                long shifted = Math.max(0, committed.getOrDefault(partition, 0L) + shift);
+                moves.add(move(committed, partition, new OffsetSpec.At(shifted)));
+            }
+        }
+        return moves;
+    }
+
+    private static OffsetSpec parse(String to) {
+        return OffsetSpec.parse(to)
+                .orElseThrow(() -> BodyFields.invalid(
+                        "/to", "'to' must be earliest, latest, an offset, or a time such as 2026-01-01T00:00:00Z."));
+    }
+
+    private TopicPartition partition(FetchPosition at, String pointer) {
+        CallerAccess.current().require(AclOperation.READ, ResourceType.TOPIC, at.topic());
+        return images.current()
+                .topic(at.topic())
+                .filter(topic -> topic.partition(at.partition()).isPresent())
+                .map(topic -> new TopicPartition(topic.id(), at.partition()))
+                .orElseThrow(() -> ProblemException.at(
+                        Fault.UNKNOWN_TOPIC_OR_PARTITION,
+                        pointer,
+                        "Topic '" + Parameters.shown(at.topic()) + "' has no partition " + at.partition() + "."));
+    }
+
+    /** All partitions of the topics, or all partitions with a committed offset if no topics are given. */
+    private Collection<TopicPartition> partitions(Map<TopicPartition, Long> committed, @Nullable List<String> topics) {
+        if (topics == null) {
+            return committed.keySet().stream()
+                    .filter(one -> images.current().topic(one.topicId()).isPresent())
+                    .toList();
+        }
+        List<TopicPartition> partitions = new ArrayList<>();
+        for (int i = 0; i < topics.size(); i++) {
+            String name = topics.get(i);
+            CallerAccess.current().require(AclOperation.READ, ResourceType.TOPIC, name);
+            String pointer = "/topics/" + i;
+            TopicImage topic = images.current()
+                    .topic(name)
+                    .orElseThrow(() -> ProblemException.at(
+                            Fault.UNKNOWN_TOPIC_OR_PARTITION,
+                            pointer,
+                            "Topic '" + Parameters.shown(name) + "' does not exist."));
+            topic.partitions().forEach(one -> partitions.add(new TopicPartition(topic.id(), one.partition())));
+        }
+        return partitions;
+    }
+
+    private Move move(Map<TopicPartition, Long> committed, TopicPartition partition, OffsetSpec to) {
+        String topic = images.current()
+                .topic(partition.topicId())
+                .map(TopicImage::name)
+                .orElse("");
+        long offset = to.within(offsets, partition, Isolation.READ_COMMITTED);
+        return new Move(topic, partition, committed.getOrDefault(partition, -1L), offset);
+    }
+
+    private void commit(String group, List<Move> moves) {
+        List<NewOffset> wanted = moves.stream()
+                .map(move -> new NewOffset(move.partition(), move.to(), OptionalInt.empty(), ""))
+                .toList();
+        Outcome<io.jofka.node.groups.message.GroupAnswer.Committed> outcome =
+                groups.outcome(new CommitOffsets(group, "", -1, Optional.empty(), wanted, false));
+        if (outcome instanceof Outcome.Refused<?>(Fault fault, String detail, String _)
+                && fault == Fault.UNKNOWN_MEMBER_ID) {
+            throw new ProblemException(Fault.NON_EMPTY_GROUP, GroupCalls.sentence(detail));
+        }
+        GroupCalls.value(outcome).results().stream()
+                .flatMap(Optional::stream)
+                .findFirst()
+                .ifPresent(fault -> {
+                    throw new ProblemException(
+                            fault, "A partition was deleted during the reset; the others were reset.");
+                });
+    }
+
+    private static OffsetMove view(Move move) {
+        boolean known = move.from() >= 0;
+        return new OffsetMove(
+                move.topic(),
+                move.partition().partition(),
+                known ? move.from() : null,
+                move.to(),
+                known ? Math.max(0, move.to() - move.from()) : null,
+                known ? Math.max(0, move.from() - move.to()) : null);
+    }
+}

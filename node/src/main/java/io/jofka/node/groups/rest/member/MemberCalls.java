@@ -1,0 +1,272 @@
+package io.jofka.node.groups.rest.member;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.Clock;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.groups.message.GroupAnswer;
+import io.jofka.node.groups.message.GroupAnswer.ConsumerBeat;
+import io.jofka.node.groups.message.GroupAnswer.Description;
+import io.jofka.node.groups.message.GroupAnswer.MemberDescription;
+import io.jofka.node.groups.message.GroupRequest;
+import io.jofka.node.groups.message.GroupRequest.Client;
+import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
+import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
+import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
+import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
+import io.jofka.node.groups.message.GroupRequest.NewOffset;
+import io.jofka.node.groups.message.GroupRequest.WhilePending;
+import io.jofka.node.groups.rest.GroupCalls;
+import io.jofka.node.records.read.MultiPartitionReader.Unavailable;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.PartitionNames;
+import io.jofka.node.rest.Problem;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.shard.PartitionSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** Requests to the group coordinator on behalf of a member. Thread-safe; blocks. */
+final class MemberCalls {
+    private static final Client NO_CLIENT = new Client("", "");
+    /** Maximum time to wait until this node knows a topic that the coordinator already knows. */
+    private static final int TOPICS_WAIT_MS = 200;
+
+    private static final int PENDING_RETRIES = 4;
+    private static final long PENDING_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
+
+    private final GroupCalls groups;
+    private final MetadataImages images;
+    private final StartPositions starts;
+    private final Clock clock;
+
+    MemberCalls(GroupCalls groups, MetadataImages images, StartPositions starts, Clock clock) {
+        this.groups = groups;
+        this.images = images;
+        this.starts = starts;
+        this.clock = clock;
+    }
+
+    /** Joins or rejoins the group. The returned session has no positions. */
+    MemberSession join(MemberId memberId, Subscription subscription, Client client) {
+        ConsumerBeat beat = ask(
+                memberId,
+                new ConsumerHeartbeat(
+                        memberId.group(),
+                        memberId.member(),
+                        ConsumerHeartbeat.JOIN,
+                        subscription.instance(),
+                        Optional.empty(),
+                        OptionalInt.empty(),
+                        subscription.sessionTimeoutMs(),
+                        Optional.of(subscription.topics()),
+                        Optional.of(CallerAccess.current().scoped(subscription.pattern())),
+                        subscription.assignor(),
+                        Optional.of(PartitionSet.NONE),
+                        0,
+                        client));
+        MemberSession session = new MemberSession(memberId, beat.epoch(), subscription.reset());
+        session.assigned(beat.assignment().orElse(PartitionSet.NONE));
+        return session;
+    }
+
+    /** The member's target assignment, including partitions that other members have not released yet. */
+    PartitionSet target(MemberId memberId) {
+        return member(memberId).map(MemberDescription::target).orElse(PartitionSet.NONE);
+    }
+
+    private Optional<MemberDescription> member(MemberId memberId) {
+        return groups.outcome(new DescribeGroup(memberId.group())) instanceof Outcome.Ok<Description>(Description group)
+                ? group.members().stream()
+                        .filter(member -> member.member().equals(memberId.member()))
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    /** After {@link #join}, waits until the member gets its first partition or the time is up. */
+    void awaitFirst(MemberSession session, int waitMs) {
+        long deadline = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(waitMs);
+        int leftMs = waitMs;
+        while (session.assigned().isEmpty() && leftMs > 0) {
+            if (!applyHeartbeat(session, GroupCalls.await(awaitChange(session, leftMs), leftMs))) {
+                return;
+            }
+            update(session, ask(session.memberId(), beat(session, PartitionSet.NONE, 0)), PartitionSet.NONE);
+            leftMs = (int) TimeUnit.NANOSECONDS.toMillis(deadline - clock.nanos());
+        }
+    }
+
+    /** Commits positions that changed since the last commit, by reading or by a seek. */
+    void commit(MemberSession session) {
+        List<NewOffset> offsets = session.uncommitted();
+        if (!offsets.isEmpty()) {
+            // Ignore rejected partitions: they belong to another member now, or their topic was deleted.
+            commit(session, offsets, !session.isSet());
+            session.committed(offsets);
+        }
+    }
+
+    /** Commits the offsets. Returns the fault of each one, or empty if it was committed. */
+    List<Optional<Fault>> commit(MemberSession session, List<NewOffset> offsets, boolean forwardOnly) {
+        MemberId memberId = session.memberId();
+        // the cursor comes from the client and gives no rights
+        offsets.stream()
+                .map(offset -> offset.partition().topicId())
+                .distinct()
+                .flatMap(id -> images.current().topic(id).stream())
+                .forEach(topic -> CallerAccess.current().require(AclOperation.READ, ResourceType.TOPIC, topic.name()));
+        return ask(
+                        memberId,
+                        new CommitOffsets(
+                                memberId.group(),
+                                memberId.member(),
+                                session.epoch(),
+                                Optional.empty(),
+                                offsets,
+                                forwardOnly))
+                .results();
+    }
+
+    /**
+     * Heartbeat of a member that has processed all its records: releases all partitions and takes its current
+     * assignment.
+     */
+    List<Unavailable> settle(MemberSession session) {
+        update(session, ask(session.memberId(), beat(session, PartitionSet.NONE, 0)), PartitionSet.NONE);
+        session.dropRevoked();
+        return initializePositions(session);
+    }
+
+    /**
+     * Heartbeat of a member that is still processing records: it keeps the partitions of its cursor until its next
+     * poll.
+     */
+    List<Unavailable> keepAlive(MemberSession session, int waitMs) {
+        PartitionSet owned = session.partitions();
+        ConsumerHeartbeat beat = beat(session, owned, waitMs);
+        Outcome<ConsumerBeat> outcome = GroupCalls.await(groups.begin(beat, waitMs), waitMs);
+        update(session, value(session.memberId(), outcome), owned);
+        return initializePositions(session);
+    }
+
+    /** Sends a heartbeat that is answered when the assignment changes or the time is up. */
+    CompletableFuture<Outcome<ConsumerBeat>> awaitChange(MemberSession session, int waitMs) {
+        return groups.begin(beat(session, session.assigned(), waitMs), waitMs);
+    }
+
+    /** Applies the answer to {@link #awaitChange}. Returns whether anything has changed. */
+    boolean applyHeartbeat(MemberSession session, Outcome<ConsumerBeat> outcome) {
+        ConsumerBeat beat = value(session.memberId(), outcome);
+        boolean changed = beat.epoch() != session.epoch() || beat.assignment().isPresent();
+        session.epoch(beat.epoch());
+        return changed;
+    }
+
+    private static void update(MemberSession session, ConsumerBeat beat, PartitionSet owned) {
+        session.epoch(beat.epoch());
+        session.assigned(beat.assignment().orElse(owned));
+    }
+
+    private static ConsumerHeartbeat beat(MemberSession session, PartitionSet owned, int waitMs) {
+        return new ConsumerHeartbeat(
+                session.memberId().group(),
+                session.memberId().member(),
+                session.epoch(),
+                Optional.empty(),
+                Optional.empty(),
+                OptionalInt.empty(),
+                OptionalInt.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(owned),
+                waitMs,
+                NO_CLIENT);
+    }
+
+    /**
+     * Finds start positions for assigned partitions that have none. Those with offsets in an open transaction get
+     * theirs from a later call.
+     */
+    List<Unavailable> initializePositions(MemberSession session) {
+        PartitionSet missing = session.withoutPosition();
+        if (missing.isEmpty()) {
+            return List.of();
+        }
+        awaitTopics(missing);
+        MemberId memberId = session.memberId();
+        FetchOffsets request = new FetchOffsets(
+                memberId.group(),
+                Optional.of(memberId.member()),
+                session.epoch(),
+                Optional.of(missing.toList()),
+                WhilePending.REPORT);
+        GroupAnswer.Offsets found = ask(memberId, request);
+        // the previous owner has often just committed, and its markers are on their way
+        for (int left = PENDING_RETRIES; left > 0 && !found.unstable().isEmpty(); left--) {
+            LockSupport.parkNanos(PENDING_PAUSE_NANOS);
+            found = ask(memberId, request);
+        }
+        return starts.find(session, missing.minus(found.unstable()), found.positions());
+    }
+
+    private void awaitTopics(PartitionSet partitions) {
+        try {
+            while (partitions.toList().stream()
+                            .anyMatch(partition ->
+                                    images.current().topic(partition.topicId()).isEmpty())
+                    && images.await(images.current().index() + 1, TOPICS_WAIT_MS)) {
+                // check again
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private <A extends GroupAnswer> A ask(MemberId memberId, GroupRequest<A> request) {
+        return value(memberId, groups.outcome(request));
+    }
+
+    private <A extends GroupAnswer> A value(MemberId memberId, Outcome<A> outcome) {
+        return switch (outcome) {
+            case Outcome.Ok<A>(A answer) -> answer;
+            case Outcome.Refused<A>(Fault fault, String detail, String _) -> throw refusal(memberId, fault, detail);
+        };
+    }
+
+    private ProblemException refusal(MemberId memberId, Fault fault, String detail) {
+        return switch (fault) {
+            case UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION, GROUP_ID_NOT_FOUND -> unknown(memberId);
+            case FENCED_MEMBER_EPOCH, STALE_MEMBER_EPOCH -> fenced(memberId);
+            default -> new ProblemException(fault, GroupCalls.sentence(detail));
+        };
+    }
+
+    static ProblemException unknown(MemberId memberId) {
+        return new ProblemException(
+                Fault.UNKNOWN_MEMBER_ID,
+                "Group '" + memberId.group() + "' has no member '" + memberId.member()
+                        + "'; it may have left or expired. Use PUT to join.");
+    }
+
+    private ProblemException fenced(MemberId memberId) {
+        return member(memberId)
+                .map(member -> new ProblemException(Problem.of(
+                                Fault.FENCED_MEMBER_EPOCH,
+                                "The member epoch of the cursor is older than " + member.epoch()
+                                        + "; use PUT to get a current cursor.")
+                        .extra(Map.of(
+                                "memberEpoch",
+                                member.epoch(),
+                                "assignment",
+                                PartitionNames.members(PartitionNames.of(images.current(), member.assigned()))))))
+                .orElseGet(() -> unknown(memberId));
+    }
+}

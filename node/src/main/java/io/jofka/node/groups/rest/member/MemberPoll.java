@@ -1,0 +1,70 @@
+package io.jofka.node.groups.rest.member;
+
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.jofka.node.records.read.JsonPageResponse;
+import io.jofka.node.records.read.MultiPartitionReader.Unavailable;
+import io.jofka.node.records.read.OffsetAt;
+import io.jofka.node.records.read.ReadOptions;
+import io.jofka.node.records.read.RecordFormat;
+import io.jofka.node.records.read.TopicPage;
+import io.jofka.node.rest.data.exchange.DataLimits;
+import io.jofka.node.rest.data.exchange.ResponseSender;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.shard.PartitionSet;
+import java.util.List;
+
+/** Serves {@code POST .../poll}: commit, heartbeat and one page of records. Thread-safe. */
+final class MemberPoll {
+    private final MemberCalls calls;
+    private final MemberCommits commits;
+    private final MemberReader reader;
+    private final MemberWriter writer;
+    private final DataLimits limits;
+    private final ResponseSender answers;
+
+    MemberPoll(
+            MemberCalls calls,
+            MemberCommits commits,
+            MemberReader reader,
+            MemberWriter writer,
+            DataLimits limits,
+            ResponseSender answers) {
+        this.calls = calls;
+        this.commits = commits;
+        this.reader = reader;
+        this.writer = writer;
+        this.limits = limits;
+        this.answers = answers;
+    }
+
+    /**
+     * A checked request.
+     *
+     * @param ack whether to commit the positions of the cursor
+     * @param offsets offsets to commit instead; empty for none
+     */
+    record Poll(boolean ack, List<OffsetAt> offsets, ReadOptions options, RecordFormat format) {}
+
+    void serve(ServerRequest request, ServerResponse response, MemberSession session, Poll poll) {
+        if (!poll.offsets().isEmpty()) {
+            commits.commit(session, poll.offsets());
+        } else if (poll.ack()) {
+            calls.commit(session);
+        }
+        PartitionSet before = session.partitions();
+        List<Unavailable> withoutPosition = calls.settle(session);
+        // If the partitions differ from those of the cursor, answer immediately to report the change.
+        ReadOptions options = session.partitions().equals(before)
+                ? poll.options()
+                : poll.options().withWait(0);
+        JsonPageResponse answer = new JsonPageResponse(answers, response, poll.format(), limits.maxJsonDepth(), true);
+        MemberReader.Page page = reader.read(session, withoutPosition, options, answer);
+        JsonOut out = answer.members().raw(',');
+        writer.members(out, session);
+        out.ascii(",\"atEnd\":").ascii(Boolean.toString(page.atEnd()));
+        TopicPage.lags(out, page.lags(), true);
+        TopicPage.unavailable(answers, request, out, page.unavailable(), true);
+        answer.end();
+    }
+}

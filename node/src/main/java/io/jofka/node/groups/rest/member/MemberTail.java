@@ -1,0 +1,128 @@
+package io.jofka.node.groups.rest.member;
+
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.jofka.node.common.Clock;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.records.read.EventWriter;
+import io.jofka.node.records.read.LiveTail;
+import io.jofka.node.records.read.MultiPartitionReader.Unavailable;
+import io.jofka.node.records.read.ReadOptions;
+import io.jofka.node.records.read.RecordFormat;
+import io.jofka.node.rest.HeadRequest;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.DataLimits;
+import io.jofka.node.rest.data.exchange.ResponseSender;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.stream.GuardedStream;
+import io.jofka.node.rest.stream.SseEncoder;
+import io.jofka.node.rest.stream.StreamGuard;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Serves {@code GET .../records}: the records that a member would poll, as server-sent events. The open stream is the
+ * member's heartbeat. It commits only the positions of the cursor with which it was opened. Thread-safe.
+ */
+final class MemberTail {
+    /** Interval at which a stream with a constant flow of records checks its assignment. */
+    private static final long BEAT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final MemberCalls calls;
+    private final MemberReader reader;
+    private final MemberWriter writer;
+    private final DataLimits limits;
+    private final StreamGuard streams;
+    private final Clock clock;
+    private final ResponseSender answers;
+
+    MemberTail(
+            MemberCalls calls,
+            MemberReader reader,
+            MemberWriter writer,
+            DataLimits limits,
+            StreamGuard streams,
+            Clock clock,
+            ResponseSender answers) {
+        this.calls = calls;
+        this.reader = reader;
+        this.writer = writer;
+        this.limits = limits;
+        this.streams = streams;
+        this.clock = clock;
+        this.answers = answers;
+    }
+
+    void serve(
+            ServerRequest request,
+            ServerResponse response,
+            MemberSession session,
+            ReadOptions options,
+            RecordFormat format) {
+        if (HeadRequest.is(request)) {
+            // HEAD returns no records, so nothing is committed.
+            SseEncoder.headers(response).send();
+            return;
+        }
+        calls.commit(session);
+        List<Unavailable> withoutPosition = calls.settle(session);
+        SseEncoder.headers(response);
+        try (GuardedStream stream = streams.open(request, response)) {
+            EventWriter events = new EventWriter(stream, session::cursor, format, limits.maxJsonDepth(), true);
+            events.open();
+            try {
+                follow(request, session, withoutPosition, options, events, stream);
+            } catch (ProblemException refusal) {
+                if (!streams.isClosed()) {
+                    answers.slot(request, events.event("problem"), refusal.problem());
+                    events.close();
+                    events.flush();
+                }
+            }
+        }
+    }
+
+    private void follow(
+            ServerRequest request,
+            MemberSession session,
+            List<Unavailable> first,
+            ReadOptions options,
+            EventWriter events,
+            GuardedStream stream) {
+        int waitMs = (int) limits.heartbeat().toMillis();
+        long lastBeatNanos = clock.nanos();
+        List<Unavailable> withoutPosition = first;
+        Set<TopicPartition> reported = Set.of();
+        assignment(session, events);
+        while (!streams.isClosed() && !Thread.currentThread().isInterrupted()) {
+            var before = session.assigned();
+            if (clock.nanos() - lastBeatNanos > BEAT_NANOS) {
+                withoutPosition = calls.settle(session);
+                lastBeatNanos = clock.nanos();
+            }
+            events.positions(session.partitions().size());
+            MemberReader.Page page = reader.read(session, withoutPosition, LiveTail.page(options, waitMs), events);
+            if (!session.assigned().equals(before)) {
+                assignment(session, events);
+            }
+            page.lags().forEach(events::gap);
+            reported = LiveTail.unavailable(answers, request, page.unavailable(), reported, events, true);
+            if (!events.endPage(page.records(), page.records())) {
+                events.heartbeat();
+            }
+            if (stream.slowestNanos() > limits.slowReader().toNanos()) {
+                events.lagged("\"reason\":\"slow\"");
+                events.flush();
+                return;
+            }
+        }
+    }
+
+    private void assignment(MemberSession session, EventWriter events) {
+        JsonOut out = events.event("assignment").raw('{');
+        writer.members(out, session);
+        out.raw('}');
+        events.close();
+    }
+}

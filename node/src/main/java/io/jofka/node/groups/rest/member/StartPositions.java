@@ -1,0 +1,76 @@
+package io.jofka.node.groups.rest.member;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.FetchService.Isolation;
+import io.jofka.node.broker.OffsetService;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.groups.message.GroupAnswer.CommittedOffset;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.records.read.MultiPartitionReader.Unavailable;
+import io.jofka.node.records.read.OffsetSpec;
+import io.jofka.node.records.read.Position;
+import io.jofka.node.rest.Problem;
+import io.jofka.node.rest.ProblemException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the start position of partitions in which a member has none: the committed offset, or else the member's reset
+ * policy.
+ */
+final class StartPositions {
+    private final MetadataImages images;
+    private final OffsetService offsets;
+
+    StartPositions(MetadataImages images, OffsetService offsets) {
+        this.images = images;
+        this.offsets = offsets;
+    }
+
+    /** Returns the partitions that currently have no start position. The member's next request tries again. */
+    List<Unavailable> find(
+            MemberSession session, Iterable<TopicPartition> partitions, List<CommittedOffset> committed) {
+        Map<TopicPartition, Long> offsetsByPartition = new HashMap<>();
+        committed.forEach(entry -> offsetsByPartition.put(
+                entry.offset().partition(), entry.offset().offset()));
+        List<Unavailable> unavailable = new ArrayList<>(0);
+        for (TopicPartition partition : partitions) {
+            Optional<String> topic = images.current().topic(partition.topicId()).map(TopicImage::name);
+            Long offset = offsetsByPartition.get(partition);
+            if (topic.isEmpty()) {
+                continue; // not known on this node yet, or deleted
+            }
+            if (offset != null) {
+                session.put(topic.get(), partition, CommitPosition.KEPT, offset);
+                continue;
+            }
+            try {
+                byResetPolicy(session, topic.get(), partition);
+            } catch (ProblemException refusal) {
+                unavailable.add(new Unavailable(new Position(topic.get(), partition, 0), refusal.problem()));
+            }
+        }
+        return unavailable;
+    }
+
+    private void byResetPolicy(MemberSession session, String topic, TopicPartition partition) {
+        switch (session.reset()) {
+            case EARLIEST -> session.put(topic, partition, CommitPosition.FRESH, 0);
+            case LATEST -> {
+                // Committed with the next poll, so that no record is skipped if the member fails before it receives the
+                // first one.
+                long end = new OffsetSpec.FromEnd(0).resolve(offsets, partition, Isolation.READ_COMMITTED);
+                session.put(topic, partition, CommitPosition.AHEAD, end);
+            }
+            case NONE ->
+                throw new ProblemException(Problem.of(
+                        Fault.OFFSET_OUT_OF_RANGE,
+                        "No offset is committed for partition " + partition.partition() + " of topic '" + topic
+                                + "', and autoOffsetReset is none. Use seek to set the start position."));
+        }
+    }
+}

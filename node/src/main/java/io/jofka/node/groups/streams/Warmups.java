@@ -1,0 +1,75 @@
+package io.jofka.node.groups.streams;
+
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.groups.streams.Task.Role;
+import io.jofka.node.groups.streams.TaskAssignor.Worker;
+import io.jofka.node.shard.PartitionSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Delays moves of tasks with state: a task stays with its owner while the process that is to get it copies the state.
+ * Processes that do not report how far they are, as before Kafka 4.4, get their tasks immediately.
+ */
+final class Warmups {
+    private record Place(String process, Set<TopicPartition> tasks) {}
+
+    private final Map<String, Set<TopicPartition>> complete = new HashMap<>();
+    private final Map<TopicPartition, Place> owners = new HashMap<>();
+    private final Map<String, Place> next = new TreeMap<>();
+    private final int most;
+    private int copying;
+
+    private Warmups(List<Worker> members, Map<String, PartitionSet> assigned, int most) {
+        this.most = most;
+        for (Worker member : members) {
+            PartitionSet tasks = assigned.getOrDefault(member.member(), PartitionSet.NONE);
+            Place place = new Place(member.process(), new HashSet<>(tasks.toList()));
+            next.put(member.member(), place);
+            member.complete()
+                    .ifPresent(copies -> complete.computeIfAbsent(member.process(), _ -> new HashSet<>())
+                            .addAll(copies.toList()));
+            member.had().where(task -> Task.role(task) == Role.ACTIVE).forEach(task -> owners.put(task, place));
+        }
+    }
+
+    /** @param most how many tasks are copied at the same time; the others wait */
+    static Map<String, PartitionSet> delay(
+            List<Worker> members, Map<String, PartitionSet> assigned, List<Boolean> stateful, int most) {
+        if (most < 1) {
+            return assigned;
+        }
+        Warmups warmups = new Warmups(members, assigned, most);
+        for (Place place : List.copyOf(warmups.next.values())) {
+            PartitionSet.of(place.tasks)
+                    .where(task -> Task.role(task) == Role.ACTIVE && stateful.get(Task.subtopology(task)))
+                    .forEach(task -> warmups.consider(task, place));
+        }
+        Map<String, PartitionSet> delayed = new HashMap<>();
+        warmups.next.forEach((member, place) -> delayed.put(member, PartitionSet.of(place.tasks)));
+        return delayed;
+    }
+
+    private void consider(TopicPartition task, Place taker) {
+        Place owner = owners.get(task);
+        Set<TopicPartition> copies = complete.get(taker.process);
+        if (owner == null || owner.process.equals(taker.process) || copies == null || copies.contains(task)) {
+            return;
+        }
+        taker.tasks.remove(task);
+        for (Place place : next.values()) {
+            if (place.process.equals(owner.process)) {
+                place.tasks.removeIf(copy -> Task.active(copy).equals(task));
+            }
+        }
+        owner.tasks.add(task);
+        if (copying < most) {
+            copying++;
+            taker.tasks.add(Task.warmup(Task.subtopology(task), task.partition()));
+        }
+    }
+}

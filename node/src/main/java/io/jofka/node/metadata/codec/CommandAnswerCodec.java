@@ -1,0 +1,184 @@
+package io.jofka.node.metadata.codec;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.Outcome.Ok;
+import io.jofka.node.common.ProtoIds;
+import io.jofka.node.metadata.MetadataCommand;
+import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
+import io.jofka.node.metadata.MetadataCommand.RemovedTopic;
+import io.jofka.node.metadata.UnreadableMetadata;
+import io.jofka.node.metadata.proto.CreatedTopicMessage;
+import io.jofka.node.metadata.proto.RefusedMessage;
+import io.jofka.node.metadata.proto.SubmitResponse;
+import io.jofka.node.metadata.proto.TopicKeyMessage;
+import io.jofka.node.metadata.proto.VerdictMessage;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.UUID;
+import java.util.function.Function;
+
+/** Encodes the controller's answers for transfer between nodes (metadata_commands.proto). */
+public final class CommandAnswerCodec {
+    private CommandAnswerCodec() {}
+
+    /** An answer: done at an index, or failed as a whole. */
+    public sealed interface Received<A> {
+        record Done<A>(long index, A answer) implements Received<A> {}
+
+        record Failed<A>(Fault fault, String detail) implements Received<A> {}
+    }
+
+    /** @param answer to the command: an {@link Outcome} or a list of them */
+    public static byte[] done(long index, Object answer) {
+        SubmitResponse.Builder message = SubmitResponse.newBuilder().setIndex(index);
+        if (answer instanceof List<?> verdicts) {
+            verdicts.forEach(verdict -> message.addVerdicts(verdict((Outcome<?>) verdict)));
+        } else {
+            message.addVerdicts(verdict((Outcome<?>) answer));
+        }
+        return message.build().toByteArray();
+    }
+
+    public static byte[] failed(Fault fault, String detail) {
+        return SubmitResponse.newBuilder()
+                .setIndex(-1)
+                .setFailed(refused(fault, detail, ""))
+                .build()
+                .toByteArray();
+    }
+
+    private static VerdictMessage verdict(Outcome<?> verdict) {
+        return switch (verdict) {
+            case Outcome.Refused<?> no ->
+                VerdictMessage.newBuilder()
+                        .setRefused(refused(no.fault(), no.detail(), no.pointer()))
+                        .build();
+            case Ok<?>(Object value) -> value(value);
+        };
+    }
+
+    private static VerdictMessage value(Object value) {
+        VerdictMessage.Builder message = VerdictMessage.newBuilder();
+        switch (value) {
+            case CreatedTopic made ->
+                message.setCreated(CreatedTopicMessage.newBuilder()
+                        .setName(made.name())
+                        .setId(ProtoIds.uuid(made.id()))
+                        .setPartitions(made.partitions())
+                        .setReplicationFactor(made.replicationFactor())
+                        .putAllConfigs(made.configs()));
+            case RemovedTopic gone ->
+                message.setRemoved(
+                        TopicKeyMessage.newBuilder().setName(gone.name()).setId(ProtoIds.uuid(gone.id())));
+            case Integer number -> message.setNumber(number);
+            case Long number -> message.setNumber(number);
+            case OptionalInt number -> message.setNumber(number.orElse(-1));
+            case String text -> message.setText(text);
+            case MetadataCommand.DeletedAcls deleted -> message.setAcls(AccessRecordCodec.messages(deleted.acls()));
+            case List<?> nodes ->
+                message.setNodes(CommandCodec.ints(
+                        nodes.stream().map(Integer.class::cast).toList()));
+            default -> throw new IllegalArgumentException("unsupported result type: " + value.getClass());
+        }
+        return message.build();
+    }
+
+    private static RefusedMessage refused(Fault fault, String detail, String pointer) {
+        return RefusedMessage.newBuilder()
+                .setFault(fault.name())
+                .setDetail(detail)
+                .setPointer(pointer)
+                .build();
+    }
+
+    /** Decodes the answer to this command. Throws {@link UnreadableMetadata} on invalid data. */
+    @SuppressWarnings("unchecked") // each case returns the answer type of its command
+    public static <A> Received<A> parse(MetadataCommand<A> command, byte[] bytes) {
+        SubmitResponse message;
+        try {
+            message = SubmitResponse.parseFrom(bytes);
+        } catch (InvalidProtocolBufferException e) {
+            throw new UnreadableMetadata("An answer of " + bytes.length + " bytes cannot be parsed", e);
+        }
+        if (message.hasFailed()) {
+            return new Received.Failed<>(
+                    fault(message.getFailed()), message.getFailed().getDetail());
+        }
+        Object answer = switch (command) {
+            case MetadataCommand.CreateTopics c -> each(message, c.topics().size(), CommandAnswerCodec::created);
+            case MetadataCommand.DeleteTopics c -> each(message, c.topics().size(), CommandAnswerCodec::removed);
+            case MetadataCommand.GrowTopics c -> each(message, c.growths().size(), CommandAnswerCodec::integer);
+            case MetadataCommand.AlterConfigs c -> each(message, c.changes().size(), VerdictMessage::getText);
+            case MetadataCommand.AlterUsers c -> each(message, c.changes().size(), VerdictMessage::getText);
+            case MetadataCommand.CreateAcls c -> each(message, c.acls().size(), CommandAnswerCodec::integer);
+            case MetadataCommand.DeleteAcls c ->
+                each(
+                        message,
+                        c.filters().size(),
+                        verdict -> new MetadataCommand.DeletedAcls(AccessRecordCodec.acls(verdict.getAcls())));
+            case MetadataCommand.AlterQuotas c -> each(message, c.changes().size(), CommandAnswerCodec::integer);
+            case MetadataCommand.AlterIsr c -> each(message, c.changes().size(), CommandAnswerCodec::integer);
+            case MetadataCommand.ElectLeaders c -> each(message, c.partitions().size(), CommandAnswerCodec::integer);
+            case MetadataCommand.MoveReplicas c ->
+                each(message, c.moves().size(), v -> List.copyOf(v.getNodes().getValuesList()));
+            case MetadataCommand.RegisterNode _,
+                    MetadataCommand.FenceNode _,
+                    MetadataCommand.DrainNode _,
+                    MetadataCommand.DecommissionNode _,
+                    MetadataCommand.UnregisterNode _ -> only(message, v -> OptionalInt.of(integer(v)));
+            case MetadataCommand.RaiseMetadataLevel _, MetadataCommand.AddSessionKey _ ->
+                only(message, CommandAnswerCodec::integer);
+            case MetadataCommand.TakeProducerIds _, MetadataCommand.ChangeTable _ ->
+                only(message, VerdictMessage::getNumber);
+            case MetadataCommand.NameCluster _ -> only(message, VerdictMessage::getText);
+        };
+        return new Received.Done<>(message.getIndex(), (A) answer);
+    }
+
+    private static <V> List<Outcome<V>> each(SubmitResponse message, int count, Function<VerdictMessage, V> value) {
+        if (message.getVerdictsCount() != count) {
+            throw new UnreadableMetadata(message.getVerdictsCount() + " verdicts for " + count + " items");
+        }
+        return message.getVerdictsList().stream()
+                .map(verdict -> verdict(verdict, value))
+                .toList();
+    }
+
+    private static <V> Outcome<V> only(SubmitResponse message, Function<VerdictMessage, V> value) {
+        return each(message, 1, value).getFirst();
+    }
+
+    private static <V> Outcome<V> verdict(VerdictMessage message, Function<VerdictMessage, V> value) {
+        if (message.hasRefused()) {
+            RefusedMessage no = message.getRefused();
+            return Outcome.refused(fault(no), no.getDetail(), no.getPointer());
+        }
+        return new Ok<>(value.apply(message));
+    }
+
+    private static Fault fault(RefusedMessage refused) {
+        return Fault.named(refused.getFault()).orElse(Fault.INTERNAL);
+    }
+
+    private static int integer(VerdictMessage message) {
+        return (int) message.getNumber();
+    }
+
+    private static CreatedTopic created(VerdictMessage message) {
+        CreatedTopicMessage made = message.getCreated();
+        return new CreatedTopic(
+                made.getName(),
+                ProtoIds.uuid(made.getId()),
+                made.getPartitions(),
+                made.getReplicationFactor(),
+                Map.copyOf(made.getConfigsMap()));
+    }
+
+    private static RemovedTopic removed(VerdictMessage message) {
+        UUID id = ProtoIds.uuid(message.getRemoved().getId());
+        return new RemovedTopic(message.getRemoved().getName(), id);
+    }
+}

@@ -1,0 +1,40 @@
+package io.jofka.node.metadata.codec;
+
+import com.google.protobuf.ByteString;
+import io.jofka.node.metadata.MetadataCommand;
+import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.metadata.proto.TableChangeRecord;
+import io.jofka.node.metadata.proto.TableRow;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Encodes changes of the tables of features, in commands and in records. */
+final class TableCodec {
+    private TableCodec() {}
+
+    static TableChangeRecord message(String table, long revision, Map<String, Optional<ByteString>> rows) {
+        TableChangeRecord.Builder message =
+                TableChangeRecord.newBuilder().setTable(table).setRevision(revision);
+        new TreeMap<>(rows).forEach((key, value) -> {
+            TableRow.Builder row = TableRow.newBuilder().setKey(key);
+            value.ifPresent(row::setValue);
+            message.addRows(row);
+        });
+        return message.build();
+    }
+
+    static MetadataRecord.TableChange change(TableChangeRecord message) {
+        Map<String, Optional<ByteString>> rows = new HashMap<>();
+        message.getRowsList()
+                .forEach(
+                        row -> rows.put(row.getKey(), row.hasValue() ? Optional.of(row.getValue()) : Optional.empty()));
+        return new MetadataRecord.TableChange(message.getTable(), message.getRevision(), Map.copyOf(rows));
+    }
+
+    static MetadataCommand.ChangeTable command(TableChangeRecord message) {
+        MetadataRecord.TableChange change = change(message);
+        return new MetadataCommand.ChangeTable(change.table(), change.revision(), change.rows());
+    }
+}

@@ -1,0 +1,48 @@
+package io.jofka.node.metadata.config;
+
+import io.jofka.node.metadata.config.ConfigCheck.Any;
+import io.jofka.node.metadata.config.ConfigCheck.Matchers;
+import io.jofka.node.metadata.config.ConfigCheck.Whole;
+import io.jofka.node.metadata.config.ConfigKey.Effect;
+import io.jofka.node.metadata.config.ConfigKey.ValueType;
+import java.util.List;
+import java.util.Optional;
+
+/** Configuration keys of client metrics subscriptions (KIP-714). They are stored, but no metrics are collected. */
+public final class ClientMetricsConfigs {
+    private static final String NO_EFFECT = "No effect: client metrics are not collected.";
+
+    private static final ConfigTable TABLE = new ConfigTable(List.of(
+            key("interval.ms", ValueType.INT, "300000", new Whole(100, 3_600_000)),
+            key(
+                    "match",
+                    ValueType.LIST,
+                    "",
+                    new Matchers(List.of(
+                            "client_instance_id",
+                            "client_id",
+                            "client_software_name",
+                            "client_software_version",
+                            "client_source_address",
+                            "client_source_port"))),
+            key("metrics", ValueType.LIST, "", new Any("a list of prefixes"))));
+
+    private ClientMetricsConfigs() {}
+
+    public static ConfigTable table() {
+        return TABLE;
+    }
+
+    /** The faults that Kafka calls an invalid request: an unknown key, and a number that is out of range. */
+    public static Optional<String> requestProblem(String name, String value) {
+        boolean number = name.equals("interval.ms")
+                && new Whole(Integer.MIN_VALUE, Integer.MAX_VALUE)
+                        .problem(value)
+                        .isEmpty();
+        return number || TABLE.key(name).isEmpty() ? TABLE.problem(name, value) : Optional.empty();
+    }
+
+    private static ConfigKey key(String name, ValueType type, String value, ConfigCheck check) {
+        return new ConfigKey(name, type, value, check, "", Effect.ACCEPTED, NO_EFFECT);
+    }
+}

@@ -1,0 +1,174 @@
+package io.jofka.node.metadata.decide;
+
+import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.metadata.NodeImage;
+import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.metadata.TopicImage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Determines in-sync sets and leaders from the nodes that are alive: the rules that all decisions about partitions
+ * share. A leader comes from the in-sync set or, if none of that set is alive, from the eligible replicas (KIP-966),
+ * never from elsewhere. The last members of an in-sync set stay in it when they fail, since only they are known to have
+ * all records. Pure, confined to one decision.
+ */
+final class LeaderSelection {
+    private final MetadataImage image;
+    private final Map<Integer, NodeImage> changedNodes;
+    private final WeakestSettings settings;
+
+    /** @param changedNodes nodes as they will be once the decision is committed */
+    LeaderSelection(MetadataImage image, Map<Integer, NodeImage> changedNodes) {
+        this.image = image;
+        this.changedNodes = changedNodes;
+        this.settings = new WeakestSettings(image);
+    }
+
+    boolean isAlive(int node) {
+        return node(node).filter(n -> n.broker() && !n.fenced()).isPresent();
+    }
+
+    boolean mayLead(int node) {
+        return node(node).filter(NodeImage::isUsable).isPresent();
+    }
+
+    private Optional<NodeImage> node(int id) {
+        NodeImage changed = changedNodes.get(id);
+        return changed == null ? image.node(id) : Optional.of(changed);
+    }
+
+    boolean forced(TopicImage topic) {
+        return settings.forced(topic);
+    }
+
+    /**
+     * Whether the leader can commit records that only the in-sync set has. Counts as the leader does: it never requires
+     * more replicas than the partition has, without those that are being added.
+     */
+    private boolean commits(TopicImage topic, PartitionDraft draft) {
+        int has = draft.replicas.size() - draft.adding.size();
+        return draft.isr.size() >= Math.min(settings.minInsyncReplicas(topic), has);
+    }
+
+    /**
+     * Replicas outside the in-sync set have all committed records only as long as nothing is committed without them.
+     */
+    private void forgetEligible(TopicImage topic, PartitionDraft draft) {
+        if (!draft.eligible.isEmpty() && commits(topic, draft)) {
+            draft.eligible = List.of();
+        }
+    }
+
+    /** The record that applies the decision about a partition; empty if nothing changes. */
+    Optional<MetadataRecord> record(TopicImage topic, PartitionDraft draft) {
+        forgetEligible(topic, draft);
+        return draft.record(topic.id());
+    }
+
+    /** Removes dead nodes from the in-sync set, as long as a live one remains, and ensures a live leader. */
+    void repair(TopicImage topic, PartitionDraft draft) {
+        List<Integer> living = draft.isr.stream().filter(this::isAlive).toList();
+        if (!living.isEmpty() && living.size() < draft.isr.size()) {
+            draft.isr(living);
+        }
+        lead(topic, draft);
+    }
+
+    /**
+     * Elects the leader; -1 if no replica is electable. A draining leader stays only if no other replica can take over.
+     */
+    void lead(TopicImage topic, PartitionDraft draft) {
+        boolean leads = draft.isr.contains(draft.leader) && draft.replicas.contains(draft.leader);
+        if (leads && mayLead(draft.leader)) {
+            return;
+        }
+        Optional<Integer> next = first(draft.replicas, id -> draft.isr.contains(id) && mayLead(id));
+        if (next.isEmpty() && leads && isAlive(draft.leader)) {
+            return;
+        }
+        next = next.or(() -> first(draft.replicas, id -> draft.isr.contains(id) && isAlive(id)));
+        if (next.isPresent()) {
+            draft.leader = next.get();
+            return;
+        }
+        forgetEligible(topic, draft);
+        Optional<Integer> eligible = first(draft.replicas, id -> draft.eligible.contains(id) && isAlive(id));
+        if (eligible.isPresent()) {
+            // the dead in-sync replicas have all committed records, too, and become eligible in turn
+            draft.isr(List.of(eligible.get()));
+            draft.leader = eligible.get();
+            complete(topic, draft);
+        } else {
+            draft.leader = -1;
+        }
+    }
+
+    /**
+     * Completes a move once all added replicas are in sync: drops the old replicas, and one of those that stay leads.
+     */
+    void complete(TopicImage topic, PartitionDraft draft) {
+        List<Integer> staying = PartitionDraft.without(draft.isr, draft.removing);
+        if ((draft.adding.isEmpty() && draft.removing.isEmpty())
+                || !draft.isr.containsAll(draft.adding)
+                || staying.isEmpty()) {
+            return;
+        }
+        draft.replicas = PartitionDraft.without(draft.replicas, draft.removing);
+        draft.isr = staying;
+        draft.eligible = PartitionDraft.without(draft.eligible, draft.removing);
+        draft.adding = List.of();
+        draft.removing = List.of();
+        lead(topic, draft);
+    }
+
+    private interface Test {
+        boolean of(int node);
+    }
+
+    private static Optional<Integer> first(List<Integer> replicas, Test test) {
+        for (int id : replicas) {
+            if (test.of(id)) {
+                return Optional.of(id);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Repairs all partitions that have a replica on the node, up to {@code max} changes. */
+    List<MetadataRecord> repairAround(int node, int max) {
+        List<MetadataRecord> records = new ArrayList<>();
+        if (image.load(node).replicas() == 0) {
+            return records;
+        }
+        for (TopicImage topic : image.topics()) {
+            for (PartitionImage partition : topic.partitions()) {
+                if (partition.replicas().contains(node) && records.size() < max) {
+                    PartitionDraft draft = new PartitionDraft(partition);
+                    repair(topic, draft);
+                    record(topic, draft).ifPresent(records::add);
+                }
+            }
+        }
+        return records;
+    }
+
+    /**
+     * After a change of settings, drops eligible replicas that may now miss committed records, up to {@code max}
+     * changes.
+     */
+    List<MetadataRecord> reviewEligible(int max) {
+        List<MetadataRecord> records = new ArrayList<>();
+        for (TopicImage topic : image.topics()) {
+            for (PartitionImage partition : topic.partitions()) {
+                if (!partition.eligible().isEmpty() && records.size() < max) {
+                    record(topic, new PartitionDraft(partition)).ifPresent(records::add);
+                }
+            }
+        }
+        return records;
+    }
+}

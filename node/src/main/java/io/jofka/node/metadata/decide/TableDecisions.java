@@ -1,0 +1,63 @@
+package io.jofka.node.metadata.decide;
+
+import com.google.protobuf.ByteString;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.metadata.Decision;
+import io.jofka.node.metadata.FeatureTable;
+import io.jofka.node.metadata.MetadataCommand.ChangeTable;
+import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.metadata.MetadataLevel;
+import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.metadata.MetadataRecord.Feature;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides changes of the tables of features. */
+final class TableDecisions {
+    /** Every node keeps all tables in memory. */
+    static final long MAX_BYTES = 64L << 20;
+
+    static final long MAX_CHANGE_BYTES = 1L << 20;
+
+    private TableDecisions() {}
+
+    static Decision<Outcome<Long>> change(MetadataImage image, ChangeTable command) {
+        Optional<String> obstacle = MetadataLevel.obstacle(image, Feature.TABLES_LEVEL);
+        if (obstacle.isPresent()) {
+            return refused(Fault.FEATURE_OFF, obstacle.get());
+        }
+        FeatureTable before = image.table(command.table());
+        if (before.revision() != command.revision()) {
+            return refused(
+                    Fault.PRECONDITION_FAILED,
+                    "Table " + command.table() + " has revision " + before.revision() + ", not " + command.revision());
+        }
+        long changeBytes = command.rows().entrySet().stream()
+                .mapToLong(row -> FeatureTable.size(row.getKey(), row.getValue().orElse(ByteString.EMPTY)))
+                .sum();
+        if (changeBytes > MAX_CHANGE_BYTES) {
+            return refused(
+                    Fault.POLICY_VIOLATION, "A change of a table may have at most " + MAX_CHANGE_BYTES + " bytes");
+        }
+        long revision = before.revision() + 1;
+        long growth = before.with(revision, command.rows()).bytes() - before.bytes();
+        if (growth > 0
+                && image.tables().values().stream()
+                                        .mapToLong(FeatureTable::bytes)
+                                        .sum()
+                                + growth
+                        > MAX_BYTES) {
+            return refused(
+                    Fault.POLICY_VIOLATION, "The tables in the metadata may have at most " + MAX_BYTES + " bytes");
+        }
+        List<MetadataRecord> records = new ArrayList<>(MetadataLevel.raised(image, Feature.TABLES_LEVEL));
+        records.add(new MetadataRecord.TableChange(command.table(), revision, command.rows()));
+        return new Decision<>(records, new Outcome.Ok<>(revision));
+    }
+
+    private static Decision<Outcome<Long>> refused(Fault fault, String detail) {
+        return new Decision<>(List.of(), Outcome.refused(fault, detail));
+    }
+}

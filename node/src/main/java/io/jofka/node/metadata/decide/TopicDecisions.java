@@ -1,0 +1,240 @@
+package io.jofka.node.metadata.decide;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.Outcome.Ok;
+import io.jofka.node.metadata.Decision;
+import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.MetadataCommand;
+import io.jofka.node.metadata.MetadataCommand.CreateTopics;
+import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
+import io.jofka.node.metadata.MetadataCommand.DeleteTopics;
+import io.jofka.node.metadata.MetadataCommand.NewTopic;
+import io.jofka.node.metadata.MetadataCommand.RemovedTopic;
+import io.jofka.node.metadata.MetadataCommand.TopicKey;
+import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.metadata.MetadataLimits;
+import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.TopicNames;
+import io.jofka.node.metadata.config.QuotedText;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/** Decides commands that create or delete topics, or add partitions to them. Pure. */
+final class TopicDecisions {
+    private final MetadataLimits limits;
+    private final PartitionDecisions partitions;
+    private final ConfigDecisions configs;
+    private final Optional<String> deletionRefusal;
+
+    TopicDecisions(MetadataLimits limits, EffectiveConfigs defaults, ConfigDecisions configs) {
+        this.limits = limits;
+        this.partitions = new PartitionDecisions(limits, defaults);
+        this.configs = configs;
+        this.deletionRefusal = defaults.deletionRefusal();
+    }
+
+    Decision<List<Outcome<CreatedTopic>>> create(MetadataImage image, CreateTopics command) {
+        Map<String, Integer> seen = new HashMap<>();
+        command.topics().forEach(topic -> seen.merge(topic.name(), 1, Integer::sum));
+        Batch batch = new Batch(image, new ReplicaPlacement(image));
+        List<Outcome<CreatedTopic>> verdicts = new ArrayList<>();
+        for (NewTopic topic : command.topics()) {
+            if (Objects.requireNonNullElse(seen.get(topic.name()), 0) > 1) {
+                verdicts.add(Outcome.refused(
+                        Fault.INVALID_PARAMETER,
+                        "Topic '" + QuotedText.of(topic.name()) + "' is listed twice",
+                        "/name"));
+            } else {
+                verdicts.add(create(batch, partitions.withDefaults(image, topic)));
+            }
+        }
+        return new Decision<>(batch.records, verdicts);
+    }
+
+    Decision<List<Outcome<RemovedTopic>>> delete(MetadataImage image, DeleteTopics command) {
+        List<MetadataRecord> records = new ArrayList<>();
+        List<Outcome<RemovedTopic>> verdicts = new ArrayList<>();
+        Set<UUID> removed = new HashSet<>();
+        for (TopicKey key : command.topics()) {
+            Outcome<TopicImage> found = find(image, key);
+            verdicts.add(
+                    switch (found) {
+                        case Outcome.Refused<TopicImage> no -> Outcome.refused(no.fault(), no.detail(), no.pointer());
+                        case Ok<TopicImage> _
+                        when deletionRefusal.isPresent() ->
+                            Outcome.refused(Fault.POLICY_VIOLATION, deletionRefusal.get());
+                        case Ok<TopicImage>(TopicImage topic)
+                        when !removed.add(topic.id()) ->
+                            Outcome.refused(Fault.INVALID_PARAMETER, "Topic '" + topic.name() + "' is listed twice");
+                        case Ok<TopicImage>(TopicImage topic) -> {
+                            records.add(new MetadataRecord.RemoveTopic(topic.id()));
+                            yield new Ok<>(new RemovedTopic(topic.name(), topic.id()));
+                        }
+                    });
+        }
+        return new Decision<>(records, verdicts);
+    }
+
+    Decision<List<Outcome<Integer>>> grow(MetadataImage image, MetadataCommand.GrowTopics command) {
+        Map<String, Integer> seen = new HashMap<>();
+        command.growths().forEach(growth -> seen.merge(growth.topic(), 1, Integer::sum));
+        Batch batch = new Batch(image, new ReplicaPlacement(image));
+        List<Outcome<Integer>> verdicts = new ArrayList<>();
+        for (MetadataCommand.Growth growth : command.growths()) {
+            if (Objects.requireNonNullElse(seen.get(growth.topic()), 0) > 1) {
+                verdicts.add(Outcome.refused(
+                        Fault.INVALID_PARAMETER, "Topic '" + QuotedText.of(growth.topic()) + "' is listed twice"));
+            } else {
+                verdicts.add(grow(batch, growth));
+            }
+        }
+        return new Decision<>(batch.records, verdicts);
+    }
+
+    private Outcome<CreatedTopic> create(Batch batch, NewTopic topic) {
+        Optional<Outcome<CreatedTopic>> badName = nameProblem(batch, topic.name());
+        if (badName.isPresent()) {
+            return badName.get();
+        }
+        Optional<Outcome.Refused<?>> badConfig = configs.problem(topic.configs());
+        if (badConfig.isPresent()) {
+            Outcome.Refused<?> no = badConfig.get();
+            return Outcome.refused(no.fault(), no.detail(), no.pointer());
+        }
+        return switch (partitions.ofNewTopic(batch.image, batch.placement, topic, batch.newPartitions)) {
+            case Outcome.Refused<List<List<Integer>>> no -> Outcome.refused(no.fault(), no.detail(), no.pointer());
+            case Ok<List<List<Integer>>>(List<List<Integer>> assignment) -> {
+                int bytes = partitions.recordBytes(assignment) + topic.name().length() + 64;
+                bytes += topic.configs().values().stream()
+                        .mapToInt(value -> value.length() * 3 + 64)
+                        .sum();
+                if (!batch.fits(bytes, limits)) {
+                    yield Outcome.refused(
+                            Fault.POLICY_VIOLATION, "The request exceeds the size of one metadata batch: split it");
+                }
+                batch.add(topic, assignment, partitions);
+                Map<String, String> stripped = stripped(topic.configs());
+                int replicas = assignment.getFirst().size();
+                yield new Ok<>(new CreatedTopic(topic.name(), topic.id(), assignment.size(), replicas, stripped));
+            }
+        };
+    }
+
+    private static Optional<Outcome<CreatedTopic>> nameProblem(Batch batch, String name) {
+        Optional<String> bad = TopicNames.problem(name);
+        if (bad.isPresent()) {
+            return Optional.of(Outcome.refused(Fault.INVALID_TOPIC, bad.get(), "/name"));
+        }
+        if (batch.image.topic(name).isPresent()) {
+            return Optional.of(
+                    Outcome.refused(Fault.TOPIC_ALREADY_EXISTS, "Topic '" + name + "' already exists", "/name"));
+        }
+        Optional<String> other = batch.image
+                .collidingName(name)
+                .or(() -> Optional.ofNullable(batch.collidingNames.get(TopicNames.collisionKey(name))));
+        return other.map(existing -> Outcome.refused(
+                Fault.INVALID_TOPIC,
+                "Topic '" + name + "' collides with existing topic '" + existing
+                        + "': '.' and '_' must not be the only difference",
+                "/name"));
+    }
+
+    private static Outcome<TopicImage> find(MetadataImage image, TopicKey key) {
+        if (key.name().isPresent() == key.id().isPresent()) {
+            return Outcome.refused(Fault.INVALID_PARAMETER, "Specify a topic by either its name or its id");
+        }
+        Optional<TopicImage> found = key.name().isPresent()
+                ? image.topic(key.name().get())
+                : image.topic(key.id().orElseThrow());
+        if (found.isEmpty()) {
+            return key.name().isPresent()
+                    ? Outcome.refused(
+                            Fault.UNKNOWN_TOPIC_OR_PARTITION,
+                            "Topic '" + QuotedText.of(key.name().get()) + "' does not exist")
+                    : Outcome.refused(
+                            Fault.UNKNOWN_TOPIC_ID,
+                            "No topic has the id " + key.id().get());
+        }
+        Optional<Long> expected = key.expectedChangedIndex();
+        if (expected.isPresent() && expected.get() != found.get().changedIndex()) {
+            return Outcome.refused(
+                    Fault.PRECONDITION_FAILED, "Topic '" + found.get().name() + "' has changed since it was read");
+        }
+        return new Ok<>(found.get());
+    }
+
+    private Outcome<Integer> grow(Batch batch, MetadataCommand.Growth growth) {
+        Optional<TopicImage> topic = batch.image.topic(growth.topic());
+        if (topic.isEmpty()) {
+            return Outcome.refused(
+                    Fault.UNKNOWN_TOPIC_OR_PARTITION, "Topic '" + QuotedText.of(growth.topic()) + "' does not exist");
+        }
+        return switch (partitions.ofGrowth(batch.image, batch.placement, topic.get(), growth, batch.newPartitions)) {
+            case Outcome.Refused<List<List<Integer>>> no -> Outcome.refused(no.fault(), no.detail(), no.pointer());
+            case Ok<List<List<Integer>>>(List<List<Integer>> assignment) -> {
+                if (!batch.fits(partitions.recordBytes(assignment), limits)) {
+                    yield Outcome.refused(
+                            Fault.POLICY_VIOLATION, "The request exceeds the size of one metadata batch: split it");
+                }
+                int first = topic.get().partitions().size();
+                batch.addPartitions(topic.get().id(), first, assignment, partitions);
+                yield new Ok<>(growth.totalPartitions());
+            }
+        };
+    }
+
+    private static Map<String, String> stripped(Map<String, String> configs) {
+        Map<String, String> stripped = new HashMap<>();
+        configs.forEach((key, value) -> stripped.put(key, value.strip()));
+        return Map.copyOf(stripped);
+    }
+
+    /** What one command has decided so far. */
+    private static final class Batch {
+        final MetadataImage image;
+        final ReplicaPlacement placement;
+        final List<MetadataRecord> records = new ArrayList<>();
+        final Map<String, String> collidingNames = new HashMap<>();
+        int newPartitions;
+        private long bytes;
+
+        Batch(MetadataImage image, ReplicaPlacement placement) {
+            this.image = image;
+            this.placement = placement;
+        }
+
+        boolean fits(int more, MetadataLimits limits) {
+            return bytes + more <= limits.maxCommandBytes();
+        }
+
+        void add(NewTopic topic, List<List<Integer>> assignment, PartitionDecisions partitions) {
+            boolean internal = TopicNames.isInternal(topic.name());
+            records.add(new MetadataRecord.Topic(topic.name(), topic.id(), internal, -1, -1));
+            addPartitions(topic.id(), 0, assignment, partitions);
+            if (!topic.configs().isEmpty()) {
+                Map<String, Optional<String>> entries = new HashMap<>();
+                stripped(topic.configs()).forEach((key, value) -> entries.put(key, Optional.of(value)));
+                records.add(new MetadataRecord.TopicConfig(topic.id(), Map.copyOf(entries)));
+            }
+            collidingNames.put(TopicNames.collisionKey(topic.name()), topic.name());
+        }
+
+        void addPartitions(UUID id, int first, List<List<Integer>> assignment, PartitionDecisions partitions) {
+            int number = first;
+            for (List<Integer> replicas : assignment) {
+                records.add(new MetadataRecord.Partition(id, partitions.fresh(image, number++, replicas)));
+            }
+            newPartitions += assignment.size();
+            bytes += partitions.recordBytes(assignment);
+        }
+    }
+}

@@ -1,0 +1,204 @@
+package io.jofka.node.records.idempotency;
+
+import io.jofka.api.batch.Murmur2;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.FetchService;
+import io.jofka.node.broker.ProduceService;
+import io.jofka.node.broker.ProducerIds;
+import io.jofka.node.broker.RecordReplay;
+import io.jofka.node.common.Clock;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.controller.TopicAdmin;
+import io.jofka.node.metadata.MetadataLevel;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.records.idempotency.IdempotencyMachine.Decision;
+import io.jofka.node.records.idempotency.KeyEntry.PartitionResult;
+import io.jofka.node.records.idempotency.KeyShard.Unavailable;
+import io.jofka.node.records.idempotency.KeyedRequest.Ticket;
+import io.jofka.node.records.idempotency.ProducerPool.Lease;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/**
+ * Makes a produce request with a key take effect once within the expiry time: on any node, and across crashes and
+ * restarts. Everything that must outlive the process is in the topic {@link IdempotencyConfig#TOPIC}, sharded by the
+ * hash of the key. Nodes do not coordinate: each appends a start and reads it back, and the first start of a key in the
+ * log counts for all. So a repeat through another node, even at the same time, produces the same batches, which the log
+ * recognizes. Thread-safe; every method blocks, call on virtual threads.
+ */
+public final class IdempotencyService {
+    private final MetadataImages images;
+    private final KeyTopic topic;
+    private final RecordReplay log;
+    private final ProducerPool producers;
+    private final Clock clock;
+    private final IdempotencyConfig config;
+    private final Map<TopicPartition, KeyShard> shards = new ConcurrentHashMap<>();
+
+    public IdempotencyService(
+            MetadataImages images,
+            TopicAdmin admin,
+            ProduceService produce,
+            FetchService fetch,
+            ProducerIds producerIds,
+            Clock clock,
+            IdempotencyConfig config) {
+        this.images = images;
+        this.topic = new KeyTopic(images, admin, produce, clock, config);
+        this.log = new RecordReplay(fetch);
+        this.producers = new ProducerPool(producerIds, config.timeoutMs());
+        this.clock = clock;
+        this.config = config;
+    }
+
+    /**
+     * @param digest SHA-256 of everything that makes up the request
+     * @param partitions current partition count of the topic
+     * @param timeMs timestamp for records that have none
+     */
+    public KeyedRequest begin(IdempotencyKey key, byte[] digest, int partitions, long timeMs) {
+        return begin(key, digest, partitions, timeMs, Lease::epoch);
+    }
+
+    /** @param prepare called before the start of a new request is recorded; returns the epoch to store with it */
+    public KeyedRequest begin(
+            IdempotencyKey key, byte[] digest, int partitions, long timeMs, Function<Lease, Short> prepare) {
+        try {
+            TopicImage found =
+                    topic.topic().orElseThrow(() -> new Unavailable("their topic could not be created in time"));
+            int hash = Murmur2.hash(key.text().getBytes(StandardCharsets.UTF_8)) & Integer.MAX_VALUE;
+            TopicPartition shard =
+                    new TopicPartition(found.id(), hash % found.partitions().size());
+            shards.keySet().removeIf(known -> !known.topicId().equals(found.id()));
+            KeyShard keys = shards.computeIfAbsent(
+                    shard,
+                    _ -> new KeyShard(
+                            shard,
+                            log,
+                            config,
+                            Math.ceilDiv(config.maxKeys(), found.partitions().size())));
+            Decision decision = keys.decide(
+                    key,
+                    digest,
+                    clock.wallMs(),
+                    found.partitions().get(shard.partition()).leaderEpoch());
+            boolean mustRelease = decision instanceof Decision.Start || decision instanceof Decision.Resume;
+            try {
+                KeyedRequest begun;
+                if (decision instanceof Decision.Start) {
+                    Lease lease = producers.take(areAllNodesUpgraded());
+                    KeyEntry entry =
+                            KeyEntry.started(key, digest, lease.producerId(), prepare.apply(lease), partitions, timeMs);
+                    Ticket ticket = new Ticket(key, shard, entry, Optional.of(lease));
+                    Decision confirmed = record(ticket);
+                    begun = confirmed instanceof Decision.Start
+                            ? new KeyedRequest.Fresh(ticket)
+                            : act(confirmed, key, shard);
+                } else {
+                    begun = act(decision, key, shard);
+                }
+                mustRelease &= !(begun instanceof KeyedRequest.Fresh || begun instanceof KeyedRequest.Resumed);
+                return begun;
+            } finally {
+                if (mustRelease) {
+                    keys.release(key);
+                }
+            }
+        } catch (Unavailable e) {
+            return new KeyedRequest.Refused(e.fault, String.valueOf(e.getMessage()));
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            return shuttingDown();
+        }
+    }
+
+    /** Whether no node runs a version without principals and epochs for keys. */
+    public boolean areAllNodesUpgraded() {
+        return MetadataLevel.obstacle(images.current(), MetadataLevel.KEY_EPOCHS)
+                .isEmpty();
+    }
+
+    private static KeyedRequest shuttingDown() {
+        return new KeyedRequest.Refused(Fault.SHUTTING_DOWN, "The node is shutting down.");
+    }
+
+    /** Appends the start and reads it back, together with everything that other nodes have recorded before. */
+    private Decision record(Ticket ticket) throws Unavailable, InterruptedException {
+        OptionalLong offset = topic.append(ticket.shard(), ticket.key().text(), ticket.entry(), clock.wallMs());
+        KeyShard keys = shards.get(ticket.shard());
+        if (offset.isEmpty() || keys == null) {
+            throw new Unavailable(Fault.COORDINATOR_NOT_AVAILABLE, "The start of the request could not be recorded.");
+        }
+        return keys.confirm(ticket.key(), ticket.entry(), offset.getAsLong());
+    }
+
+    private KeyedRequest act(Decision decision, IdempotencyKey key, TopicPartition shard) {
+        return switch (decision) {
+            case Decision.Start() -> throw new IllegalStateException("the start must be recorded first");
+            case Decision.Resume(KeyEntry entry)
+            when clock.wallMs() - entry.timeMs() > config.resumeMs() ->
+                new KeyedRequest.Refused(
+                        Fault.DUPLICATE_SEQUENCE,
+                        "The first request with this idempotency key did not complete, and is too old to be completed. Some of its records may be stored.");
+            case Decision.Resume(KeyEntry entry) ->
+                new KeyedRequest.Resumed(new Ticket(key, shard, entry, Optional.empty()));
+            case Decision.Replay(KeyEntry entry) -> new KeyedRequest.Replay(entry);
+            case Decision.Running() ->
+                new KeyedRequest.Refused(
+                        Fault.REQUEST_RUNNING, "A request with this idempotency key is still running.");
+            case Decision.Reused() ->
+                new KeyedRequest.Refused(Fault.KEY_REUSED, "This idempotency key was used for another request.");
+            case Decision.Full() ->
+                new KeyedRequest.Refused(
+                        Fault.TOO_MANY_REQUESTS,
+                        "This partition of the idempotency keys has its share of at most " + config.maxKeys()
+                                + " keys. Raise jofka.idempotency.max-keys and the heap, or lower jofka.idempotency.retention.");
+        };
+    }
+
+    /**
+     * For a resumed request: its replay if another node has finished it meanwhile, so that its producer may already serve
+     * another request; a refusal if that is not known; empty if it is still unfinished.
+     */
+    public Optional<KeyedRequest> overtaken(Ticket ticket) {
+        try {
+            return ticket.lease().isEmpty() && record(ticket) instanceof Decision.Replay(KeyEntry done)
+                    ? Optional.of(new KeyedRequest.Replay(done))
+                    : Optional.empty();
+        } catch (Unavailable e) {
+            return Optional.of(new KeyedRequest.Refused(e.fault, String.valueOf(e.getMessage())));
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            return Optional.of(shuttingDown());
+        }
+    }
+
+    /** Called when all records of the request are appended; repeats are answered with these results. */
+    public void finish(Ticket ticket, List<PartitionResult> results) {
+        try {
+            // if the end cannot be recorded the request is still done: a repeat finds its records in the log
+            if (topic.append(ticket.shard(), ticket.key().text(), ticket.entry().finished(results), clock.wallMs())
+                    .isPresent()) {
+                ticket.lease().ifPresent(producers::giveBack);
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+        } finally {
+            release(ticket);
+        }
+    }
+
+    /** Called when the request did not succeed; a repeat carries it out again. */
+    public void release(Ticket ticket) {
+        KeyShard keys = shards.get(ticket.shard());
+        if (keys != null) {
+            keys.release(ticket.key());
+        }
+    }
+}

@@ -1,0 +1,184 @@
+package io.jofka.node.records.produce;
+
+import io.jofka.api.batch.BatchBuilder;
+import io.jofka.api.batch.RecordHeader;
+import io.jofka.api.fault.Fault;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the records of a request into batches. Remembers the partition and the index of each record, so that results
+ * can be returned in the order of the request. Not thread-safe.
+ */
+public final class BatchCollector {
+    private final TopicTarget target;
+    private final int fixedPartition;
+    private final PartitionChooser placement;
+    private final boolean oneBatch;
+    private final long nowMs;
+    private final List<RecordHeader> trace;
+
+    private final List<PartitionBatchBuilder> batches = new ArrayList<>(2);
+    private @Nullable Map<Integer, PartitionBatchBuilder> byPartition;
+    private @Nullable PartitionBatchBuilder last;
+
+    private int[] slotBatch = new int[4];
+    private int[] slotIndex = new int[4];
+    private long[] slotTime = new long[4];
+    private int size;
+
+    /**
+     * @param fixedPartition the only partition allowed, or -1
+     * @param placement chooses the partition of records that name none
+     * @param oneBatch whether each partition's records must fit into one batch, as sequence numbers require
+     * @param nowMs timestamp for records without one
+     * @param trace headers for records that do not have them
+     */
+    public BatchCollector(
+            TopicTarget target,
+            int fixedPartition,
+            PartitionChooser placement,
+            boolean oneBatch,
+            long nowMs,
+            List<RecordHeader> trace) {
+        this.target = target;
+        this.fixedPartition = fixedPartition;
+        this.placement = placement;
+        this.oneBatch = oneBatch;
+        this.nowMs = nowMs;
+        this.trace = trace;
+    }
+
+    /** Adds the record, or reports why it is invalid. */
+    public void add(RecordFields record, RecordLocation location, RecordErrors errors) {
+        trace.forEach(record::headerIfAbsent);
+        int partition = partitionOf(record, location, errors);
+        if (partition < 0) {
+            return;
+        }
+        long time = record.timestampMs < 0 ? nowMs : record.timestampMs;
+        PartitionBatchBuilder into = batchesOf(partition);
+        int index = into.count();
+        if (!into.append(record, time)) {
+            errors.add(
+                    Fault.RECORD_TOO_LARGE,
+                    location.pointer(""),
+                    "The record is larger than the limit of " + target.maxMessageBytes()
+                            + " bytes set by max.message.bytes of topic '"
+                            + target.topic().name() + "'.");
+            return;
+        }
+        if (oneBatch && !into.isOneBatch()) {
+            errors.add(
+                    Fault.RECORD_LIST_TOO_LARGE,
+                    location.pointer(""),
+                    "The records of an idempotent request must fit into one batch of " + target.maxMessageBytes()
+                            + " bytes for each partition; this record no longer fits.");
+            return;
+        }
+        slot(into, index, time);
+    }
+
+    private int partitionOf(RecordFields record, RecordLocation location, RecordErrors errors) {
+        if (record.partition < 0) {
+            return fixedPartition >= 0 ? fixedPartition : placement.choose(record.key, record.sizeBytes());
+        }
+        if (record.partition >= target.partitions()) {
+            errors.add(
+                    Fault.INVALID_PARTITION,
+                    location.pointer("/partition"),
+                    "Partition " + record.partition + " does not exist; topic '"
+                            + target.topic().name() + "' has " + target.partitions() + ".");
+            return -1;
+        }
+        if (fixedPartition >= 0 && record.partition != fixedPartition) {
+            errors.add(
+                    Fault.INVALID_PARTITION,
+                    location.pointer("/partition"),
+                    "The record names partition " + record.partition + ", but the path names " + fixedPartition + ".");
+            return -1;
+        }
+        return record.partition;
+    }
+
+    private PartitionBatchBuilder batchesOf(int partition) {
+        PartitionBatchBuilder recent = last;
+        if (recent != null && recent.partition() == partition) {
+            return recent;
+        }
+        if (recent == null) {
+            last = open(partition);
+            return last;
+        }
+        Map<Integer, PartitionBatchBuilder> map = byPartition;
+        if (map == null) {
+            map = new HashMap<>();
+            map.put(recent.partition(), recent);
+            byPartition = map;
+        }
+        last = map.computeIfAbsent(partition, this::open);
+        return last;
+    }
+
+    private PartitionBatchBuilder open(int partition) {
+        BatchBuilder builder = new BatchBuilder(target.codec(), -1);
+        PartitionBatchBuilder opened =
+                new PartitionBatchBuilder(batches.size(), partition, builder, target.maxMessageBytes());
+        batches.add(opened);
+        return opened;
+    }
+
+    private void slot(PartitionBatchBuilder into, int index, long time) {
+        if (size == slotBatch.length) {
+            int larger = size * 4;
+            slotBatch = Arrays.copyOf(slotBatch, larger);
+            slotIndex = Arrays.copyOf(slotIndex, larger);
+            slotTime = Arrays.copyOf(slotTime, larger);
+        }
+        slotBatch[size] = into.number();
+        slotIndex[size] = index;
+        slotTime[size] = time;
+        size++;
+    }
+
+    /** Sets the producer in the header of every batch. Allowed only if each partition has a single batch. */
+    void writtenBy(Producer producer) {
+        batches.forEach(of -> of.writtenBy(producer));
+    }
+
+    /** Replaces the timestamps of the records in one partition by those that were stored before. */
+    void storedAt(int batch, long[] timesMs) {
+        for (int slot = 0; slot < size; slot++) {
+            if (slotBatch[slot] == batch && slotIndex[slot] < timesMs.length) {
+                slotTime[slot] = timesMs[slotIndex[slot]];
+            }
+        }
+    }
+
+    public int size() {
+        return size;
+    }
+
+    /** One entry per partition that received records. */
+    public List<PartitionBatchBuilder> batches() {
+        return batches;
+    }
+
+    /** Index in {@link #batches} of the record's partition. */
+    public int batchOf(int slot) {
+        return slotBatch[slot];
+    }
+
+    /** Index of the record within its partition. */
+    public int indexOf(int slot) {
+        return slotIndex[slot];
+    }
+
+    public long timeOf(int slot) {
+        return slotTime[slot];
+    }
+}

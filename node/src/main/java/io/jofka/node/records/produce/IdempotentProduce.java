@@ -1,0 +1,221 @@
+package io.jofka.node.records.produce;
+
+import io.helidon.http.Header;
+import io.helidon.http.HeaderName;
+import io.helidon.http.HeaderNames;
+import io.helidon.http.HeaderValues;
+import io.helidon.webserver.http.ServerRequest;
+import io.jofka.api.batch.Murmur2;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.ProduceOutcome;
+import io.jofka.node.broker.ProduceOutcome.Appended;
+import io.jofka.node.broker.ProduceService.Acks;
+import io.jofka.node.common.Clock;
+import io.jofka.node.records.idempotency.IdempotencyKey;
+import io.jofka.node.records.idempotency.IdempotencyService;
+import io.jofka.node.records.idempotency.KeyEntry;
+import io.jofka.node.records.idempotency.KeyEntry.PartitionResult;
+import io.jofka.node.records.idempotency.KeyedRequest;
+import io.jofka.node.records.idempotency.KeyedRequest.Ticket;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.HeaderText;
+import io.jofka.node.rest.data.exchange.MediaTypes;
+import io.jofka.node.rest.data.exchange.RequestBody;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A produce request with an {@code Idempotency-Key}. The partition and timestamp of each record and the producer id
+ * follow from what was stored when the key was first used. A retry after a crash therefore builds the same batches,
+ * which the log recognizes as duplicates. Thread-safe.
+ */
+public final class IdempotentProduce {
+    public static final HeaderName KEY = HeaderNames.create("Idempotency-Key");
+    private static final Header REPLAYED = HeaderValues.createCached(HeaderNames.create("Idempotent-Replayed"), "true");
+    private static final int MAX_KEY = 255;
+    /** Prefixes of the request headers that become part of a record. */
+    private static final List<String> RECORD_HEADERS =
+            List.of("content-type", CloudEventHeaders.PREFIX, RawRecord.PREFIX);
+
+    private final IdempotencyService idempotency;
+    private final Clock clock;
+    private final BatchAppends appends;
+    private final ProduceResults answer;
+
+    IdempotentProduce(IdempotencyService idempotency, Clock clock, BatchAppends appends, ProduceResults answer) {
+        this.idempotency = idempotency;
+        this.clock = clock;
+        this.appends = appends;
+        this.answer = answer;
+    }
+
+    void serve(ProduceCall call, RequestBody body, RecordSource source) {
+        String key = key(call.request());
+        check(call);
+        TopicTarget target = call.target();
+        long now = clock.wallMs();
+        BatchCollector records = records(call, key, target.partitions(), now);
+        // Read the records before storing the key: a rejected request must leave no trace.
+        source.read(body, records);
+        switch (begin(call, body, ofCaller(key), now)) {
+            case KeyedRequest.Fresh(Ticket ticket) -> append(call, records, ticket);
+            case KeyedRequest.Resumed(Ticket ticket) -> {
+                boolean read = false;
+                try {
+                    BatchCollector rebuilt = rebuilt(call, key, body, source, ticket.entry());
+                    read = true;
+                    append(call, rebuilt, ticket);
+                } finally {
+                    if (!read) {
+                        idempotency.release(ticket);
+                    }
+                }
+            }
+            case KeyedRequest.Replay(KeyEntry entry) -> replay(call, rebuilt(call, key, body, source, entry), entry);
+            case KeyedRequest.Refused(Fault fault, String detail) -> throw new ProblemException(fault, detail);
+        }
+    }
+
+    /** Earlier versions have a digest that covers less. It is stored while such nodes run, and recognized always. */
+    private KeyedRequest begin(ProduceCall call, RequestBody body, IdempotencyKey key, long nowMs) {
+        String query = call.request().query().rawValue();
+        boolean isRaw = call.request().path().rawPath().endsWith("/records/raw");
+        String content = "\n" + isRaw + "\n"
+                + Stream.of(query.split("&", -1))
+                        .filter(part -> !part.startsWith("timeoutMs=") && !part.startsWith("acks="))
+                        .collect(Collectors.joining("&"))
+                + call.request().headers().stream()
+                        .filter(header -> isRaw
+                                && RECORD_HEADERS.stream()
+                                        .anyMatch(header.headerName().lowerCase()::startsWith))
+                        .map(header -> "\n" + header.headerName().lowerCase() + header.allValues())
+                        .sorted()
+                        .collect(Collectors.joining());
+        boolean isUpgraded = idempotency.areAllNodesUpgraded();
+        int partitions = call.target().partitions();
+        KeyedRequest begun =
+                idempotency.begin(key, digest(call, isUpgraded ? content : query, body), partitions, nowMs);
+        return begun instanceof KeyedRequest.Refused refused && refused.fault() == Fault.KEY_REUSED
+                ? idempotency.begin(key, digest(call, isUpgraded ? query : content, body), partitions, nowMs)
+                : begun;
+    }
+
+    /** The key of a request that has one, or a problem if it is invalid. */
+    public static String key(ServerRequest request) {
+        String key = HeaderText.unquoted(request.headers().get(KEY).get());
+        boolean printable = key.chars().allMatch(c -> c > ' ' && c < 0x7f);
+        if (key.isEmpty() || key.length() > MAX_KEY || !printable) {
+            throw new ProblemException(
+                    Fault.INVALID_PARAMETER, "Idempotency-Key must be 1 to 255 visible ASCII characters.");
+        }
+        return key;
+    }
+
+    public static IdempotencyKey ofCaller(String key) {
+        return new IdempotencyKey(
+                CallerAccess.current().caller().login().principal().toString(), key);
+    }
+
+    private static void check(ProduceCall call) {
+        if (call.producer() != null) {
+            throw new ProblemException(
+                    Fault.INVALID_PARAMETER, "Send either Producer headers or an Idempotency-Key, not both.");
+        }
+        if (call.options().acks() != Acks.ALL) {
+            throw ProblemException.at(Fault.INVALID_PARAMETER, "?acks", "With an Idempotency-Key, acks must be all.");
+        }
+    }
+
+    private static BatchCollector records(ProduceCall call, String key, int partitions, long timeMs) {
+        int keyless = (Murmur2.hash(key.getBytes(StandardCharsets.UTF_8)) & 0x7fff_ffff) % partitions;
+        PartitionChooser placement = PartitionChooser.byKey(partitions, (none, size) -> keyless);
+        return new BatchCollector(call.target(), call.partition(), placement, true, timeMs, call.trace());
+    }
+
+    private static BatchCollector rebuilt(
+            ProduceCall call, String key, RequestBody body, RecordSource source, KeyEntry entry) {
+        BatchCollector records = records(call, key, entry.partitions(), entry.timeMs());
+        source.read(body, records);
+        return records;
+    }
+
+    private void append(ProduceCall call, BatchCollector records, Ticket ticket) {
+        boolean ended = false;
+        try {
+            records.writtenBy(
+                    new Producer(ticket.entry().producerId(), ticket.entry().epoch(), 0));
+            List<ProduceOutcome> outcomes = appends.append(call.target(), records, call.options());
+            List<PartitionResult> results = results(records, outcomes);
+            if (results.size() == outcomes.size()) {
+                ended = true;
+                idempotency.finish(ticket, results);
+            } else {
+                Optional<KeyedRequest> overtaken = idempotency.overtaken(ticket);
+                ended = true;
+                idempotency.release(ticket);
+                if (overtaken.orElse(null) instanceof KeyedRequest.Replay(KeyEntry done)) {
+                    replay(call, records, done);
+                    return;
+                }
+                if (overtaken.orElse(null) instanceof KeyedRequest.Refused(Fault fault, String detail)) {
+                    throw new ProblemException(fault, detail);
+                }
+            }
+            answer.send(call, records, outcomes);
+        } finally {
+            if (!ended) {
+                idempotency.release(ticket);
+            }
+        }
+    }
+
+    /** One result per partition that stored its records. */
+    private static List<PartitionResult> results(BatchCollector records, List<ProduceOutcome> outcomes) {
+        List<PartitionResult> results = new ArrayList<>(outcomes.size());
+        for (int i = 0; i < outcomes.size(); i++) {
+            if (outcomes.get(i) instanceof Appended appended) {
+                results.add(new PartitionResult(
+                        records.batches().get(i).partition(),
+                        appended.baseOffset(),
+                        appended.lastOffset(),
+                        appended.logAppendTimeMs()));
+            }
+        }
+        return results;
+    }
+
+    private void replay(ProduceCall call, BatchCollector records, KeyEntry entry) {
+        List<ProduceOutcome> outcomes = new ArrayList<>(entry.results().size());
+        for (PartitionBatchBuilder batches : records.batches()) {
+            PartitionResult result = entry.results().stream()
+                    .filter(r -> r.partition() == batches.partition())
+                    .findFirst()
+                    .orElseThrow(() -> new ProblemException(
+                            Fault.KEY_REUSED, "This idempotency key was used for another request."));
+            outcomes.add(new Appended(result.baseOffset(), result.lastOffset(), result.logAppendTimeMs(), -1, false));
+        }
+        call.response().header(REPLAYED);
+        answer.send(call, records, outcomes);
+    }
+
+    private static byte[] digest(ProduceCall call, String parameters, RequestBody body) {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            String head = call.target().topic().id() + "\n" + call.partition() + "\n"
+                    + MediaTypes.bare(call.request().headers()) + "\n"
+                    + parameters + "\n";
+            digest.update(head.getBytes(StandardCharsets.UTF_8));
+            digest.update(body.array(), 0, body.length());
+            return digest.digest();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,199 @@
+package io.jofka.node.records.produce;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.ProduceOutcome;
+import io.jofka.node.common.Clock;
+import io.jofka.node.records.produce.BodyChunks.Chunk;
+import io.jofka.node.rest.Problem;
+import io.jofka.node.rest.data.exchange.DataLimits;
+import io.jofka.node.rest.data.json.JsonFault;
+import io.jofka.node.rest.data.json.JsonScanner;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+
+/**
+ * Processes one NDJSON stream: splits it into lines, batches them, keeps a few batches in flight and returns the
+ * results in order. A batch is sent when it is full or the client pauses. Single-threaded.
+ */
+final class LineProducer {
+    private static final int BATCH_BYTES = 256 << 10;
+    private static final int BATCH_LINES = 5_000;
+    private static final int IN_FLIGHT = 4;
+    private static final Pattern END_OF_DUMP = Pattern.compile("\\{\"cursor\":\"[^\"]*\",\"atEnd\":true}\\s*");
+    /** How long a partial batch waits for more lines. */
+    private static final int LINGER_MS = 1;
+    /** Time without data after which the client is considered gone. */
+    private static final int SILENCE_MS = 60_000;
+
+    private final ProduceCall call;
+    private final DataLimits limits;
+    private final Clock clock;
+    private final PartitionChooser placement;
+    private final BatchAppends appends;
+    private final LineResults results;
+    private final RecordReader reader;
+    private final RecordFields fields = new RecordFields();
+    private final RecordErrors errors = new RecordErrors();
+    private final Deque<LineBatch> inFlight = new ArrayDeque<>();
+    private LineBatch open;
+    private long line;
+
+    LineProducer(
+            ProduceCall call,
+            DataLimits limits,
+            Clock clock,
+            PartitionChooser placement,
+            BatchAppends appends,
+            LineResults results) {
+        this.call = call;
+        this.limits = limits;
+        this.clock = clock;
+        this.placement = placement;
+        this.appends = appends;
+        this.results = results;
+        this.reader = new RecordReader(limits);
+        this.open = newBatch();
+    }
+
+    private LineBatch newBatch() {
+        return new LineBatch(
+                new BatchCollector(call.target(), call.partition(), placement, false, clock.wallMs(), call.trace()));
+    }
+
+    void run(BodyChunks chunks) {
+        LineSplitter lines = new LineSplitter(limits.maxLineBytes(), this::line, this::tooLong);
+        try {
+            while (true) {
+                boolean idle = open.size() == 0 && inFlight.isEmpty();
+                Chunk chunk = chunks.next(idle ? SILENCE_MS : LINGER_MS);
+                if (chunk == null) {
+                    if (idle) {
+                        results.problem(Problem.of(Fault.MALFORMED_REQUEST, "No line was received for a minute."));
+                        return;
+                    }
+                    send();
+                    settle(0);
+                    results.flush();
+                    continue;
+                }
+                if (end(chunk, lines)) {
+                    return;
+                }
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Processes a chunk. Returns whether it was the last one. */
+    private boolean end(Chunk chunk, LineSplitter lines) {
+        switch (chunk) {
+            case Chunk.Bytes bytes -> {
+                lines.take(bytes.bytes(), bytes.length());
+                return false;
+            }
+            case Chunk.End end -> lines.end();
+            case Chunk.Refused refused -> {
+                send();
+                settle(0);
+                results.problem(refused.refusal().problem());
+            }
+            case Chunk.Lost lost -> {
+                send();
+                throw lost.cause();
+            }
+        }
+        send();
+        settle(0);
+        results.summary(line);
+        return true;
+    }
+
+    private void line(byte[] bytes, int from, int to) {
+        line++;
+        if (open.size() == 0) {
+            // The default timestamp of a batch is the arrival of its first line.
+            open = newBatch();
+        }
+        errors.clear();
+        int size = to - from;
+        try {
+            JsonScanner json = JsonScanner.ofBody(bytes, from, to, limits.maxJsonDepth());
+            if (json.peek() < 0 || isEndOfDump(bytes, from, to)) {
+                return;
+            }
+            reader.read(json, bytes, fields, RecordLocation.DOCUMENT, errors);
+            json.expectEnd();
+            if (errors.isEmpty()) {
+                open.records().add(fields, RecordLocation.DOCUMENT, errors);
+            }
+            if (errors.isEmpty()) {
+                open.stored(line, size);
+            } else {
+                open.failed(line, errors.problem(), size);
+            }
+        } catch (JsonFault fault) {
+            open.failed(
+                    line,
+                    Problem.of(
+                            Fault.MALFORMED_REQUEST,
+                            "The line is not valid JSON: " + fault.getMessage() + " (at byte " + fault.position()
+                                    + ")."),
+                    size);
+        }
+        full();
+    }
+
+    /** The last line of a complete read as NDJSON, which is no record. */
+    private static boolean isEndOfDump(byte[] bytes, int from, int to) {
+        return to - from > 2
+                && bytes[from + 2] == 'c'
+                && END_OF_DUMP
+                        .matcher(new String(bytes, from, to - from, StandardCharsets.UTF_8))
+                        .matches();
+    }
+
+    private void tooLong() {
+        line++;
+        open.failed(
+                line,
+                Problem.of(
+                        Fault.RECORD_TOO_LARGE,
+                        "The line is longer than the limit of " + limits.maxLineBytes() + " bytes."),
+                0);
+        full();
+    }
+
+    private void full() {
+        if (open.bytes() >= BATCH_BYTES || open.size() >= BATCH_LINES) {
+            send();
+            settle(IN_FLIGHT);
+        }
+    }
+
+    private void send() {
+        if (open.size() == 0) {
+            return;
+        }
+        open.start(call.target(), appends, call.options());
+        inFlight.add(open);
+        open = newBatch();
+    }
+
+    /** Waits, oldest batch first, until at most {@code maxInFlight} batches are in flight. */
+    private void settle(int maxInFlight) {
+        while (inFlight.size() > maxInFlight) {
+            LineBatch batch = inFlight.remove();
+            List<ProduceOutcome> outcomes = new ArrayList<>(batch.appending().size());
+            for (CompletableFuture<ProduceOutcome> outcome : batch.appending()) {
+                outcomes.add(BatchAppends.await(outcome, call.options()));
+            }
+            results.add(batch, outcomes);
+        }
+    }
+}

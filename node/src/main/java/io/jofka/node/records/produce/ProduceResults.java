@@ -1,0 +1,156 @@
+package io.jofka.node.records.produce;
+
+import io.helidon.http.Status;
+import io.helidon.webserver.http.ServerRequest;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.ProduceOutcome;
+import io.jofka.node.broker.ProduceOutcome.Appended;
+import io.jofka.node.broker.ProduceOutcome.RecordError;
+import io.jofka.node.broker.ProduceOutcome.Refused;
+import io.jofka.node.broker.ProduceOutcome.Unknown;
+import io.jofka.node.broker.ProduceService.Acks;
+import io.jofka.node.rest.Problem;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.ResponseSender;
+import io.jofka.node.rest.data.json.JsonOut;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Responds with the result of each record, in the order of the request. Thread-safe. */
+public final class ProduceResults {
+    private static final int RESULT_BYTES = 64;
+
+    private final ResponseSender answers;
+
+    ProduceResults(ResponseSender answers) {
+        this.answers = answers;
+    }
+
+    /**
+     * Responds with 200, 202 for {@code acks=0}, 207 if some partitions failed, or the problem itself if all failed.
+     */
+    void send(ProduceCall call, BatchCollector records, List<ProduceOutcome> outcomes) {
+        send(call, records, outcomes, "");
+    }
+
+    /** @param cursor for the next request of the transaction; empty if there is none */
+    void send(ProduceCall call, BatchCollector records, List<ProduceOutcome> outcomes, String cursor) {
+        int failed = failed(records, outcomes);
+        if (failed > 0 && failed == records.size()) {
+            throw new ProblemException(wholeProblem(records, outcomes));
+        }
+        JsonOut out = new JsonOut(RESULT_BYTES * Math.min(records.size(), 1_000) + RESULT_BYTES);
+        Status status = Status.OK_200;
+        if (call.options().acks() == Acks.NONE) {
+            accepted(out, records);
+            status = Status.ACCEPTED_202;
+        } else {
+            results(out, call.request(), records, outcomes, failed);
+            if (!cursor.isEmpty()) {
+                out.ascii(",\"cursor\":").string(cursor);
+            }
+            out.raw('}');
+            status = failed > 0 ? Status.MULTI_STATUS_207 : status;
+        }
+        answers.json(call.response(), status, out);
+    }
+
+    private static int failed(BatchCollector records, List<ProduceOutcome> outcomes) {
+        int failed = 0;
+        for (int i = 0; i < outcomes.size(); i++) {
+            if (!(outcomes.get(i) instanceof Appended)) {
+                failed += records.batches().get(i).count();
+            }
+        }
+        return failed;
+    }
+
+    private static void accepted(JsonOut out, BatchCollector records) {
+        out.ascii("{\"results\":[");
+        for (int slot = 0; slot < records.size(); slot++) {
+            out.ascii(slot == 0 ? "{\"partition\":" : ",{\"partition\":")
+                    .number(records.batches().get(records.batchOf(slot)).partition())
+                    .raw('}');
+        }
+        out.ascii("],\"failed\":0}");
+    }
+
+    private void results(
+            JsonOut out, ServerRequest request, BatchCollector records, List<ProduceOutcome> outcomes, int failed) {
+        boolean duplicate = failed < records.size();
+        out.ascii("{\"results\":[");
+        for (int slot = 0; slot < records.size(); slot++) {
+            if (slot > 0) {
+                out.raw(',');
+            }
+            int batch = records.batchOf(slot);
+            int partition = records.batches().get(batch).partition();
+            ProduceOutcome outcome = outcomes.get(batch);
+            if (outcome instanceof Appended appended) {
+                duplicate &= appended.duplicate();
+                out.raw('{');
+                storedMembers(out, partition, appended, records.indexOf(slot), records.timeOf(slot));
+                out.raw('}');
+            } else {
+                out.ascii("{\"partition\":").number(partition).ascii(",\"problem\":");
+                answers.slot(request, out, slotProblem(outcome, records.indexOf(slot)));
+                out.raw('}');
+            }
+        }
+        out.ascii("],\"failed\":").number(failed);
+        if (duplicate) {
+            out.ascii(",\"duplicate\":true");
+        }
+    }
+
+    /** Writes the members that describe where a record was stored. */
+    public static void storedMembers(JsonOut out, int partition, Appended appended, int index, long timeMs) {
+        out.ascii("\"partition\":").number(partition);
+        out.ascii(",\"offset\":").number(appended.baseOffset() + index);
+        out.ascii(",\"timestampMs\":").number(appended.logAppendTimeMs() >= 0 ? appended.logAppendTimeMs() : timeMs);
+    }
+
+    /**
+     * The problem of one record in a partition that failed; {@code index} is its index in the partition. An unknown
+     * outcome is always reported as such, because every other problem promises that nothing was stored.
+     */
+    public static Problem slotProblem(ProduceOutcome outcome, int index) {
+        return switch (outcome) {
+            case Appended appended -> throw new IllegalStateException("stored at " + appended.baseOffset());
+            case Unknown unknown -> unknown(unknown);
+            case Refused refused -> {
+                for (RecordError error : refused.recordErrors()) {
+                    if (error.batchIndex() == index) {
+                        yield Problem.of(refused.fault(), error.detail());
+                    }
+                }
+                yield Problem.of(refused.fault(), refused.detail());
+            }
+        };
+    }
+
+    static Problem unknown(Unknown unknown) {
+        return Problem.of(Fault.OUTCOME_UNKNOWN, unknown.detail());
+    }
+
+    /**
+     * If one outcome is unknown, the whole request is, because any other problem would promise that nothing was stored.
+     */
+    private static Problem wholeProblem(BatchCollector records, List<ProduceOutcome> outcomes) {
+        ProduceOutcome worst =
+                outcomes.stream().filter(Unknown.class::isInstance).findFirst().orElse(outcomes.getFirst());
+        Problem problem = slotProblem(worst, -1);
+        List<Problem.Pointer> pointers = new ArrayList<>();
+        for (int slot = 0; slot < records.size(); slot++) {
+            if (outcomes.get(records.batchOf(slot)) instanceof Refused refused) {
+                for (RecordError error : refused.recordErrors()) {
+                    if (error.batchIndex() == records.indexOf(slot)) {
+                        pointers.add(new Problem.Pointer(
+                                "/records/" + slot, refused.fault().name(), error.detail()));
+                    }
+                }
+            }
+        }
+        return pointers.isEmpty() ? problem : problem.errors(pointers);
+    }
+}

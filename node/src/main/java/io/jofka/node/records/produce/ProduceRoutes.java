@@ -1,0 +1,158 @@
+package io.jofka.node.records.produce;
+
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.broker.PartitionServices;
+import io.jofka.node.broker.ProducerIds;
+import io.jofka.node.common.Clock;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.records.idempotency.IdempotencyService;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.data.exchange.AdmissionLimit;
+import io.jofka.node.rest.data.exchange.DataContext;
+import io.jofka.node.rest.data.exchange.DataLimits;
+import io.jofka.node.rest.data.exchange.MediaTypes;
+import io.jofka.node.rest.data.exchange.RequestBody;
+import java.util.List;
+import java.util.Set;
+
+/** Handles requests that write. Each method answers the request or throws a problem. Thread-safe. */
+public final class ProduceRoutes {
+    private static final Set<String> RECORD_PARAMETERS = Set.of("acks", "timeoutMs");
+    private static final List<String> JSON_ONLY = List.of(MediaTypes.JSON);
+    private static final List<String> NDJSON_ONLY = List.of(MediaTypes.NDJSON);
+    private static final List<String> RECORD_BODIES =
+            List.of(MediaTypes.JSON, MediaTypes.NDJSON, MediaTypes.CLOUD_EVENT, MediaTypes.CLOUD_EVENTS);
+    private static final List<String> BATCH_BODIES = List.of(MediaTypes.BATCHES);
+
+    private final TopicTargets topics;
+    private final AdmissionLimit requests;
+    private final DataLimits limits;
+    private final boolean traces;
+    private final AdmissionLimit bodies;
+    private final Clock clock;
+    private final StickyPartitions sticky;
+    private final BatchAppends appends;
+    private final ProduceResults results;
+    private final IdempotentProduce idempotent;
+    private final TransactionalProduce transactional;
+    private final RecordSource json;
+    private final RecordSource event;
+    private final RecordSource events;
+    private final NdjsonProduce lines;
+    private final BatchProduce batches;
+    private final ProducerCreation producers;
+
+    public ProduceRoutes(
+            DataContext context,
+            TopicTargets topics,
+            MetadataImages images,
+            PartitionServices partitions,
+            ProducerIds producerIds,
+            IdempotencyService idempotency,
+            StickyPartitions sticky) {
+        this.topics = topics;
+        this.limits = context.limits();
+        this.traces = context.traces();
+        this.requests = context.admission().requests();
+        this.bodies = context.admission().bodies();
+        this.clock = context.clock();
+        this.sticky = sticky;
+        this.appends = new BatchAppends(partitions.produce(), context.metrics());
+        this.results = new ProduceResults(context.answers());
+        this.idempotent = new IdempotentProduce(idempotency, clock, appends, results);
+        TransactionAppends inTransaction = new TransactionAppends(images, clock, appends);
+        this.transactional =
+                new TransactionalProduce(images, clock, inTransaction, new StoredRecords(partitions.fetch()), results);
+        this.json = new JsonRecords(limits);
+        this.event = new CloudEventRecords(limits, false);
+        this.events = new CloudEventRecords(limits, true);
+        this.lines = new NdjsonProduce(context, sticky, appends);
+        this.batches = new BatchProduce(context, appends, inTransaction);
+        this.producers = new ProducerCreation(producerIds, context.answers());
+    }
+
+    /** @param partition -1 for the whole topic */
+    public void records(ServerRequest request, ServerResponse response, String topic, int partition) {
+        String type = MediaTypes.ofBody(request.headers(), RECORD_BODIES);
+        MediaTypes.ofResponse(request.headers(), type.equals(MediaTypes.NDJSON) ? NDJSON_ONLY : JSON_ONLY);
+        Parameters params = Parameters.of(request.query(), RECORD_PARAMETERS);
+        TopicTarget target = topics.find(topic);
+        ProduceCall call = traced(ProduceCall.of(request, response, target, partition, params, true));
+        requests.admit(() -> {
+            switch (type) {
+                case MediaTypes.NDJSON -> lines.serve(call);
+                case MediaTypes.CLOUD_EVENT -> produce(call, event);
+                case MediaTypes.CLOUD_EVENTS -> produce(call, events);
+                default -> produce(call, json);
+            }
+        });
+    }
+
+    private ProduceCall traced(ProduceCall call) {
+        return traces ? call.traced() : call;
+    }
+
+    /** Stores a body of any type as the value of one record. */
+    public void raw(ServerRequest request, ServerResponse response, String topic) {
+        MediaTypes.ofResponse(request.headers(), JSON_ONLY);
+        Parameters params = Parameters.of(request.query(), RawRecord.PARAMETERS);
+        TopicTarget target = topics.find(topic);
+        ProduceCall call = traced(ProduceCall.of(request, response, target, RawRecord.partition(params), params, true));
+        RecordSource source = switch (MediaTypes.bare(request.headers())) {
+            case MediaTypes.CLOUD_EVENT -> event;
+            case MediaTypes.CLOUD_EVENTS -> events;
+            default -> new RawRecord(limits, request.headers(), params);
+        };
+        requests.admit(() -> produce(call, source));
+    }
+
+    /** Appends record batches in Kafka's wire format. */
+    public void batches(ServerRequest request, ServerResponse response, String topic, int partition) {
+        MediaTypes.ofResponse(request.headers(), JSON_ONLY);
+        MediaTypes.ofBody(request.headers(), BATCH_BODIES);
+        Parameters params = Parameters.of(request.query(), "acks", "timeoutMs", "gaps");
+        boolean hasGaps = params.flag("gaps").orElse(false);
+        if (hasGaps) {
+            CallerAccess.current().require(AclOperation.ALTER, ResourceType.TOPIC, topic);
+        }
+        TopicTarget target = topics.find(topic);
+        ProduceCall call = ProduceCall.of(request, response, target, partition, params, hasGaps);
+        requests.admit(() -> batches.serve(call, hasGaps));
+    }
+
+    /** Allocates a producer id for deduplication by sequence number (KIP-98). */
+    public void producers(ServerRequest request, ServerResponse response) {
+        producers.serve(request, response);
+    }
+
+    /** Reads the whole body before it appends anything. */
+    private void produce(ProduceCall call, RecordSource source) {
+        if (TransactionalProduce.isAsked(call)) {
+            try (RequestBody body = RequestBody.read(call.request(), limits.maxBodyBytes(), bodies)) {
+                transactional.serve(call, body, source);
+            }
+            return;
+        }
+        if (call.request().headers().contains(IdempotentProduce.KEY)) {
+            try (RequestBody body = RequestBody.read(call.request(), limits.maxBodyBytes(), bodies)) {
+                idempotent.serve(call, body, source);
+            }
+            return;
+        }
+        TopicTarget target = call.target();
+        PartitionChooser placement = PartitionChooser.byKey(target.partitions(), sticky.of(target.topic()));
+        BatchCollector records = new BatchCollector(
+                target, call.partition(), placement, call.producer() != null, clock.wallMs(), call.trace());
+        try (RequestBody body = RequestBody.read(call.request(), limits.maxBodyBytes(), bodies)) {
+            source.read(body, records);
+        }
+        if (call.producer() != null) {
+            records.writtenBy(call.producer());
+        }
+        results.send(call, records, appends.append(target, records, call.options()));
+    }
+}

@@ -1,0 +1,82 @@
+package io.jofka.node.records.produce;
+
+import io.helidon.http.Header;
+import io.helidon.http.HeaderNames;
+import io.helidon.http.ServerRequestHeaders;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.DataLimits;
+import io.jofka.node.rest.data.exchange.HeaderText;
+import io.jofka.node.rest.data.exchange.RequestBody;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+
+/**
+ * Serves {@code POST .../records/raw}: the body, of any type, becomes the value of one record. {@code Content-Type} is
+ * stored as the record header {@code content-type}, and {@code Jofka-Header-Name: value} as the record header {@code
+ * name}. With {@code ce-*} headers, the record is a CloudEvent in binary mode. One instance per request.
+ */
+final class RawRecord implements RecordSource {
+    static final Set<String> PARAMETERS = Set.of("acks", "timeoutMs", "key", "partition", "timestampMs");
+
+    static final String PREFIX = "jofka-header-";
+
+    private final DataLimits limits;
+    private final ServerRequestHeaders headers;
+    private final Parameters params;
+
+    RawRecord(DataLimits limits, ServerRequestHeaders headers, Parameters params) {
+        this.limits = limits;
+        this.headers = headers;
+        this.params = params;
+    }
+
+    /** The partition named by the client, or -1. */
+    static int partition(Parameters params) {
+        return params.whole("partition", 0, Integer.MAX_VALUE, -1);
+    }
+
+    @Override
+    public void read(RequestBody body, BatchCollector records) {
+        RecordFields record = new RecordFields();
+        record.clear();
+        params.text("key").ifPresent(key -> record.key = ByteBuffer.wrap(key.getBytes(StandardCharsets.UTF_8)));
+        record.timestampMs = params.whole("timestampMs", 0, RecordReader.MAX_TIMESTAMP_MS, -1L);
+        headers(record);
+        record.value = ByteBuffer.wrap(body.array(), 0, body.length());
+        RecordErrors errors = new RecordErrors();
+        records.add(record, RecordLocation.DOCUMENT, errors);
+        errors.refuseIfAny();
+    }
+
+    private void headers(RecordFields record) {
+        boolean cloudEvent = CloudEventHeaders.isBinaryMode(headers);
+        if (cloudEvent) {
+            CloudEventHeaders.copy(headers, record);
+        }
+        if (headers.contains(HeaderNames.CONTENT_TYPE)) {
+            record.header(
+                    "content-type",
+                    HeaderText.utf8(
+                            "Content-Type",
+                            headers.get(HeaderNames.CONTENT_TYPE).get()));
+        }
+        for (Header header : headers) {
+            String name = header.headerName().lowerCase();
+            if (name.startsWith(PREFIX) && name.length() > PREFIX.length()) {
+                for (String value : header.allValues()) {
+                    record.header(name.substring(PREFIX.length()), HeaderText.utf8(header.name(), value));
+                }
+            }
+        }
+        if (record.headers().size() > limits.maxHeadersPerRecord()
+                || record.headerBytes() > limits.maxHeaderBytesPerRecord()) {
+            throw new ProblemException(
+                    Fault.INVALID_RECORD,
+                    "A record may have at most " + limits.maxHeadersPerRecord() + " headers with a total of "
+                            + limits.maxHeaderBytesPerRecord() + " bytes.");
+        }
+    }
+}

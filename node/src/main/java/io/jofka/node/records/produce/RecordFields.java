@@ -1,0 +1,65 @@
+package io.jofka.node.records.produce;
+
+import io.jofka.api.batch.RecordHeader;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The record currently being read; reused for the next one. Buffers are views of the request body. */
+public final class RecordFields {
+    @Nullable
+    ByteBuffer key;
+
+    @Nullable
+    ByteBuffer value;
+
+    /** Empty if not specified; only in requests for several topics. */
+    public String topic = "";
+
+    /** -1 if not specified. */
+    int partition;
+
+    /** -1 if not specified. */
+    long timestampMs;
+
+    private @Nullable List<RecordHeader> headers;
+    private int headerBytes;
+
+    void clear() {
+        key = null;
+        value = null;
+        topic = "";
+        partition = -1;
+        timestampMs = -1;
+        headers = null;
+        headerBytes = 0;
+    }
+
+    List<RecordHeader> headers() {
+        return headers == null ? List.of() : headers;
+    }
+
+    void header(String name, @Nullable ByteBuffer headerValue) {
+        if (headers == null) {
+            headers = new ArrayList<>(4);
+        }
+        headers.add(new RecordHeader(name, headerValue));
+        headerBytes += name.length() + (headerValue == null ? 0 : headerValue.remaining());
+    }
+
+    void headerIfAbsent(RecordHeader header) {
+        if (headers().stream().noneMatch(one -> one.name().equals(header.name()))) {
+            header(header.name(), header.value());
+        }
+    }
+
+    int headerBytes() {
+        return headerBytes;
+    }
+
+    /** Approximate size of the record in a batch. */
+    int sizeBytes() {
+        return 12 + (key == null ? 0 : key.remaining()) + (value == null ? 0 : value.remaining()) + headerBytes;
+    }
+}

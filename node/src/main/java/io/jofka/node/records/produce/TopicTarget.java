@@ -1,0 +1,23 @@
+package io.jofka.node.records.produce;
+
+import io.jofka.api.batch.Compression;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.rest.ProblemException;
+
+/**
+ * The topic of a produce request, with settings from a single metadata image.
+ *
+ * @param maxMessageBytes maximum batch size, the effective {@code max.message.bytes} of the topic
+ * @param codec compression of batches that this node builds
+ */
+public record TopicTarget(TopicImage topic, int partitions, int maxMessageBytes, Compression codec) {
+    /** Responds with 404 if the topic does not have this partition. */
+    public void requirePartition(int partition) {
+        if (partition < 0 || partition >= partitions) {
+            throw new ProblemException(
+                    Fault.UNKNOWN_TOPIC_OR_PARTITION,
+                    "Topic '" + topic.name() + "' has no partition " + partition + "; it has " + partitions + ".");
+        }
+    }
+}

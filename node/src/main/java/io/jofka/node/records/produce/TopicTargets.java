@@ -1,0 +1,77 @@
+package io.jofka.node.records.produce;
+
+import io.jofka.api.batch.Compression;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.config.ConfigKey;
+import io.jofka.node.metadata.config.TopicConfigKeys;
+import io.jofka.node.rest.NumberParser;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.TopicLookup;
+import java.util.Map;
+
+/**
+ * Finds the topic of a produce request with its effective settings: those of the topic, the node, the cluster or the
+ * defaults, in this order. The values for topics without their own settings are cached per metadata image. Thread-safe.
+ */
+public final class TopicTargets {
+    private static final ConfigKey MAX_BYTES =
+            TopicConfigKeys.table().key("max.message.bytes").orElseThrow();
+    private static final ConfigKey COMPRESSION =
+            TopicConfigKeys.table().key("compression.type").orElseThrow();
+
+    private final MetadataImages images;
+    private final EffectiveConfigs configs;
+    private volatile Defaults defaults;
+
+    private record Defaults(long index, int maxBytes, Compression codec) {}
+
+    public TopicTargets(MetadataImages images, EffectiveConfigs configs) {
+        this.images = images;
+        this.configs = configs;
+        this.defaults = resolve(images.current());
+    }
+
+    /** Responds with 404 if the topic does not exist; the REST API never creates topics on write. */
+    public TopicTarget find(String name) {
+        TopicImage topic = TopicLookup.find(images, name);
+        ClusterImage image = images.current();
+        if (topic.internal()) {
+            throw new ProblemException(
+                    Fault.INVALID_TOPIC, "Topic '" + name + "' is internal; only nodes can write to it.");
+        }
+        Defaults otherwise = defaults;
+        if (otherwise.index() != image.index()) {
+            otherwise = resolve(image);
+            defaults = otherwise;
+        }
+        String maxBytes = topic.configs().get(MAX_BYTES.name());
+        String compression = topic.configs().get(COMPRESSION.name());
+        return new TopicTarget(
+                topic,
+                topic.partitions().size(),
+                maxBytes == null ? otherwise.maxBytes() : bytes(maxBytes),
+                compression == null ? otherwise.codec() : codec(compression));
+    }
+
+    private Defaults resolve(ClusterImage image) {
+        return new Defaults(
+                image.index(),
+                bytes(configs.topicValue(image, Map.of(), MAX_BYTES)),
+                codec(configs.topicValue(image, Map.of(), COMPRESSION)));
+    }
+
+    /** The controller validated the value before storing it. */
+    private static int bytes(String value) {
+        return (int)
+                Math.min(Integer.MAX_VALUE, NumberParser.whole(value.strip()).orElseThrow());
+    }
+
+    /** For Kafka's {@code producer} and {@code uncompressed}, batches built by this node are not compressed. */
+    private static Compression codec(String value) {
+        return Compression.byConfigName(value.strip()).orElse(Compression.NONE);
+    }
+}

@@ -1,0 +1,105 @@
+package io.jofka.node.records.read;
+
+import io.jofka.api.batch.BadBatch;
+import io.jofka.api.batch.BatchHeader;
+import io.jofka.api.batch.BatchReader;
+import io.jofka.api.batch.BatchSequence;
+import io.jofka.api.batch.InflationLimits;
+import io.jofka.api.batch.LogRecord;
+import io.jofka.node.broker.FetchService.Isolation;
+import io.jofka.node.storage.Log.AbortedTransaction;
+import java.nio.ByteBuffer;
+import java.util.Iterator;
+import java.util.List;
+
+/**
+ * Iterates over fetched batches from a position on. Control batches and, for read-committed readers, aborted batches
+ * are skipped, but the position still advances. Used for one page; not thread-safe.
+ */
+final class BatchScanner {
+    private final ReadOptions options;
+    private final InflationLimits inflation;
+    private final RecordSink sink;
+    private int records;
+    private int scanned;
+
+    BatchScanner(ReadOptions options, InflationLimits inflation, RecordSink sink) {
+        this.options = options;
+        this.inflation = inflation;
+        this.sink = sink;
+    }
+
+    /** Number of records returned so far. */
+    int records() {
+        return records;
+    }
+
+    /** Number of records scanned so far. */
+    int scanned() {
+        return scanned;
+    }
+
+    boolean isFull() {
+        return records >= options.maxRecords() || (options.isFiltered() && scanned >= options.maxScan());
+    }
+
+    /** @param nextOffset the position after all bytes have been scanned */
+    void scan(Position position, ByteBuffer bytes, List<AbortedTransaction> aborted, long nextOffset) {
+        AbortedFilter transactions = new AbortedFilter(aborted);
+        try {
+            for (BatchReader batch : BatchSequence.of(bytes, inflation)) {
+                if (isFull()) {
+                    return;
+                }
+                BatchHeader header = batch.header();
+                if (!isHidden(batch, transactions) && header.nextOffset() > position.next()) {
+                    batch(position, batch);
+                    if (isFull()) {
+                        return;
+                    }
+                }
+                position.moveTo(Math.max(position.next(), header.nextOffset()));
+            }
+        } catch (BadBatch damaged) {
+            if (nextOffset > position.next()) {
+                sink.unreadable(position, position.next(), nextOffset - 1, String.valueOf(damaged.getMessage()));
+            }
+        }
+        position.moveTo(Math.max(position.next(), nextOffset));
+    }
+
+    private boolean isHidden(BatchReader batch, AbortedFilter transactions) {
+        BatchHeader header = batch.header();
+        if (options.isolation() == Isolation.READ_UNCOMMITTED) {
+            return header.isControl();
+        }
+        return transactions.excludes(batch) || header.isControl();
+    }
+
+    /** Leaves the position after the last record returned, or at the end of the batch. */
+    private void batch(Position position, BatchReader batch) {
+        BatchHeader header = batch.header();
+        try {
+            Iterator<LogRecord> all = batch.iterator();
+            while (all.hasNext()) {
+                LogRecord record = all.next();
+                if (record.offset() < position.next()) {
+                    continue;
+                }
+                scanned++;
+                if (options.filter().accepts(record)) {
+                    sink.record(position, record);
+                    records++;
+                }
+                position.moveTo(record.offset() + 1);
+                if (isFull()) {
+                    return;
+                }
+            }
+        } catch (BadBatch damaged) {
+            sink.unreadable(position, position.next(), header.lastOffset(), String.valueOf(damaged.getMessage()));
+            records++;
+            position.moveTo(header.nextOffset());
+        }
+    }
+}

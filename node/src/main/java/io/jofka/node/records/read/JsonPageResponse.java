@@ -1,0 +1,106 @@
+package io.jofka.node.records.read;
+
+import io.helidon.http.Header;
+import io.helidon.http.HeaderNames;
+import io.helidon.http.HeaderValues;
+import io.helidon.webserver.http.ServerResponse;
+import io.jofka.api.batch.LogRecord;
+import io.jofka.node.rest.data.exchange.MediaTypes;
+import io.jofka.node.rest.data.exchange.ResponseSender;
+import io.jofka.node.rest.data.json.JsonOut;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The JSON response of a read: {@code {"records":[...], ...}}. A small response is sent in one piece with its length. A
+ * large one is streamed in chunks as it is built, so that it does not have to fit in memory. Not thread-safe.
+ */
+public final class JsonPageResponse implements RecordSink {
+    private static final Header JSON = HeaderValues.createCached(HeaderNames.CONTENT_TYPE, MediaTypes.JSON);
+    private static final Header NO_STORE = HeaderValues.createCached(HeaderNames.CACHE_CONTROL, "no-store");
+    private static final int FIRST_BYTES = 8 << 10;
+    private static final int CHUNK_BYTES = 128 << 10;
+
+    private final ResponseSender answers;
+    private final ServerResponse response;
+    private final JsonOut out = new JsonOut(FIRST_BYTES);
+    private final RecordWriter writer;
+    private final boolean withTopic;
+    private @Nullable OutputStream stream;
+    private boolean first = true;
+
+    public JsonPageResponse(
+            ResponseSender answers, ServerResponse response, RecordFormat format, int maxDepth, boolean withTopic) {
+        this.answers = answers;
+        this.response = response;
+        this.writer = new RecordWriter(out, format, maxDepth);
+        this.withTopic = withTopic;
+        out.ascii("{\"records\":[");
+    }
+
+    @Override
+    public void record(Position position, LogRecord record) {
+        separate();
+        writer.write(withTopic ? position.topic() : "", position.partition().partition(), record);
+    }
+
+    @Override
+    public void unreadable(Position position, long offset, long lastOffset, String why) {
+        separate();
+        writer.unreadable(
+                withTopic ? position.topic() : "", position.partition().partition(), offset, lastOffset, why);
+    }
+
+    private void separate() {
+        if (out.length() >= CHUNK_BYTES) {
+            flush();
+        }
+        if (!first) {
+            out.raw(',');
+        }
+        first = false;
+    }
+
+    private void flush() {
+        OutputStream to = stream;
+        if (to == null) {
+            response.header(JSON);
+            response.header(NO_STORE);
+            to = response.outputStream();
+            stream = to;
+        }
+        try {
+            to.write(out.array(), 0, out.length());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        out.length(0);
+    }
+
+    /** Closes the array. Write the other members, each preceded by a comma, then call {@link #end}. */
+    public JsonOut members() {
+        return out.raw(']');
+    }
+
+    /** Whether part of the response was already sent, so that an error can no longer be reported as a problem. */
+    boolean isStarted() {
+        return stream != null;
+    }
+
+    public void end() {
+        out.raw('}');
+        OutputStream to = stream;
+        if (to == null) {
+            answers.json(response, out);
+            return;
+        }
+        flush();
+        try {
+            to.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

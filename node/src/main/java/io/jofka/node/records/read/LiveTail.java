@@ -1,0 +1,141 @@
+package io.jofka.node.records.read;
+
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.jofka.node.common.Clock;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.rest.HeadRequest;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.DataLimits;
+import io.jofka.node.rest.data.exchange.ResponseSender;
+import io.jofka.node.rest.stream.GuardedStream;
+import io.jofka.node.rest.stream.SseEncoder;
+import io.jofka.node.rest.stream.StreamGuard;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A live tail: server-sent events (WHATWG HTML 9.2), one {@code record} event per record, whose {@code id} is the
+ * cursor after that record. When nothing was sent for the heartbeat interval, a comment is sent. Only one page is
+ * buffered; a client that falls behind reads from the log. If its connection takes a page too slowly, the client
+ * receives {@code lagged} with its cursor, and the stream ends; it can reconnect at any time. Thread-safe.
+ */
+public final class LiveTail {
+    private static final int PAGE_RECORDS = 500;
+    private static final int PAGE_BYTES = 1 << 20;
+    /** Maximum number of records scanned before a filtered tail reports its progress. */
+    private static final int PAGE_SCAN = 10_000;
+
+    private final MetadataImages images;
+    private final MultiPartitionReader reader;
+    private final DataLimits limits;
+    private final StreamGuard streams;
+    private final Clock clock;
+    private final ResponseSender answers;
+
+    LiveTail(
+            MetadataImages images,
+            MultiPartitionReader reader,
+            DataLimits limits,
+            StreamGuard streams,
+            Clock clock,
+            ResponseSender answers) {
+        this.images = images;
+        this.reader = reader;
+        this.limits = limits;
+        this.streams = streams;
+        this.clock = clock;
+        this.answers = answers;
+    }
+
+    void send(
+            ServerRequest request,
+            ServerResponse response,
+            Positions positions,
+            ReadOptions options,
+            RecordFormat format) {
+        SseEncoder.headers(response);
+        try (GuardedStream stream = streams.open(request, response)) {
+            EventWriter events = new EventWriter(stream, positions::cursor, format, limits.maxJsonDepth(), false);
+            events.open();
+            if (HeadRequest.is(request)) {
+                return;
+            }
+            try {
+                follow(request, positions, options, events, stream);
+            } catch (ProblemException refusal) {
+                if (!streams.isClosed()) {
+                    answers.slot(request, events.event("problem"), refusal.problem());
+                    events.close();
+                    events.flush();
+                }
+            }
+        }
+    }
+
+    private void follow(
+            ServerRequest request, Positions positions, ReadOptions options, EventWriter events, GuardedStream stream) {
+        long heartbeatNanos = limits.heartbeat().toNanos();
+        long lastSent = clock.nanos();
+        Set<TopicPartition> reported = Set.of();
+        while (!streams.isClosed() && !Thread.currentThread().isInterrupted()) {
+            long silent = clock.nanos() - lastSent;
+            if (silent >= heartbeatNanos) {
+                events.heartbeat();
+                lastSent = clock.nanos();
+                silent = 0;
+            }
+            int waitMs = (int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(heartbeatNanos - silent));
+            events.positions(positions.size());
+            MultiPartitionReader.Result result = reader.next(positions, page(options, waitMs), events);
+            result.lags().forEach(events::gap);
+            reported = unavailable(answers, request, result.unavailable(), reported, events, false);
+            if (events.endPage(result.records(), result.scanned())) {
+                lastSent = clock.nanos();
+            }
+            if (stream.slowestNanos() > limits.slowReader().toNanos()) {
+                events.lagged("\"reason\":\"slow\"");
+                events.flush();
+                return;
+            }
+            positions.addNewPartitions(images.current());
+        }
+    }
+
+    /** Options for one page of a tail, the most that is held in memory. */
+    public static ReadOptions page(ReadOptions options, int waitMs) {
+        return new ReadOptions(
+                PAGE_RECORDS,
+                PAGE_BYTES,
+                waitMs,
+                options.isolation(),
+                options.filter(),
+                Math.min(options.maxScan(), PAGE_SCAN),
+                options.group());
+    }
+
+    /** Reports each unreadable partition once, and again if it was readable in between. */
+    public static Set<TopicPartition> unavailable(
+            ResponseSender answers,
+            ServerRequest request,
+            List<MultiPartitionReader.Unavailable> unavailable,
+            Set<TopicPartition> reported,
+            EventWriter events,
+            boolean withTopic) {
+        if (unavailable.isEmpty()) {
+            return Set.of();
+        }
+        Set<TopicPartition> now = new HashSet<>();
+        for (MultiPartitionReader.Unavailable one : unavailable) {
+            now.add(one.position().partition());
+            if (!reported.contains(one.position().partition())) {
+                TopicPage.unavailable(answers, request, events.event("unavailable"), one, withTopic);
+                events.close();
+            }
+        }
+        return now;
+    }
+}

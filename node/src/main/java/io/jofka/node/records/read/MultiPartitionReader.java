@@ -1,0 +1,106 @@
+package io.jofka.node.records.read;
+
+import io.jofka.node.broker.FetchService;
+import io.jofka.node.broker.FetchService.FetchOutcome.Refused;
+import io.jofka.node.rest.Problem;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.DataContext;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Reads pages from many partitions. If records were deleted before the reader reached them, it reports the gap and
+ * continues after it. If a partition is currently unreadable, it reports that and reads the others. Thread-safe.
+ */
+public final class MultiPartitionReader {
+    private final PageReader pages;
+
+    MultiPartitionReader(PageReader pages) {
+        this.pages = pages;
+    }
+
+    /** Creates a reader for this node's data path. */
+    public static MultiPartitionReader of(DataContext context, FetchService log) {
+        return new MultiPartitionReader(new PageReader(context, log));
+    }
+
+    /** Records from {@code fromOffset} to {@code toOffset}, exclusive, were deleted before they were read. */
+    public record Lag(Position position, long fromOffset, long toOffset) {}
+
+    public record Unavailable(Position position, Problem problem) {}
+
+    public record Result(int records, int scanned, List<Lag> lags, List<Unavailable> unavailable) {}
+
+    /**
+     * Reads the next part of a stream. If records were deleted, returns without records, so that the gap is reported
+     * before the records after it. Throws a problem if nothing was read and all partitions are unavailable.
+     */
+    Result next(Positions positions, ReadOptions options, RecordSink sink) {
+        List<Position> ordered = positions.nextRotation();
+        PageReader.Page page = pages.read(ordered, options, sink);
+        List<Lag> lags = new ArrayList<>(0);
+        skipDeleted(ordered, lags);
+        return requireAvailable(ordered, result(ordered, page.records(), page.scanned(), lags));
+    }
+
+    /**
+     * Reads a separate page, continuing after deleted records. Throws a problem under the same condition as {@link
+     * #next}.
+     */
+    Result read(Positions positions, ReadOptions options, RecordSink sink) {
+        List<Position> ordered = positions.nextRotation();
+        return requireAvailable(ordered, read(ordered, options, sink));
+    }
+
+    /** Reads a page from the positions in the given order. Never throws a problem for unavailable partitions. */
+    public Result read(List<Position> ordered, ReadOptions options, RecordSink sink) {
+        List<Lag> lags = new ArrayList<>(0);
+        PageReader.Page page = pages.read(ordered, options, sink);
+        int records = page.records();
+        int scanned = page.scanned();
+        if (page.records() == 0 && skipDeleted(ordered, lags)) {
+            page = pages.read(ordered, options, sink);
+            records += page.records();
+            scanned += page.scanned();
+        } else {
+            skipDeleted(ordered, lags);
+        }
+        return result(ordered, records, scanned, lags);
+    }
+
+    private static Result result(List<Position> ordered, int records, int scanned, List<Lag> lags) {
+        List<Unavailable> unavailable = new ArrayList<>(0);
+        for (Position position : ordered) {
+            Refused refused = position.refused();
+            if (refused != null) {
+                unavailable.add(new Unavailable(position, PartitionRead.problem(refused)));
+            }
+        }
+        return new Result(records, scanned, lags, unavailable);
+    }
+
+    private static Result requireAvailable(List<Position> ordered, Result result) {
+        if (!ordered.isEmpty()
+                && result.scanned() == 0
+                && result.records() == 0
+                && result.unavailable().size() == ordered.size()
+                && result.lags().isEmpty()) {
+            throw new ProblemException(result.unavailable().getFirst().problem());
+        }
+        return result;
+    }
+
+    private static boolean skipDeleted(List<Position> ordered, List<Lag> lags) {
+        boolean moved = false;
+        for (Position position : ordered) {
+            Refused refused = position.refused();
+            if (refused != null && position.isBeforeStart()) {
+                lags.add(new Lag(position, position.next(), refused.offsets().logStartOffset()));
+                position.moveTo(refused.offsets().logStartOffset());
+                position.refused(null);
+                moved = true;
+            }
+        }
+        return moved;
+    }
+}

@@ -1,0 +1,189 @@
+package io.jofka.node.records.read;
+
+import io.jofka.api.batch.InflationLimits;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.QuotaKey;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.broker.FetchService;
+import io.jofka.node.broker.FetchService.FetchOutcome;
+import io.jofka.node.broker.FetchService.FetchPosition;
+import io.jofka.node.broker.FetchService.FetchRequest;
+import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.common.Clock;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.data.exchange.AdmissionLimit;
+import io.jofka.node.rest.data.exchange.DataContext;
+import io.jofka.node.rest.data.exchange.DataMetrics;
+import io.jofka.node.storage.LogSlice;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Reads pages of records from one or more partitions, waiting for records if requested. Thread-safe; blocks. */
+final class PageReader {
+    /** Minimum share of each partition when a page covers many, so that not too much of each read is wasted. */
+    private static final int MIN_SHARE_BYTES = 64 << 10;
+
+    private final FetchService log;
+    private final AdmissionLimit budget;
+    private final Clock clock;
+    private final InflationLimits inflation;
+    private final DataMetrics metrics;
+
+    PageReader(DataContext context, FetchService log) {
+        this.log = log;
+        this.budget = context.admission().bodies();
+        this.clock = context.clock();
+        this.metrics = context.metrics();
+        this.inflation = new InflationLimits(
+                Math.max(context.limits().maxReadBytes(), 64 << 20),
+                InflationLimits.defaults().maxRatio());
+    }
+
+    /** The result of a read. {@code bytes} is the size of the batches read. */
+    record Page(int records, int scanned, long bytes) {}
+
+    /**
+     * Reads from the positions in the given order and advances them. Positions whose fetch is rejected are marked and
+     * skipped. Returns when the page is full, when all visible records were read, or when the wait ends without
+     * records.
+     */
+    Page read(List<Position> positions, ReadOptions options, RecordSink sink) {
+        CallerAccess caller = CallerAccess.current();
+        caller.pace(QuotaKey.CONSUMER_BYTE_RATE);
+        int maxBytes = (int) Math.min(options.maxBytes(), caller.burst(QuotaKey.CONSUMER_BYTE_RATE));
+        BatchScanner scanner = new BatchScanner(options, inflation, sink);
+        long deadline = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(options.waitMs());
+        long bytes = 0;
+        checkAccess(positions);
+        while (true) {
+            List<Position> open = positions.size() == 1 && positions.getFirst().refused() == null
+                    ? positions
+                    : positions.stream().filter(p -> p.refused() == null).toList();
+            if (open.isEmpty()) {
+                break;
+            }
+            int waitMs = scanner.records() > 0 ? 0 : leftMs(deadline);
+            long fetched = fetch(open, options, scanner, (int) Math.max(1, maxBytes - bytes), waitMs);
+            bytes += fetched;
+            boolean done = scanner.isFull()
+                    || bytes >= maxBytes
+                    || Thread.currentThread().isInterrupted();
+            // The caller continues after deleted records without waiting for the other partitions.
+            boolean gap = scanner.records() == 0 && positions.stream().anyMatch(Position::isBeforeStart);
+            boolean atEnd = fetched == 0 || isAtEnd(open, options);
+            if (done || gap || (atEnd && (scanner.records() > 0 || leftMs(deadline) == 0))) {
+                break;
+            }
+        }
+        metrics.read(scanner.records(), bytes);
+        caller.use(QuotaKey.CONSUMER_BYTE_RATE, (double) bytes);
+        return new Page(scanner.records(), scanner.scanned(), bytes);
+    }
+
+    /** At every page, since cursors come from the client, and ACLs may change while it reads. */
+    private static void checkAccess(List<Position> positions) {
+        CallerAccess access = CallerAccess.current();
+        String last = "";
+        boolean permitted = false;
+        for (Position position : positions) {
+            if (!position.topic().equals(last)) {
+                last = position.topic();
+                permitted = access.permits(AclOperation.READ, ResourceType.TOPIC, last);
+            }
+            position.refused(
+                    permitted
+                            ? null
+                            : new FetchOutcome.Refused(
+                                    Fault.FORBIDDEN,
+                                    "The caller has no right to read topic '" + last + "'.",
+                                    PartitionOffsets.UNKNOWN));
+        }
+    }
+
+    private static boolean isAtEnd(List<Position> open, ReadOptions options) {
+        for (Position position : open) {
+            if (!position.isAtEnd(options.isolation())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private int leftMs(long deadline) {
+        return (int) Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadline - clock.nanos()));
+    }
+
+    private long fetch(List<Position> open, ReadOptions options, BatchScanner scanner, int maxBytes, int waitMs) {
+        int share = open.size() == 1 ? maxBytes : Math.max(MIN_SHARE_BYTES, maxBytes / open.size());
+        List<FetchPosition> requested = new ArrayList<>(open.size());
+        for (Position position : open) {
+            requested.add(new FetchPosition(position.partition(), position.next(), Math.min(share, maxBytes)));
+        }
+        List<FetchOutcome> outcomes =
+                log.fetch(new FetchRequest(requested, waitMs > 0 ? 1 : 0, maxBytes, waitMs, options.isolation()));
+        long bytes = 0;
+        try {
+            if (waitMs > 0) {
+                CallerAccess.current().requireValid();
+                checkAccess(open);
+            }
+            for (int i = 0; i < outcomes.size(); i++) {
+                Position position = open.get(i);
+                if (position.refused() != null) {
+                    continue;
+                }
+                switch (outcomes.get(i)) {
+                    case FetchOutcome.Data data -> bytes += scan(position, data, options.group(), scanner);
+                    case FetchOutcome.Refused refused -> {
+                        position.offsets(refused.offsets());
+                        position.refused(refused);
+                    }
+                    case FetchOutcome.Diverged diverged ->
+                        throw new IllegalStateException("no leader epoch was sent, yet " + diverged);
+                }
+            }
+        } finally {
+            for (FetchOutcome outcome : outcomes) {
+                if (outcome instanceof FetchOutcome.Data data) {
+                    data.slice().close();
+                }
+            }
+        }
+        return bytes;
+    }
+
+    private long scan(Position position, FetchOutcome.Data data, String group, BatchScanner scanner) {
+        position.offsets(data.offsets());
+        LogSlice slice = data.slice();
+        if (slice.isEmpty() || scanner.isFull()) {
+            return 0;
+        }
+        int size = slice.sizeBytes();
+        if (scanner.records() > 0 && !budget.hasRoom(size)) {
+            return 0;
+        }
+        budget.enter(size);
+        try {
+            ByteBuffer bytes = slice.toBuffer();
+            long from = position.next();
+            scanner.scan(position, bytes, data.aborted(), slice.nextOffset());
+            count(position, from, slice, group);
+        } finally {
+            budget.leave(size);
+        }
+        return size;
+    }
+
+    /** If the page ends inside a batch, only its share of the bytes counts. */
+    private void count(Position position, long from, LogSlice slice, String group) {
+        long returned = position.next() - from;
+        long available = slice.nextOffset() - from;
+        if (returned > 0 && available > 0) {
+            long bytes = (long) (slice.sizeBytes() * Math.min(1.0, (double) returned / available));
+            metrics.read(position.partition(), group, returned, bytes);
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package io.jofka.node.records.read;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.FetchService.Isolation;
+import io.jofka.node.broker.OffsetService;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.rest.ProblemException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/** All positions of a reader, as stored in its cursor. Not thread-safe. */
+final class Positions {
+    private final OffsetService offsets;
+    private final List<OfTopic> topics = new ArrayList<>();
+    private int rotation;
+
+    private record OfTopic(UUID id, String name, boolean whole, List<Position> positions) {}
+
+    Positions(OffsetService offsets) {
+        this.offsets = offsets;
+    }
+
+    /** Adds all partitions of a topic, starting at {@code from}. */
+    void addTopic(TopicImage topic, OffsetSpec from, Isolation isolation) {
+        OfTopic added = new OfTopic(topic.id(), topic.name(), true, new ArrayList<>());
+        for (int p = 0; p < topic.partitions().size(); p++) {
+            add(added, p, from.resolve(offsets, new TopicPartition(topic.id(), p), isolation));
+        }
+        topics.add(added);
+    }
+
+    void addPartition(TopicImage topic, int partition, long offset) {
+        OfTopic of = topics.stream()
+                .filter(t -> t.id().equals(topic.id()))
+                .findFirst()
+                .orElseGet(() -> {
+                    OfTopic made = new OfTopic(topic.id(), topic.name(), false, new ArrayList<>());
+                    topics.add(made);
+                    return made;
+                });
+        add(of, partition, offset);
+    }
+
+    private static void add(OfTopic topic, int partition, long offset) {
+        topic.positions().add(new Position(topic.name(), new TopicPartition(topic.id(), partition), offset));
+    }
+
+    /** Restores the positions from a cursor. Throws a problem if the text is not a cursor or its topic was deleted. */
+    void resume(String text, String pointer, ClusterImage image) {
+        Cursor cursor = Cursor.decode(text)
+                .orElseThrow(() -> ProblemException.at(
+                        Fault.INVALID_PARAMETER, pointer, "The value is not a cursor, or is incomplete."));
+        rotation = cursor.rotation();
+        for (Cursor.OfTopic of : cursor.topics()) {
+            TopicImage topic = image.topic(of.topicId())
+                    .orElseThrow(() -> ProblemException.at(
+                            Fault.UNKNOWN_TOPIC_ID, pointer, "The topic of the cursor was deleted."));
+            OfTopic added = new OfTopic(topic.id(), topic.name(), of.whole(), new ArrayList<>());
+            for (Cursor.At at : of.positions()) {
+                if (topic.partition(at.partition()).isEmpty()) {
+                    throw ProblemException.at(
+                            Fault.INVALID_PARAMETER, pointer, "The cursor names a partition that does not exist.");
+                }
+                add(added, at.partition(), at.offset());
+            }
+            topics.add(added);
+        }
+        addNewPartitions(image);
+    }
+
+    /** Adds partitions that whole topics gained in the meantime. Throws a problem if a topic was deleted. */
+    void addNewPartitions(ClusterImage image) {
+        for (OfTopic of : topics) {
+            TopicImage topic = image.topic(of.id())
+                    .orElseThrow(() ->
+                            new ProblemException(Fault.UNKNOWN_TOPIC_ID, "Topic '" + of.name() + "' was deleted."));
+            if (of.whole()) {
+                for (int p = of.positions().size(); p < topic.partitions().size(); p++) {
+                    add(of, p, 0);
+                }
+            }
+        }
+    }
+
+    /** Whether the positions cover exactly this topic, as a whole. */
+    boolean isOnly(UUID topicId) {
+        return topics.size() == 1
+                && topics.getFirst().id().equals(topicId)
+                && topics.getFirst().whole();
+    }
+
+    int size() {
+        return topics.stream().mapToInt(t -> t.positions().size()).sum();
+    }
+
+    /** All positions for the next page, starting with a different one each time. */
+    List<Position> nextRotation() {
+        List<Position> all = all();
+        if (all.isEmpty()) {
+            return all;
+        }
+        int first = rotation % all.size();
+        rotation = (first + 1) % all.size();
+        return Position.rotate(all, first);
+    }
+
+    List<Position> all() {
+        List<Position> all = new ArrayList<>();
+        topics.forEach(t -> all.addAll(t.positions()));
+        return all;
+    }
+
+    boolean isAtEnd(Isolation isolation) {
+        return all().stream().allMatch(position -> position.isAtEnd(isolation));
+    }
+
+    String cursor() {
+        List<Cursor.OfTopic> list = new ArrayList<>();
+        for (OfTopic of : topics) {
+            List<Cursor.At> at = new ArrayList<>(of.positions().size());
+            for (Position position : of.positions()) {
+                at.add(new Cursor.At(position.partition().partition(), position.next()));
+            }
+            list.add(new Cursor.OfTopic(of.id(), of.whole(), at));
+        }
+        return new Cursor(rotation, list).encode();
+    }
+}

@@ -1,0 +1,45 @@
+package io.jofka.node.records.read;
+
+import io.jofka.node.records.read.RecordFormat.Style;
+import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.rest.data.exchange.DataLimits;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The members of a body that set how much to read and in which format. */
+public record ReadOptionFields(
+        @Nullable Integer maxRecords,
+        @Nullable Integer maxBytes,
+        @Nullable Integer waitMs,
+        @Nullable String isolation,
+        @Nullable String format,
+        @Nullable String keyFormat,
+        @Nullable String valueFormat,
+        @Nullable Integer maxValueBytes) {
+    private static final List<String> STYLES = List.of("auto", "json", "text", "base64");
+
+    public ReadOptions options(DataLimits limits) {
+        return new ReadOptions(
+                BodyFields.whole("maxRecords", maxRecords, 1, limits.maxReadRecords(), ReadOptions.DEFAULT_RECORDS),
+                BodyFields.whole("maxBytes", maxBytes, 1, limits.maxReadBytes(), ReadOptions.DEFAULT_BYTES),
+                BodyFields.whole("waitMs", waitMs, 0, ReadOptions.MAX_WAIT_MS, 0),
+                ReadOptions.isolation(
+                        BodyFields.choice("isolation", isolation, List.of("readCommitted", "readUncommitted"))),
+                RecordFilter.ALL,
+                limits.maxScanRecords(),
+                "");
+    }
+
+    public RecordFormat recordFormat() {
+        Style both = style("format", format);
+        return new RecordFormat(
+                keyFormat == null ? both : style("keyFormat", keyFormat),
+                valueFormat == null ? both : style("valueFormat", valueFormat),
+                BodyFields.whole("maxValueBytes", maxValueBytes, 0, Integer.MAX_VALUE, -1),
+                false);
+    }
+
+    private static Style style(String name, @Nullable String given) {
+        return RecordFormat.style(BodyFields.choice(name, given, STYLES));
+    }
+}

@@ -1,0 +1,63 @@
+package io.jofka.node.records.read;
+
+import io.jofka.node.broker.FetchService.Isolation;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.data.exchange.DataLimits;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * How much to read, and which records.
+ *
+ * @param maxBytes bytes of batches to read from the log; at least one batch is always read
+ * @param waitMs how long to wait if there are no records
+ * @param group group of the reading member; empty for readers without a group
+ */
+public record ReadOptions(
+        int maxRecords, int maxBytes, int waitMs, Isolation isolation, RecordFilter filter, int maxScan, String group) {
+    static final int DEFAULT_RECORDS = 500;
+    static final int DEFAULT_BYTES = 4 << 20;
+    public static final int MAX_WAIT_MS = 60_000;
+
+    /** Parameters accepted by all reads. */
+    static final Set<String> PARAMETERS = parameters();
+
+    private static Set<String> parameters() {
+        Set<String> names = new HashSet<>(Set.of("maxRecords", "maxBytes", "waitMs", "isolation"));
+        names.addAll(RecordFormat.PARAMETERS);
+        names.addAll(Filters.PARAMETERS);
+        return Set.copyOf(names);
+    }
+
+    public static ReadOptions of(Parameters params, DataLimits limits) {
+        return new ReadOptions(
+                params.whole("maxRecords", 1, limits.maxReadRecords(), DEFAULT_RECORDS),
+                params.whole("maxBytes", 1, limits.maxReadBytes(), DEFAULT_BYTES),
+                params.whole("waitMs", 0, MAX_WAIT_MS, 0),
+                isolation(params.choice("isolation", "readCommitted", "readCommitted", "readUncommitted")),
+                Filters.of(params, limits.maxJsonDepth()),
+                limits.maxScanRecords(),
+                "");
+    }
+
+    public static Isolation isolation(String name) {
+        return name.equals("readUncommitted") ? Isolation.READ_UNCOMMITTED : Isolation.READ_COMMITTED;
+    }
+
+    boolean isFiltered() {
+        return !filter.isAll();
+    }
+
+    public ReadOptions withWait(int milliseconds) {
+        return new ReadOptions(maxRecords, maxBytes, milliseconds, isolation, filter, maxScan, group);
+    }
+
+    /** The same options for a member of a group. */
+    public ReadOptions of(String memberGroup) {
+        return new ReadOptions(maxRecords, maxBytes, waitMs, isolation, filter, maxScan, memberGroup);
+    }
+
+    ReadOptions withRecords(int records) {
+        return new ReadOptions(records, maxBytes, waitMs, isolation, filter, maxScan, group);
+    }
+}

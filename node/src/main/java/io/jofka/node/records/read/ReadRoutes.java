@@ -1,0 +1,88 @@
+package io.jofka.node.records.read;
+
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.FetchService;
+import io.jofka.node.broker.OffsetService;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.TopicLookup;
+import io.jofka.node.rest.data.exchange.DataContext;
+import io.jofka.node.rest.data.exchange.DataLimits;
+import io.jofka.node.rest.data.exchange.ResponseSender;
+
+/** Handles requests that read. Each method answers the request or throws a problem. Thread-safe. */
+public final class ReadRoutes {
+    private final MetadataImages images;
+    private final TopicRead topics;
+    private final FetchMany many;
+    private final PartitionRead partitions;
+    private final StoredBatches stored;
+    private final OffsetLookup lookup;
+    private final RecordDeletion truncation;
+
+    public ReadRoutes(DataContext context, MetadataImages images, FetchService log, OffsetService offsets) {
+        this.images = images;
+        DataLimits limits = context.limits();
+        ResponseSender answers = context.answers();
+        PageReader pages = new PageReader(context, log);
+        MultiPartitionReader reader = new MultiPartitionReader(pages);
+        TopicPage page = new TopicPage(reader, limits, answers);
+        this.topics = new TopicRead(
+                context,
+                images,
+                offsets,
+                page,
+                new RecordStream(images, reader, limits, context.streams(), answers),
+                new LiveTail(images, reader, limits, context.streams(), context.clock(), answers));
+        this.many = new FetchMany(
+                context, images, offsets, page, new BinaryFetchResponse(images, log, answers, context.metrics()));
+        this.partitions = new PartitionRead(context, pages, offsets);
+        this.stored = new StoredBatches(context, log, offsets);
+        this.lookup = new OffsetLookup(offsets, answers);
+        this.truncation = new RecordDeletion(context, offsets);
+    }
+
+    public void topic(ServerRequest request, ServerResponse response, String topic) {
+        topics.serve(request, response, find(topic));
+    }
+
+    /** Reads from many topics in one page. */
+    public void fetch(ServerRequest request, ServerResponse response) {
+        many.serve(request, response);
+    }
+
+    public void partition(ServerRequest request, ServerResponse response, String topic, int partition) {
+        partitions.serve(request, response, topic, find(topic, partition));
+    }
+
+    public void batches(ServerRequest request, ServerResponse response, String topic, int partition) {
+        stored.serve(request, response, find(topic, partition));
+    }
+
+    public void offsets(ServerRequest request, ServerResponse response, String topic) {
+        lookup.serve(request, response, find(topic));
+    }
+
+    public void truncate(ServerRequest request, ServerResponse response, String topic, int partition) {
+        truncation.serve(request, response, find(topic, partition));
+    }
+
+    private TopicImage find(String topic) {
+        return TopicLookup.find(images, topic);
+    }
+
+    private TopicPartition find(String topic, int partition) {
+        TopicImage image = find(topic);
+        if (image.partition(partition).isEmpty()) {
+            throw new ProblemException(
+                    Fault.UNKNOWN_TOPIC_OR_PARTITION,
+                    "Topic '" + topic + "' has no partition " + partition + "; it has "
+                            + image.partitions().size() + ".");
+        }
+        return new TopicPartition(image.id(), partition);
+    }
+}

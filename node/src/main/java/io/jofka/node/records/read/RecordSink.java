@@ -1,0 +1,12 @@
+package io.jofka.node.records.read;
+
+import io.jofka.api.batch.LogRecord;
+
+/** Receives the records of a read, in offset order within each partition. */
+public interface RecordSink {
+    /** A visible record that matches the filter. */
+    void record(Position position, LogRecord record);
+
+    /** A range of offsets whose records are corrupt. */
+    void unreadable(Position position, long offset, long lastOffset, String why);
+}

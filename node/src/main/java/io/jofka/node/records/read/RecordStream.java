@@ -1,0 +1,140 @@
+package io.jofka.node.records.read;
+
+import io.helidon.http.Header;
+import io.helidon.http.HeaderNames;
+import io.helidon.http.HeaderValues;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.jofka.api.batch.LogRecord;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.DataLimits;
+import io.jofka.node.rest.data.exchange.MediaTypes;
+import io.jofka.node.rest.data.exchange.ResponseSender;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.stream.GuardedStream;
+import io.jofka.node.rest.stream.StreamGuard;
+import java.util.List;
+
+/**
+ * Streams a whole topic as NDJSON, one record per line. The stream ends at {@code maxRecords}, or at the end of the
+ * topic once no new record arrives within {@code waitMs}. The last line contains the cursor to continue from.
+ * Thread-safe.
+ */
+final class RecordStream {
+    private static final Header TYPE = HeaderValues.createCached(HeaderNames.CONTENT_TYPE, MediaTypes.NDJSON);
+    private static final Header NO_STORE = HeaderValues.createCached(HeaderNames.CACHE_CONTROL, "no-store");
+    private static final int CHUNK_BYTES = 128 << 10;
+
+    private final MetadataImages images;
+    private final MultiPartitionReader reader;
+    private final DataLimits limits;
+    private final StreamGuard streams;
+    private final ResponseSender answers;
+
+    RecordStream(
+            MetadataImages images,
+            MultiPartitionReader reader,
+            DataLimits limits,
+            StreamGuard streams,
+            ResponseSender answers) {
+        this.images = images;
+        this.reader = reader;
+        this.limits = limits;
+        this.streams = streams;
+        this.answers = answers;
+    }
+
+    /** @param maxRecords maximum number of records in the whole stream, -1 for no limit */
+    void send(
+            ServerRequest request,
+            ServerResponse response,
+            Positions positions,
+            ReadOptions options,
+            RecordFormat format,
+            long maxRecords) {
+        response.header(TYPE);
+        response.header(NO_STORE);
+        try (GuardedStream stream = streams.openFinite(response.outputStream(), Thread.currentThread())) {
+            Lines lines = new Lines(stream, format, limits.maxJsonDepth());
+            try {
+                List<MultiPartitionReader.Unavailable> unavailable = copy(positions, options, lines, maxRecords);
+                lines.out
+                        .ascii("{\"cursor\":\"")
+                        .ascii(positions.cursor())
+                        .ascii("\",\"atEnd\":")
+                        .ascii(Boolean.toString(positions.isAtEnd(options.isolation())));
+                TopicPage.unavailable(answers, request, lines.out, unavailable, false);
+                lines.out.ascii("}\n");
+            } catch (ProblemException refusal) {
+                lines.out.ascii("{\"cursor\":\"").ascii(positions.cursor()).ascii("\",\"problem\":");
+                answers.slot(request, lines.out, refusal.problem());
+                lines.out.ascii("}\n");
+            }
+            lines.flush();
+        }
+    }
+
+    /** Returns the partitions that were unreadable at the end. */
+    private List<MultiPartitionReader.Unavailable> copy(
+            Positions positions, ReadOptions options, Lines lines, long maxRecords) {
+        List<MultiPartitionReader.Unavailable> unavailable = List.of();
+        long left = maxRecords < 0 ? Long.MAX_VALUE : maxRecords;
+        while (left > 0) {
+            ReadOptions page = options.withRecords((int) Math.min(left, limits.maxReadRecords()));
+            MultiPartitionReader.Result result = reader.next(positions, page, lines);
+            for (MultiPartitionReader.Lag lag : result.lags()) {
+                lines.out.ascii("{\"lagged\":");
+                TopicPage.lag(lines.out, lag, false);
+                lines.out.ascii("}\n");
+            }
+            unavailable = result.unavailable();
+            left -= result.records();
+            lines.flush();
+            boolean scanned = options.isFiltered() && result.scanned() > 0;
+            if (result.records() == 0 && !scanned && result.lags().isEmpty()) {
+                return unavailable;
+            }
+            if (options.waitMs() == 0 && positions.isAtEnd(options.isolation())) {
+                return unavailable;
+            }
+            positions.addNewPartitions(images.current());
+        }
+        return unavailable;
+    }
+
+    /** Writes records as lines to the response. */
+    private static final class Lines implements RecordSink {
+        private final JsonOut out = new JsonOut(CHUNK_BYTES + (CHUNK_BYTES >> 2));
+        private final GuardedStream stream;
+        private final RecordWriter writer;
+
+        Lines(GuardedStream stream, RecordFormat format, int maxDepth) {
+            this.stream = stream;
+            this.writer = new RecordWriter(out, format, maxDepth);
+        }
+
+        @Override
+        public void record(Position position, LogRecord record) {
+            writer.write("", position.partition().partition(), record);
+            end();
+        }
+
+        @Override
+        public void unreadable(Position position, long offset, long lastOffset, String why) {
+            writer.unreadable("", position.partition().partition(), offset, lastOffset, why);
+            end();
+        }
+
+        private void end() {
+            out.raw('\n');
+            if (out.length() >= CHUNK_BYTES) {
+                flush();
+            }
+        }
+
+        void flush() {
+            stream.send(out);
+        }
+    }
+}

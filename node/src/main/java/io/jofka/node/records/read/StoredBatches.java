@@ -1,0 +1,111 @@
+package io.jofka.node.records.read;
+
+import io.helidon.http.Header;
+import io.helidon.http.HeaderName;
+import io.helidon.http.HeaderNames;
+import io.helidon.http.HeaderValues;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.jofka.node.access.QuotaKey;
+import io.jofka.node.broker.FetchService;
+import io.jofka.node.broker.FetchService.FetchOutcome;
+import io.jofka.node.broker.FetchService.FetchPosition;
+import io.jofka.node.broker.FetchService.FetchRequest;
+import io.jofka.node.broker.FetchService.Isolation;
+import io.jofka.node.broker.OffsetService;
+import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.Admission;
+import io.jofka.node.rest.data.exchange.AdmissionLimit;
+import io.jofka.node.rest.data.exchange.DataContext;
+import io.jofka.node.rest.data.exchange.DataLimits;
+import io.jofka.node.rest.data.exchange.DataMetrics;
+import io.jofka.node.rest.data.exchange.MediaTypes;
+import io.jofka.node.storage.LogSlice;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Serves {@code GET .../partitions/{p}/batches}: complete record batches as stored. The first batch may start before
+ * the requested offset. Headers carry the next offset and the offsets of the partition. Aborted transactions are
+ * included, as in Kafka's protocol. Thread-safe.
+ */
+final class StoredBatches {
+    private static final Set<String> PARAMETERS = Set.of("offset", "at", "maxBytes", "waitMs", "isolation");
+    private static final Header TYPE = HeaderValues.createCached(HeaderNames.CONTENT_TYPE, MediaTypes.BATCHES);
+    private static final HeaderName NEXT_OFFSET = HeaderNames.create("Jofka-Next-Offset");
+    private static final HeaderName HIGH_WATERMARK = HeaderNames.create("Jofka-High-Watermark");
+    private static final HeaderName LOG_START = HeaderNames.create("Jofka-Log-Start-Offset");
+    private static final HeaderName LAST_STABLE = HeaderNames.create("Jofka-Last-Stable-Offset");
+
+    private final FetchService log;
+    private final OffsetService offsets;
+    private final DataLimits limits;
+    private final Admission admission;
+    private final DataMetrics metrics;
+
+    StoredBatches(DataContext context, FetchService log, OffsetService offsets) {
+        this.log = log;
+        this.offsets = offsets;
+        this.limits = context.limits();
+        this.admission = context.admission();
+        this.metrics = context.metrics();
+    }
+
+    void serve(ServerRequest request, ServerResponse response, TopicPartition partition) {
+        MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.BATCHES));
+        Parameters params = Parameters.of(request.query(), PARAMETERS);
+        int maxBytes = params.whole("maxBytes", 1, limits.maxReadBytes(), ReadOptions.DEFAULT_BYTES);
+        int waitMs = params.whole("waitMs", 0, ReadOptions.MAX_WAIT_MS, 0);
+        Isolation isolation =
+                ReadOptions.isolation(params.choice("isolation", "readCommitted", "readCommitted", "readUncommitted"));
+        AdmissionLimit limit = admission.reads(waitMs);
+        limit.enter(1);
+        try {
+            long start = OffsetSpec.of(params).resolve(offsets, partition, isolation);
+            FetchPosition position = new FetchPosition(partition, start, maxBytes);
+            FetchRequest requested =
+                    new FetchRequest(List.of(position), waitMs > 0 ? 1 : 0, maxBytes, waitMs, isolation);
+            switch (log.fetch(requested).getFirst()) {
+                case FetchOutcome.Data data -> {
+                    try (LogSlice slice = data.slice()) {
+                        CallerAccess.current().requireValid();
+                        send(response, slice, data.offsets());
+                        metrics.read(0, slice.sizeBytes());
+                        CallerAccess.current().use(QuotaKey.CONSUMER_BYTE_RATE, slice.sizeBytes());
+                    }
+                }
+                case FetchOutcome.Refused refused -> throw new ProblemException(PartitionRead.problem(refused));
+                case FetchOutcome.Diverged diverged ->
+                    throw new IllegalStateException("no leader epoch was sent, yet " + diverged);
+            }
+        } finally {
+            limit.leave(1);
+        }
+    }
+
+    private static void send(ServerResponse response, LogSlice slice, PartitionOffsets now) {
+        int size = slice.sizeBytes();
+        response.header(TYPE);
+        response.header(NEXT_OFFSET, Long.toString(slice.nextOffset()));
+        response.header(HIGH_WATERMARK, Long.toString(now.highWatermark()));
+        response.header(LOG_START, Long.toString(now.logStartOffset()));
+        response.header(LAST_STABLE, Long.toString(now.lastStableOffset()));
+        if (size == 0) {
+            response.send(new byte[0]);
+            return;
+        }
+        response.contentLength(size);
+        try (OutputStream out = response.outputStream()) {
+            new ResponseChannel(out).write(slice);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

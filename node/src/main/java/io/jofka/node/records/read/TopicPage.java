@@ -1,0 +1,102 @@
+package io.jofka.node.records.read;
+
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.jofka.node.rest.data.exchange.DataLimits;
+import io.jofka.node.rest.data.exchange.ResponseSender;
+import io.jofka.node.rest.data.json.JsonOut;
+import java.util.List;
+
+/** A JSON page of many partitions, with the cursor to continue from. Thread-safe. */
+public final class TopicPage {
+    private final MultiPartitionReader reader;
+    private final DataLimits limits;
+    private final ResponseSender answers;
+
+    TopicPage(MultiPartitionReader reader, DataLimits limits, ResponseSender answers) {
+        this.reader = reader;
+        this.limits = limits;
+        this.answers = answers;
+    }
+
+    void send(
+            ServerRequest request,
+            ServerResponse response,
+            Positions positions,
+            ReadOptions options,
+            RecordFormat format,
+            boolean withTopic) {
+        JsonPageResponse answer = new JsonPageResponse(answers, response, format, limits.maxJsonDepth(), withTopic);
+        MultiPartitionReader.Result result = reader.read(positions, options, answer);
+        JsonOut out = answer.members();
+        out.ascii(",\"cursor\":\"").ascii(positions.cursor()).raw('"');
+        out.ascii(",\"atEnd\":").ascii(Boolean.toString(positions.isAtEnd(options.isolation())));
+        if (options.isFiltered()) {
+            out.ascii(",\"scanned\":").number(result.scanned());
+        }
+        lags(out, result.lags(), withTopic);
+        unavailable(answers, request, out, result.unavailable(), withTopic);
+        answer.end();
+    }
+
+    /** Writes the member that reports deleted records, unless there are none. */
+    public static void lags(JsonOut out, List<MultiPartitionReader.Lag> lags, boolean withTopic) {
+        if (lags.isEmpty()) {
+            return;
+        }
+        out.ascii(",\"lagged\":[");
+        boolean first = true;
+        for (MultiPartitionReader.Lag lag : lags) {
+            out.ascii(first ? "" : ",");
+            lag(out, lag, withTopic);
+            first = false;
+        }
+        out.raw(']');
+    }
+
+    public static void lag(JsonOut out, MultiPartitionReader.Lag lag, boolean withTopic) {
+        where(out, lag.position(), withTopic);
+        out.ascii(",\"fromOffset\":").number(lag.fromOffset());
+        out.ascii(",\"toOffset\":").number(lag.toOffset()).raw('}');
+    }
+
+    /** Writes the member that lists unreadable partitions, unless there are none. */
+    public static void unavailable(
+            ResponseSender answers,
+            ServerRequest request,
+            JsonOut out,
+            List<MultiPartitionReader.Unavailable> unavailable,
+            boolean withTopic) {
+        if (unavailable.isEmpty()) {
+            return;
+        }
+        out.ascii(",\"unavailable\":[");
+        boolean first = true;
+        for (MultiPartitionReader.Unavailable one : unavailable) {
+            out.ascii(first ? "" : ",");
+            unavailable(answers, request, out, one, withTopic);
+            first = false;
+        }
+        out.raw(']');
+    }
+
+    public static void unavailable(
+            ResponseSender answers,
+            ServerRequest request,
+            JsonOut out,
+            MultiPartitionReader.Unavailable one,
+            boolean withTopic) {
+        where(out, one.position(), withTopic);
+        out.ascii(",\"problem\":");
+        answers.slot(request, out, one.problem());
+        out.raw('}');
+    }
+
+    private static void where(JsonOut out, Position position, boolean withTopic) {
+        out.raw('{');
+        if (withTopic) {
+            out.ascii("\"topic\":").string(position.topic()).raw(',');
+        }
+        out.ascii("\"partition\":").number(position.partition().partition());
+    }
+}

@@ -1,8 +1,0 @@
-package io.jofka.node.rest.data.group;
-
-import io.jofka.node.rest.data.read.OffsetAt;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-
-/** The body of a commit. Without offsets, the positions of the cursor are committed. */
-record CommitBody(@Nullable String cursor, @Nullable List<OffsetAt> offsets) {}

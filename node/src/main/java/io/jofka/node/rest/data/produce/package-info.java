@@ -1,9 +1,0 @@
-/**
- * Converts request bodies to record batches and appends them: JSON, NDJSON, CloudEvents, raw values and binary batches.
- * Start with {@link io.jofka.node.rest.data.produce.ProduceRoutes}. All writes go through {@code
- * broker.ProduceService}.
- */
-@NullMarked
-package io.jofka.node.rest.data.produce;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** What a node serves outside its API: the console, health checks, metrics, and the pages about the API. */
+@NullMarked
+package io.jofka.node.rest.pages;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,95 @@
+package io.jofka.node.storage.log;
+
+import io.jofka.node.common.Disk;
+import io.jofka.node.common.DiskFile;
+import io.jofka.node.common.DiskFullException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+
+/**
+ * Small files that are always written whole: type (4 bytes), version (4), content, and a CRC-32C of everything before
+ * it (4).
+ */
+final class ChecksummedFile {
+    private static final int FRAME = 12;
+
+    private ChecksummedFile() {}
+
+    /** Returns the content if the file exists, has this type and version, and is undamaged. */
+    static Optional<ByteBuffer> read(Disk disk, Path path, int kind, int version) throws IOException {
+        ByteBuffer bytes;
+        try (DiskFile file = disk.open(path, false)) {
+            long size = file.sizeBytes();
+            if (size < FRAME || size > Integer.MAX_VALUE - 8) {
+                return Optional.empty();
+            }
+            bytes = ByteBuffer.allocate((int) size);
+            if (file.read(bytes, 0) != size) {
+                return Optional.empty();
+            }
+        } catch (NoSuchFileException absent) {
+            return Optional.empty();
+        }
+        int body = bytes.capacity() - 4;
+        CRC32C crc = new CRC32C();
+        crc.update(bytes.array(), 0, body);
+        boolean good =
+                bytes.getInt(body) == (int) crc.getValue() && bytes.getInt(0) == kind && bytes.getInt(4) == version;
+        return good ? Optional.of(bytes.position(8).limit(body).slice()) : Optional.empty();
+    }
+
+    /**
+     * Writes in place without flushing, for content that can be rebuilt. The file must not exist, or must be
+     * expendable.
+     */
+    static void write(Disk disk, Path path, int kind, int version, ByteBuffer content) throws IOException {
+        try (DiskFile file = disk.open(path, true)) {
+            write(file, kind, version, content);
+        }
+    }
+
+    /** Replaces the file atomically: after a crash it has either the old or the new content. Durable on return. */
+    static void replace(Disk disk, Path path, int kind, int version, ByteBuffer content) throws IOException {
+        prepare(disk, path, kind, version, content);
+        replaceByPrepared(disk, path);
+    }
+
+    /**
+     * First step of a replacement, the one that needs disk space. Recovery removes the result if the second step is
+     * missing.
+     */
+    static void prepare(Disk disk, Path path, int kind, int version, ByteBuffer content) throws IOException {
+        try (DiskFile file = disk.open(temporary(path), true)) {
+            write(file, kind, version, content);
+            file.force();
+        } catch (DiskFullException full) {
+            disk.deleteIfExists(temporary(path));
+            throw full;
+        }
+    }
+
+    /** Second step of a replacement, which needs no disk space. */
+    static void replaceByPrepared(Disk disk, Path path) throws IOException {
+        disk.rename(temporary(path), path);
+        disk.forceDirectory(Objects.requireNonNull(path.getParent()));
+    }
+
+    static Path temporary(Path path) {
+        return path.resolveSibling(path.getFileName() + LogPaths.TEMPORARY);
+    }
+
+    private static void write(DiskFile file, int kind, int version, ByteBuffer content) throws IOException {
+        ByteBuffer head = ByteBuffer.allocate(8).putInt(kind).putInt(version).flip();
+        CRC32C crc = new CRC32C();
+        crc.update(head.duplicate());
+        crc.update(content.duplicate());
+        ByteBuffer tail = ByteBuffer.allocate(4).putInt((int) crc.getValue()).flip();
+        file.truncate(0);
+        file.write(new ByteBuffer[] {head, content, tail}, 0);
+    }
+}

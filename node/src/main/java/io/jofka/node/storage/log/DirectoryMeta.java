@@ -1,0 +1,113 @@
+package io.jofka.node.storage.log;
+
+import io.jofka.node.common.Disk;
+import io.jofka.node.common.DiskFullException;
+import io.jofka.node.common.NodeContext;
+import io.jofka.node.common.UuidBytes;
+import io.jofka.node.storage.StorageFailure;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * The file {@code meta} and its copy: the cluster that a log directory belongs to, the directory's id and its format
+ * version.
+ *
+ * @param copied whether a copy was written; earlier versions wrote none
+ */
+record DirectoryMeta(int format, UUID directoryId, String clusterId, boolean copied) {
+    private static final System.Logger LOG = System.getLogger(DirectoryMeta.class.getName());
+    private static final int KIND = 0x4a464d45;
+    private static final int VERSION = 1;
+    private static final int FORMAT = 1;
+    static final String FILE = "meta";
+    private static final String COPY = "meta.copy";
+
+    /**
+     * Reads the files and restores one from the other, or creates them in an empty directory. Rejects a directory that
+     * this node must not write to, with a clear message.
+     */
+    static DirectoryMeta claim(Disk disk, Path root, String clusterId, NodeContext node) throws IOException {
+        Optional<DirectoryMeta> original = read(disk, root.resolve(FILE));
+        Optional<DirectoryMeta> copy = read(disk, root.resolve(COPY));
+        DirectoryMeta found = original.or(() -> copy).orElse(null);
+        if (found == null) {
+            requireUnused(disk, root);
+            found = new DirectoryMeta(FORMAT, node.random().nextUuid(), clusterId, false);
+            found.write(disk, root.resolve(FILE));
+        }
+        if (found.format > FORMAT) {
+            throw refused(root + " has format " + found.format + "; this version supports formats up to " + FORMAT);
+        }
+        if (!found.clusterId.equals(clusterId)) {
+            throw refused(root + " belongs to cluster " + found.clusterId + ", not to " + clusterId);
+        }
+        DirectoryMeta meta = new DirectoryMeta(found.format, found.directoryId, clusterId, true);
+        try {
+            if (!copy.equals(Optional.of(meta))) {
+                meta.restore(disk, root.resolve(COPY), found.copied, node);
+            }
+            if (!original.equals(Optional.of(meta))) {
+                meta.restore(disk, root.resolve(FILE), found.copied, node);
+            }
+        } catch (DiskFullException full) {
+            LOG.log(System.Logger.Level.WARNING, "no space left for two copies of " + root.resolve(FILE));
+        }
+        return meta;
+    }
+
+    private static void requireUnused(Disk disk, Path root) throws IOException {
+        List<String> names = disk.list(root);
+        if (names.contains(FILE) || names.contains(COPY)) {
+            throw refused(root.resolve(FILE) + " is damaged or is not a Jofka file, and there is no valid " + COPY);
+        }
+        if (names.stream().anyMatch(name -> DirectoryInventory.partitionOf(name).isPresent())) {
+            throw refused(root + " contains logs but no file '" + FILE + "', so their cluster is unknown");
+        }
+    }
+
+    private void restore(Disk disk, Path file, boolean wasDamaged, NodeContext node) throws IOException {
+        write(disk, file);
+        if (wasDamaged) {
+            String sentence = "A file of the log directory was damaged or missing and has been restored from its copy";
+            LOG.log(System.Logger.Level.WARNING, sentence + ": " + file);
+            node.events().publish("log.repaired", sentence, Map.of("file", String.valueOf(file.getFileName())));
+        }
+    }
+
+    private void write(Disk disk, Path file) throws IOException {
+        byte[] cluster = clusterId.getBytes(StandardCharsets.UTF_8);
+        ByteBuffer content = ByteBuffer.allocate(4 + UuidBytes.SIZE + 4 + cluster.length + 1);
+        UuidBytes.put(content.putInt(format), directoryId)
+                .putInt(cluster.length)
+                .put(cluster);
+        // last, where earlier versions do not read
+        content.put((byte) (copied ? 1 : 0));
+        ChecksummedFile.replace(disk, file, KIND, VERSION, content.flip());
+    }
+
+    private static Optional<DirectoryMeta> read(Disk disk, Path file) {
+        try {
+            return ChecksummedFile.read(disk, file, KIND, VERSION).map(in -> {
+                int format = in.getInt();
+                UUID id = UuidBytes.get(in);
+                byte[] cluster = new byte[in.getInt()];
+                in.get(cluster);
+                return new DirectoryMeta(
+                        format, id, new String(cluster, StandardCharsets.UTF_8), in.hasRemaining() && in.get() != 0);
+            });
+        } catch (IOException failure) {
+            LOG.log(System.Logger.Level.WARNING, "cannot read " + file, failure);
+            return Optional.empty();
+        }
+    }
+
+    private static StorageFailure refused(String why) {
+        return new StorageFailure(StorageFailure.Scope.DIRECTORY, why);
+    }
+}

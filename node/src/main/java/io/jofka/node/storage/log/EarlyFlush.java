@@ -1,0 +1,50 @@
+package io.jofka.node.storage.log;
+
+import io.jofka.node.common.Clock;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Flushes logs that nobody waits for in small pieces while others wait for flushes of the same disk. Otherwise, such a
+ * log is flushed after {@code flushMs} or when a segment is rolled, and with hundreds of megabytes to write, the disk
+ * completes no other flush for up to a second. Thread-safe.
+ */
+final class EarlyFlush {
+    private static final int PIECE_BYTES = 4 << 20;
+    private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Clock clock;
+    private volatile long demandedNanos;
+
+    EarlyFlush(Clock clock) {
+        this.clock = clock;
+        this.demandedNanos = clock.nanos() - RECENT_NANOS;
+    }
+
+    /** Somebody waits for a flush. */
+    void demanded() {
+        demandedNanos = clock.nanos();
+    }
+
+    /** Called after each append, by the log's owner. */
+    boolean isDue(Segment active) {
+        int size = active.sizeBytes();
+        if (size - Math.max(active.forcedBytes, active.earlyFlushAt) < PIECE_BYTES
+                || clock.nanos() - demandedNanos >= RECENT_NANOS) {
+            return false;
+        }
+        active.earlyFlushAt = size;
+        return true;
+    }
+
+    /** Does nothing if another flush has covered most of the piece. */
+    static void run(LogInternals log) {
+        synchronized (log.forceLock()) {
+            Segment active = log.active();
+            if (!log.isClosed()
+                    && log.context.health().failure().isEmpty()
+                    && active.sizeBytes() - active.forcedBytes >= PIECE_BYTES / 2) {
+                var _ = LogFlusher.force(log);
+            }
+        }
+    }
+}

@@ -1,0 +1,500 @@
+package io.jofka.node.storage.log;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.jofka.node.common.Disk;
+import io.jofka.node.common.DiskFullException;
+import io.jofka.node.common.EventSink;
+import io.jofka.node.common.NodeContext;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.storage.Log;
+import io.jofka.node.storage.LogConfig;
+import io.jofka.node.storage.LogIntegrity;
+import io.jofka.node.storage.StorageConfig;
+import io.jofka.node.storage.StorageFailure;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A directory with the logs of many partitions, owned by one process at a time. Opens, creates and lists logs, flushes
+ * them in groups and writes the checkpoint. After a failed write or flush it is permanently offline: every change
+ * throws a {@link StorageFailure} of scope DIRECTORY, but reads continue to work.
+ *
+ * <p>Thread-safe. After a clean shutdown, a log opens without reading its files; after a crash each log is recovered
+ * when it is opened. docs/internals/log-files.md describes the file layout and the recovery rules.
+ */
+public final class LogDirectory implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(LogDirectory.class.getName());
+
+    private final LogContext context;
+    private final EventSink events;
+    private final DirectoryMeta meta;
+    private final Closeable lock;
+    private final FlushPool pool;
+    private final boolean clean;
+
+    private final @Nullable Thread timer;
+    private final CountDownLatch ending = new CountDownLatch(1);
+    private final Object checkpointLock = new Object();
+    private final LogTable logs;
+
+    @GuardedBy("checkpointLock")
+    private final CheckpointWriter checkpoints;
+
+    private LogDirectory(
+            LogContext context,
+            EventSink events,
+            DirectoryMeta meta,
+            Closeable lock,
+            FlushPool pool,
+            DirectoryInventory inventory) {
+        this.context = context;
+        this.events = events;
+        this.meta = meta;
+        this.lock = lock;
+        this.pool = pool;
+        this.clean = inventory.clean();
+
+        this.logs = new LogTable(inventory);
+        this.checkpoints = new CheckpointWriter(context, inventory.checkpointNumber(), inventory.remembered());
+        long every = context.config().checkpointMs();
+        this.timer = every == 0
+                ? null
+                : Thread.ofPlatform().name("log-checkpoint").daemon(true).unstarted(() -> tick(every));
+    }
+
+    /**
+     * Opens and locks the directory, creating it if necessary.
+     *
+     * @param clusterId the cluster of this node; a directory of another cluster is rejected
+     * @throws StorageFailure DIRECTORY with a message for the operator: locked by another process, owned by another
+     *     cluster, written in a newer format, or unreadable
+     */
+    public static LogDirectory open(NodeContext node, Path root, String clusterId, Disk disk, StorageConfig config) {
+        Closeable lock = null;
+        try {
+            createDurably(disk, root);
+            lock = disk.lock(root.resolve("lock"));
+            DirectoryMeta meta = DirectoryMeta.claim(disk, root, clusterId, node);
+            DirectoryInventory inventory = DirectoryInventory.take(disk, root);
+            FlushPool pool = new FlushPool(config.forceThreads(), "log");
+            LogContext context = new LogContext(node, root, disk, config, pool::later);
+            LogDirectory directory = new LogDirectory(context, node.events(), meta, lock, pool, inventory);
+            directory.start(node.metrics());
+            return directory;
+        } catch (IOException failure) {
+            release(lock);
+            throw new StorageFailure(
+                    StorageFailure.Scope.DIRECTORY,
+                    "Cannot use log directory " + root + ": " + failure.getMessage(),
+                    failure);
+        } catch (RuntimeException failure) {
+            release(lock);
+            throw failure;
+        }
+    }
+
+    /**
+     * Flushes the parent directories as well: if a power failure removed the entry of this directory, all its logs
+     * would be lost.
+     */
+    private static void createDurably(Disk disk, Path root) throws IOException {
+        List<Path> parents = new ArrayList<>();
+        for (Path made = root; made != null && !disk.exists(made); made = made.getParent()) {
+            Path parent = made.toAbsolutePath().getParent();
+            if (parent != null) {
+                parents.add(parent);
+            }
+        }
+        disk.createDirectories(root);
+        for (Path parent : parents) {
+            disk.forceDirectory(parent);
+        }
+    }
+
+    private static void release(@Nullable Closeable lock) {
+        if (lock != null) {
+            try {
+                lock.close();
+            } catch (IOException failure) {
+                LOG.log(System.Logger.Level.WARNING, "cannot release the lock of a log directory", failure);
+            }
+        }
+    }
+
+    private void start(MeterRegistry registry) {
+        context.checkpointBy(this::checkpoint);
+        Gauge.builder(
+                        "jofka.log.directory.offline",
+                        this,
+                        self -> self.offline().isPresent() ? 1 : 0)
+                .description("1 when the log directory is offline after a failed write")
+                .register(registry);
+        Gauge.builder("jofka.log.files.open", context.files(), FileCache::openFiles)
+                .description("Open segment files")
+                .register(registry);
+        Gauge.builder(
+                        "jofka.log.damaged.ranges",
+                        logs,
+                        table -> table.opened().stream()
+                                .mapToInt(log -> log.integrity().damage().size()
+                                        + (log.integrity().missingEnd().isPresent() ? 1 : 0))
+                                .sum())
+                .description("Damaged ranges of offsets that have not been repaired")
+                .register(registry);
+        Gauge.builder(
+                        "jofka.log.scrub.age",
+                        logs,
+                        table -> table.opened().stream()
+                                .filter(log -> !log.internals().isClosed()
+                                        && log.integrity().scrubbedMs() > 0)
+                                .mapToLong(log -> (context.clock().wallMs()
+                                                - log.integrity().scrubbedMs())
+                                        / 1000)
+                                .max()
+                                .orElse(0))
+                .description("Time since the scrubber finished the log that has waited longest")
+                .baseUnit("seconds")
+                .register(registry);
+        if (timer != null) {
+            timer.start();
+        }
+    }
+
+    /** The id of this directory, created on first use. */
+    public UUID directoryId() {
+        return meta.directoryId();
+    }
+
+    /** Whether the directory was closed cleanly, so that no recovery was necessary. */
+    public boolean wasClean() {
+        return clean;
+    }
+
+    /** The failure that took the directory offline, if any. */
+    public Optional<StorageFailure> offline() {
+        return context.health().failure();
+    }
+
+    /** All logs in the directory, open or not. */
+    public Set<TopicPartition> list() {
+        return logs.list();
+    }
+
+    /** Whether the directory has this log, open or not. */
+    public boolean contains(TopicPartition partition) {
+        return logs.contains(partition);
+    }
+
+    /** Removes a log that is not open, even if it cannot be opened. */
+    public void removeLog(TopicPartition partition) {
+        context.health().requireOnline();
+        logs.remove(partition);
+        LogCloser.removeFiles(new LogPaths(context, partition));
+    }
+
+    /** Free space in bytes. */
+    public long usableBytes() {
+        try {
+            return context.disk().usableBytes(context.root());
+        } catch (IOException failure) {
+            throw DirectoryHealth.unreadable("the free space of " + context.root(), failure);
+        }
+    }
+
+    /** Size of the file system in bytes. */
+    public long totalBytes() {
+        try {
+            return context.disk().totalBytes(context.root());
+        } catch (IOException failure) {
+            throw DirectoryHealth.unreadable("the size of " + context.root(), failure);
+        }
+    }
+
+    public Path path() {
+        return context.root();
+    }
+
+    /**
+     * Logs in the last checkpoint before a crash that are no longer on disk: deleted just before the crash, or lost.
+     */
+    public List<TopicPartition> missing() {
+        return logs.missing();
+    }
+
+    /** Whether the log is one of {@link #missing}. */
+    public boolean isMissing(TopicPartition partition) {
+        return logs.isMissing(partition);
+    }
+
+    /** Whatever the state of the log's replica: for others that repair theirs. Empty if the log has not been opened. */
+    public Optional<LogIntegrity> integrity(TopicPartition partition) {
+        return logs.latest(partition).map(Log::integrity);
+    }
+
+    /** Rejects records that would leave less than this free, or less than a quarter of a small disk. */
+    public void reserve(long bytes) {
+        context.reserve().set(Math.min(bytes, totalBytes() / 4));
+    }
+
+    /** Lets these partitions use a part of the reserve. */
+    public void exemptFromReserve(Predicate<TopicPartition> partitions) {
+        context.reserve().exempt(partitions);
+    }
+
+    /** Whether the disk has space for records. */
+    public boolean hasRoom() {
+        return context.reserve().hasRoom();
+    }
+
+    /**
+     * Opens a log of {@link #list}, including one that this process has closed, or of {@link #missing}. A log that has
+     * lost its folder is damaged, not empty.
+     *
+     * @throws StorageFailure PARTITION if the log is unreadable
+     */
+    public Log openLog(TopicPartition partition, LogConfig config) {
+        LogTable.Entry entry = logs.find(partition, offline().isEmpty())
+                .orElseThrow(() -> DirectoryHealth.damaged("There is no log " + partition + " in " + context.root()));
+        LogPaths paths = new LogPaths(context, partition);
+        LogState state = entry.state();
+        SegmentLog log = ensureFolder(paths)
+                        && entry.trusted()
+                        && state != null
+                        && state.clean()
+                        && !hasSwap(paths, config, state)
+                ? SegmentLog.fromState(paths, config, state)
+                : new LogRecovery(paths, config, state).recover();
+        log.internals().restoreTruncationMarker(entry.truncationMarker());
+        report(log);
+        logs.adopt(partition, log);
+        return log;
+    }
+
+    /** Returns false if the folder was missing. */
+    private boolean ensureFolder(LogPaths paths) {
+        try {
+            if (context.disk().exists(paths.directory())) {
+                return true;
+            }
+            context.disk().createDirectories(paths.directory());
+            context.disk().forceDirectory(context.root());
+            return false;
+        } catch (IOException failure) {
+            throw paths.writeFailed("create the folder", failure);
+        }
+    }
+
+    /**
+     * Whether a compaction was left unfinished because the disk was full. Only earlier versions mark such a log as
+     * clean. Skips logs that were never compacted.
+     */
+    private static boolean hasSwap(LogPaths paths, LogConfig config, LogState state) {
+        try {
+            return (config.compact() || state.cleanedTo() > 0)
+                    && new SwapRecovery(paths, config.indexIntervalBytes()).isDue();
+        } catch (IOException failure) {
+            throw DirectoryHealth.unreadable("the files of " + paths.partition(), failure);
+        }
+    }
+
+    /** Creates an empty log, durable after its first flush. Throws FULL if the disk is full. */
+    public Log createLog(TopicPartition partition, LogConfig config) {
+        context.health().requireOnline();
+        logs.requireNotOpen(partition);
+        if (contains(partition)) {
+            throw new IllegalStateException("log " + partition + " already exists");
+        }
+        logs.forgetMissing(partition);
+        forgetPredecessor(partition);
+        LogPaths paths = new LogPaths(context, partition);
+        try {
+            context.disk().createDirectories(paths.directory());
+        } catch (IOException failure) {
+            throw paths.writeFailed("create the log", failure);
+        }
+        SegmentLog log = SegmentLog.create(paths, config);
+        logs.adopt(partition, log);
+        return log;
+    }
+
+    /** When a replica returns to this node, the checkpoint's entry for its old log must not apply to the new one. */
+    private void forgetPredecessor(TopicPartition partition) {
+        synchronized (checkpointLock) {
+            if (checkpoints.remembers(partition)) {
+                logs.markChanged();
+                checkpoint();
+                if (checkpoints.remembers(partition)) {
+                    throw new StorageFailure(
+                            StorageFailure.Scope.FULL,
+                            "No space left to write the checkpoint before creating " + partition);
+                }
+            }
+        }
+    }
+
+    private void report(SegmentLog log) {
+        Log.RecoveryReport report = log.recovery();
+        if (report.damagedAt() >= 0 || report.cutBytes() > 0) {
+            String sentence = report.damagedAt() >= 0
+                    ? "A log is damaged and rejects appends until it is repaired"
+                    : "The torn tail of a log was truncated after a crash";
+            LOG.log(System.Logger.Level.WARNING, sentence + ": " + log.partition() + ", " + report);
+            events.publish(
+                    report.damagedAt() >= 0 ? "log.damaged" : "log.tail-cut",
+                    sentence,
+                    Map.of(
+                            "partition", log.partition().toString(),
+                            "cutBytes", report.cutBytes(),
+                            "damagedAt", report.damagedAt(),
+                            "detail", report.detail()));
+        }
+    }
+
+    /**
+     * Completes when everything appended to the log before the call is durable, with the offset below which all records
+     * are durable, or fails with a {@link StorageFailure}. Calls made while the log is being flushed share the next
+     * flush. Callers share the future: do not complete it. Dependent stages run on a flush thread and must be short.
+     */
+    public CompletableFuture<Long> forceSoon(Log log) {
+        context.earlyFlush().demanded();
+        return pool.forceSoon(own(log));
+    }
+
+    FlushPool pool() {
+        return pool;
+    }
+
+    private static SegmentLog own(Log log) {
+        if (log instanceof SegmentLog segmentLog) {
+            return segmentLog;
+        }
+        throw new IllegalArgumentException("unsupported log implementation");
+    }
+
+    private void tick(long everyMs) {
+        while (!ends(everyMs)) {
+            try {
+                flushOld();
+                checkpoint();
+            } catch (RuntimeException failure) {
+                LOG.log(System.Logger.Level.WARNING, "cannot write the checkpoint of " + context.root(), failure);
+            }
+        }
+    }
+
+    private boolean ends(long waitMs) {
+        try {
+            return ending.await(waitMs, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException ignored) {
+            // only close() ends the timer's thread
+            return false;
+        }
+    }
+
+    /** Flushes logs whose oldest unflushed byte is older than {@code flushMs}, to limit what recovery has to read. */
+    private void flushOld() {
+        long oldest = context.clock().nanos() - context.config().flushMs() * 1_000_000;
+        for (SegmentLog log : logs.opened()) {
+            if (log.internals().isUnforcedSince(oldest)) {
+                var _ = pool.forceSoon(log);
+            }
+        }
+    }
+
+    /** Writes a checkpoint if anything has changed since the last one; retried later if the disk is full. */
+    public void checkpoint() {
+        synchronized (checkpointLock) {
+            boolean due = logs.takeChanged();
+            LogTable.Contents all = logs.contents();
+            for (SegmentLog log : all.opened()) {
+                due |= log.internals().isChanged();
+            }
+            if (due && offline().isEmpty()) {
+                try {
+                    checkpoints.write(all.unopened(), all.opened(), false);
+                } catch (DiskFullException full) {
+                    logs.markChanged();
+                    LOG.log(System.Logger.Level.WARNING, "no space left to write the checkpoint of " + context.root());
+                } catch (IOException failure) {
+                    throw context.health().broken("write the checkpoint", failure);
+                }
+            }
+        }
+    }
+
+    /**
+     * Closes all logs, writes the last checkpoint and the clean-shutdown marker, and releases the lock of the
+     * directory.
+     */
+    @Override
+    public void close() {
+        if (!logs.shut()) {
+            return;
+        }
+        ending.countDown();
+        join();
+        pool.stopRetrying();
+        List<SegmentLog> opened = logs.opened();
+        List<CompletableFuture<Long>> forces = new ArrayList<>();
+        for (SegmentLog log : opened) {
+            if (log.internals().isUnforced()) {
+                forces.add(pool.forceSoon(log));
+            }
+        }
+        // closing the logs below reports any failure
+        forces.forEach(force -> force.handle((offset, failure) -> offset).join());
+        pool.close();
+        try {
+            closeLogs(opened);
+        } finally {
+            release(lock);
+        }
+    }
+
+    private void closeLogs(List<SegmentLog> opened) {
+        if (offline().isPresent()) {
+            return;
+        }
+        opened.forEach(SegmentLog::close);
+        synchronized (checkpointLock) {
+            try {
+                checkpoints.write(logs.contents().unopened(), opened, true);
+                if (logs.knowsAll()) {
+                    checkpoints.markClean();
+                }
+            } catch (DiskFullException full) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "no space left to mark " + context.root() + " as clean; the next start recovers its logs");
+            } catch (IOException failure) {
+                throw context.health().broken("write the last checkpoint", failure);
+            }
+        }
+    }
+
+    private void join() {
+        Thread running = timer;
+        if (running == null) {
+            return;
+        }
+        try {
+            running.join();
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,211 @@
+package io.jofka.node.storage.log;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.jofka.node.storage.LogConfig;
+import io.jofka.node.storage.StorageFailure;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Deletes the oldest segments by Kafka's rules: always those entirely below the log start offset; with cleanup policy
+ * delete also those whose latest record is too old, and those that exceed the maximum log size. Segments with records
+ * at or above the high watermark are never deleted. If all segments are due, an empty one replaces them.
+ *
+ * <p>The new log start offset is durable before the first file is deleted, so a crash leaves no gap: recovery removes
+ * everything below it.
+ */
+final class LogRetention {
+    private final LogInternals log;
+    private final LogConfig config;
+
+    LogRetention(LogInternals log) {
+        this.log = log;
+        this.config = log.config();
+    }
+
+    long apply(long nowMs, long highWatermark) {
+        synchronized (log.forceLock()) {
+            synchronized (log) {
+                log.requireWritable();
+                if (log.damage() != null) {
+                    return 0;
+                }
+                int due = due(nowMs, highWatermark);
+                return due == 0 ? 0 : delete(due);
+            }
+        }
+    }
+
+    /** Moves the log start offset up; if it is beyond the log end offset, the log restarts there empty. */
+    void advanceTo(long offset) {
+        synchronized (log.forceLock()) {
+            LogFlusher.forceNames(log);
+            synchronized (log) {
+                log.requireWritable();
+                if (offset > log.endOffset()) {
+                    log.requireUndamaged();
+                    new LogTruncation(log).restartAt(offset);
+                } else if (offset > log.startOffset()) {
+                    OffsetMarkers.write(log.paths, LogPaths.START, offset);
+                    log.raiseStart(offset);
+                }
+            }
+        }
+    }
+
+    private int due(long nowMs, long highWatermark) {
+        Segment[] all = log.segments();
+        long excess = total(all) - config.retentionBytes();
+        int due = 0;
+        while (due < all.length) {
+            Segment segment = all[due];
+            SegmentExtent extent = segment.extent();
+            boolean last = due == all.length - 1;
+            if ((last && extent.sizeBytes() == 0) || extent.endOffset() > highWatermark) {
+                break;
+            }
+            boolean below = !last && extent.endOffset() <= log.startOffset();
+            boolean old = config.delete()
+                    && config.retentionMs() >= 0
+                    && nowMs - newestMs(segment, extent) > config.retentionMs();
+            boolean large = config.delete() && config.retentionBytes() >= 0 && excess >= extent.sizeBytes();
+            if (!below && !old && !large) {
+                break;
+            }
+            excess -= extent.sizeBytes();
+            due++;
+        }
+        return due;
+    }
+
+    /** The age of records without timestamps is that of the last write to their file, even across restarts. */
+    private long newestMs(Segment segment, SegmentExtent extent) {
+        if (extent.maxTimestampMs() >= 0 || extent.sizeBytes() == 0) {
+            return extent.maxTimestampMs();
+        }
+        try {
+            return log.context.disk().modifiedMs(segment.path());
+        } catch (IOException failure) {
+            throw DirectoryHealth.unreadable("the modification time of " + segment, failure);
+        }
+    }
+
+    private static long total(Segment[] all) {
+        long sum = 0;
+        for (Segment segment : all) {
+            sum += segment.sizeBytes();
+        }
+        return sum;
+    }
+
+    @GuardedBy("log")
+    private long delete(int due) {
+        Segment[] all = log.segments();
+        // a new active segment has no file before the first append, so its base offset must be recorded
+        Segment[] kept = due < all.length
+                ? Arrays.copyOfRange(all, due, all.length)
+                : new Segment[] {
+                    Segment.empty(
+                            log.paths, log.endOffset(), log.context.clock().wallMs())
+                };
+        try {
+            OffsetMarkers.write(log.paths, LogPaths.START, Math.max(kept[0].baseOffset(), log.startOffset()));
+        } catch (StorageFailure failure) {
+            if (failure.scope() != StorageFailure.Scope.FULL) {
+                throw failure;
+            }
+            return deleteWithoutNote(all, due);
+        }
+        long freed = remove(Arrays.asList(all).subList(0, due), kept);
+        dropAborted();
+        removeDeletionNotes();
+        return freed;
+    }
+
+    /**
+     * When the disk is too full even for the start marker: durably deletes only the oldest segment, so that the
+     * remaining files show where the log starts. This frees space for the marker, unless something else uses it.
+     */
+    @GuardedBy("log")
+    private long deleteWithoutNote(Segment[] all, int due) {
+        Segment[] kept = Arrays.copyOfRange(all, 1, all.length);
+        if (kept.length == 0) {
+            kept = new Segment[] {emptyFile(log)};
+        }
+        noteDeletion(all[0]);
+        long freed = remove(List.of(all[0]), kept);
+        LogFlusher.forceNames(log);
+        return due > 1 ? freed + delete(due - 1) : freed;
+    }
+
+    /** The start marker has made them needless. */
+    private void removeDeletionNotes() {
+        try {
+            for (String name : log.context.disk().list(log.paths.directory())) {
+                if (name.endsWith(LogPaths.DELETED)) {
+                    log.context.disk().deleteIfExists(log.paths.file(name));
+                }
+            }
+        } catch (IOException failure) {
+            var _ = log.paths.writeFailed("delete a file", failure);
+        }
+    }
+
+    /** Leaves an empty file, which takes no space, so that recovery does not take the segment for lost. */
+    private void noteDeletion(Segment segment) {
+        try {
+            log.context
+                    .disk()
+                    .open(log.paths.file(LogPaths.name(segment.baseOffset(), LogPaths.DELETED)), true)
+                    .close();
+            log.paths.forceDirectory();
+        } catch (IOException failure) {
+            StorageFailure outcome = log.paths.writeFailed("note the deletion of a segment", failure);
+            if (outcome.scope() != StorageFailure.Scope.FULL) {
+                throw outcome;
+            }
+        }
+    }
+
+    /** Creates a new active segment together with its file, which takes no space while it is empty. Needs both locks. */
+    static Segment emptyFile(LogInternals log) {
+        Segment fresh =
+                Segment.empty(log.paths, log.endOffset(), log.context.clock().wallMs());
+        try {
+            log.context.files().create(fresh).release();
+            synchronized (log) {
+                log.fileCreated(fresh);
+            }
+            LogFlusher.forceNames(log);
+            return fresh;
+        } catch (IOException failure) {
+            throw log.paths.writeFailed("create a segment", failure);
+        } catch (StorageFailure failure) {
+            if (fresh.exists && failure.scope() == StorageFailure.Scope.FULL) {
+                fresh.retire();
+                log.paths.removeFiles(fresh);
+            }
+            throw failure;
+        }
+    }
+
+    @GuardedBy("log")
+    private long remove(List<Segment> gone, Segment... kept) {
+        log.dropOldest(gone, kept);
+        long freed = 0;
+        for (Segment segment : gone) {
+            freed += segment.sizeBytes();
+            log.paths.removeFiles(segment);
+        }
+        return freed;
+    }
+
+    private void dropAborted() {
+        try {
+            log.aborted.dropBelow(log.startOffset());
+        } catch (IOException failure) {
+            var _ = log.paths.writeFailed("write the aborted-transaction index", failure);
+        }
+    }
+}

@@ -1,0 +1,191 @@
+package io.jofka.node.tls;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.security.UnrecoverableKeyException;
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.security.interfaces.RSAKey;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+
+/**
+ * Reads and checks the files of a node's keys: {@code tls.crt}, {@code tls.key} and {@code ca.crt} as in a Kubernetes TLS
+ * secret, or {@code tls.p12} with {@code tls.password}.
+ */
+public final class KeyFiles {
+    private static final String CERTIFICATE = "tls.crt";
+    private static final String KEY = "tls.key";
+    private static final String AUTHORITIES = "ca.crt";
+    private static final String STORE = "tls.p12";
+    private static final String PASSWORD = "tls.password";
+
+    /** All names that {@link #read} knows. */
+    public static final List<String> NAMES = List.of(CERTIFICATE, KEY, AUTHORITIES, STORE, PASSWORD);
+
+    private final Map<String, byte[]> files;
+
+    private KeyFiles(Map<String, byte[]> files) {
+        this.files = files;
+    }
+
+    /** @param files contents by name, without those that do not exist */
+    public static NodeKeys read(Map<String, byte[]> files, Instant now) throws BadKeys {
+        try {
+            Map<String, byte[]> filled = new HashMap<>(files);
+            // secrets of Kubernetes often have an empty ca.crt
+            filled.entrySet()
+                    .removeIf(file -> file.getKey().equals(AUTHORITIES)
+                            && Pem.text(file.getValue()).isBlank());
+            return checked(filled, now);
+        } catch (RuntimeException damaged) {
+            // not every parser of keys and certificates foresees all damage
+            throw new BadKeys("the keys or certificates are damaged: " + damaged.getMessage());
+        }
+    }
+
+    /** A context for clients that trusts only the authorities in a file. */
+    public static SSLContext trusting(String file, byte[] content) throws BadKeys {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, new TrustManager[] {ReloadableKeys.trustManager(Pem.certificates(file, content))}, null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this Java runtime has no TLS", e);
+        }
+    }
+
+    private static NodeKeys checked(Map<String, byte[]> files, Instant now) throws BadKeys {
+        KeyFiles reader = new KeyFiles(files);
+        boolean isStore = files.containsKey(STORE);
+        if (isStore && (files.containsKey(CERTIFICATE) || files.containsKey(KEY))) {
+            throw new BadKeys(STORE + " and " + CERTIFICATE + " with " + KEY + " are both there; remove one of them");
+        }
+        NodeKeys keys = isStore ? reader.store() : reader.pem();
+        check(keys, isStore ? STORE : CERTIFICATE, isStore ? STORE : KEY, now);
+        return keys;
+    }
+
+    private byte[] file(String name) throws BadKeys {
+        byte[] content = files.get(name);
+        if (content == null) {
+            throw new BadKeys(name + " is missing; " + CERTIFICATE + " and " + KEY + " or " + STORE + " and " + PASSWORD
+                    + " are required");
+        }
+        return content;
+    }
+
+    private NodeKeys pem() throws BadKeys {
+        List<X509Certificate> chain = Pem.certificates(CERTIFICATE, file(CERTIFICATE));
+        PrivateKey key = Pem.key(KEY, file(KEY), chain.getFirst().getPublicKey());
+        return new NodeKeys(key, chain, authorities());
+    }
+
+    private List<X509Certificate> authorities() throws BadKeys {
+        byte[] content = files.get(AUTHORITIES);
+        return content == null ? List.of() : Pem.certificates(AUTHORITIES, content);
+    }
+
+    private NodeKeys store() throws BadKeys {
+        byte[] content = file(STORE);
+        char[] password = Pem.text(file(PASSWORD)).strip().toCharArray();
+        try {
+            KeyStore store = KeyStore.getInstance("PKCS12");
+            store.load(new ByteArrayInputStream(content), password);
+            List<X509Certificate> authorities = new ArrayList<>(authorities());
+            Optional<NodeKeys> found = Optional.empty();
+            for (String alias : Collections.list(store.aliases())) {
+                if (store.isKeyEntry(alias) && store.getKey(alias, password) instanceof PrivateKey key) {
+                    if (found.isPresent()) {
+                        throw new BadKeys(STORE + " has several keys; one is allowed");
+                    }
+                    Certificate[] chain = store.getCertificateChain(alias);
+                    if (chain == null || chain.length == 0) {
+                        throw new BadKeys(STORE + " has a private key without its certificate");
+                    }
+                    found = Optional.of(new NodeKeys(key, x509(chain), List.of()));
+                } else if (!files.containsKey(AUTHORITIES)
+                        && store.getCertificate(alias) instanceof X509Certificate trusted) {
+                    authorities.add(trusted);
+                }
+            }
+            NodeKeys keys = found.orElseThrow(() -> new BadKeys(STORE + " has no private key"));
+            return new NodeKeys(keys.key(), keys.chain(), authorities);
+        } catch (IOException | GeneralSecurityException e) {
+            boolean wrong = e instanceof UnrecoverableKeyException || e.getCause() instanceof UnrecoverableKeyException;
+            throw new BadKeys(
+                    wrong
+                            ? "the password in " + PASSWORD + " does not open " + STORE
+                            : STORE + " is not a PKCS #12 key store: " + e.getMessage());
+        }
+    }
+
+    private static List<X509Certificate> x509(Certificate[] chain) {
+        List<X509Certificate> all = new ArrayList<>();
+        for (Certificate each : chain) {
+            all.add((X509Certificate) each);
+        }
+        return all;
+    }
+
+    private static void check(NodeKeys keys, String certificateFile, String keyFile, Instant now) throws BadKeys {
+        X509Certificate own = keys.certificate();
+        if (!fits(keys.key(), own.getPublicKey())) {
+            throw new BadKeys("the key in " + keyFile + " does not belong to the certificate in " + certificateFile
+                    + (keys.chain().size() > 1 ? ", whose first certificate must be the node's" : ""));
+        }
+        for (int i = 0; i < keys.chain().size(); i++) {
+            X509Certificate each = keys.chain().get(i);
+            String name = "the certificate of " + each.getSubjectX500Principal() + " in " + certificateFile;
+            if (now.isAfter(each.getNotAfter().toInstant())) {
+                throw new BadKeys(name + " expired at " + each.getNotAfter().toInstant());
+            }
+            if (now.isBefore(each.getNotBefore().toInstant())) {
+                throw new BadKeys(name + " is not valid before "
+                        + each.getNotBefore().toInstant() + "; the clock of this machine says " + now);
+            }
+            if (i > 0 && !issued(each, keys.chain().get(i - 1))) {
+                throw new BadKeys(name + " did not sign the certificate before it");
+            }
+        }
+    }
+
+    private static boolean issued(X509Certificate issuer, X509Certificate certificate) {
+        try {
+            certificate.verify(issuer.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
+    }
+
+    private static boolean fits(PrivateKey key, PublicKey certified) {
+        if (key instanceof RSAKey own && certified instanceof RSAKey other) {
+            return own.getModulus().equals(other.getModulus());
+        }
+        String algorithm = certified.getAlgorithm().equals("EC") ? "SHA256withECDSA" : certified.getAlgorithm();
+        try {
+            Signature signature = Signature.getInstance(algorithm);
+            signature.initSign(key);
+            signature.update((byte) 1);
+            byte[] signed = signature.sign();
+            signature.initVerify(certified);
+            signature.update((byte) 1);
+            return signature.verify(signed);
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
+    }
+}

@@ -1,6 +1,0 @@
-package io.jofka.node.transaction;
-
-import io.jofka.node.common.TopicPartition;
-
-/** A producer with an open transaction in a partition. */
-public record Participant(long producerId, TopicPartition partition) {}

@@ -1,0 +1,28 @@
+package io.jofka.node.transactions.coordinator;
+
+import io.jofka.node.broker.TransactionAdmission;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.transactions.machine.TransactionAnswer;
+import io.jofka.node.transactions.machine.TransactionAnswer.Listing;
+import io.jofka.node.transactions.machine.TransactionFilter;
+import io.jofka.node.transactions.machine.TransactionRequest;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * All transactional ids of the cluster, for every edge on every node: requests go to the coordinator, wherever it is, and
+ * are repeated while it moves or ends the previous transaction. Futures never fail: errors are refusals, and every
+ * request can be repeated after them. Thread-safe; never blocks.
+ */
+public interface ClusterTransactions {
+    <A extends TransactionAnswer> CompletableFuture<Outcome<A>> ask(TransactionRequest<A> request, int timeoutMs);
+
+    /** Lists the transactional ids of all coordinators; rejected if one of them does not answer in time. */
+    CompletableFuture<Outcome<Listing>> list(TransactionFilter filter, int timeoutMs);
+
+    /** Adds a group to the open transaction, or asks whether it is part of it. */
+    CompletableFuture<TransactionAdmission.Answer> admit(String group, TransactionAdmission.Producer producer);
+
+    /** The node that currently coordinates the transactional id, as far as this node knows. */
+    OptionalInt coordinator(String transactionalId);
+}

@@ -1,0 +1,185 @@
+package io.jofka.node.transactions.coordinator;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.OpenTransactions;
+import io.jofka.node.broker.OpenTransactions.OpenTransaction;
+import io.jofka.node.broker.ProduceOutcome;
+import io.jofka.node.broker.TransactionMarkers.Marker;
+import io.jofka.node.common.EventSink;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.transactions.machine.Participant;
+import io.jofka.node.transactions.machine.TransactionAnswer.Found;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Transactions that are open in partitions of this node although no coordinator knows them: nobody will end them, and
+ * readers of committed records wait behind them for ever. That happens if the coordinators have lost what they stored.
+ * People decide about them. Thread-safe.
+ */
+final class HangingTransactions {
+    private static final int PERIOD_S = 60;
+    private static final int TIMEOUT_MS = 10_000;
+    /** Maximum transactions that the coordinators are asked about at once; the others have their turn later. */
+    private static final int MAX_ASKED = 1_000;
+
+    /** See {@link TransactionSearch#find}. */
+    @FunctionalInterface
+    interface Search {
+        CompletableFuture<Outcome<Found>> find(List<Participant> participants, int timeoutMs);
+    }
+
+    private record Key(TopicPartition partition, long producerId, long firstOffset) {}
+
+    private final OpenTransactions open;
+    private final Search search;
+    private final Function<UUID, String> topicNames;
+    private final EventSink events;
+    private final long idleMs;
+    private volatile Set<Key> reported = Set.of();
+
+    /** @param idleMs time without new records after which every transaction should have ended */
+    HangingTransactions(
+            OpenTransactions open, Search search, Function<UUID, String> topicNames, EventSink events, long idleMs) {
+        this.open = open;
+        this.search = search;
+        this.topicNames = topicNames;
+        this.events = events;
+        this.idleMs = idleMs;
+    }
+
+    /** The number that the last round has found. */
+    int count() {
+        return reported.size();
+    }
+
+    /** Looks for them every minute, as long as the process runs. */
+    void start(Executor threads) {
+        CompletableFuture.delayedExecutor(PERIOD_S, TimeUnit.SECONDS, threads).execute(() -> {
+            var _ = look().whenComplete((_, _) -> start(threads));
+        });
+    }
+
+    /** Reports those that were not reported before. */
+    CompletableFuture<Void> look() {
+        return open.idleFor(idleMs)
+                .thenCompose(idle -> unknown(idle.stream().limit(MAX_ASKED).toList()))
+                // a coordinator that has just ended one no longer knows it, but then its marker is written
+                .thenCompose(unknown -> unknown.isEmpty()
+                        ? CompletableFuture.completedFuture(Set.<Key>of())
+                        : open.idleFor(idleMs)
+                                .thenApply(idle -> idle.stream()
+                                        .map(HangingTransactions::key)
+                                        .filter(unknown::contains)
+                                        .collect(Collectors.toSet())))
+                .thenAccept(this::report);
+    }
+
+    private static Key key(OpenTransaction one) {
+        return new Key(one.partition(), one.producerId(), one.firstOffset());
+    }
+
+    static Participant participant(OpenTransaction one) {
+        return new Participant(one.producerId(), one.partition());
+    }
+
+    /** Those that no coordinator knows; if some do not answer, those that are already reported. */
+    private CompletableFuture<Set<Key>> unknown(List<OpenTransaction> idle) {
+        if (idle.isEmpty()) {
+            return CompletableFuture.completedFuture(Set.of());
+        }
+        return search.find(idle.stream().map(HangingTransactions::participant).toList(), TIMEOUT_MS)
+                .thenApply(outcome -> switch (outcome) {
+                    case Outcome.Refused<Found> _ -> reported;
+                    case Outcome.Ok<Found>(Found found) ->
+                        idle.stream()
+                                .filter(one -> !found.known().contains(participant(one)))
+                                .map(HangingTransactions::key)
+                                .collect(Collectors.toSet());
+                });
+    }
+
+    private void report(Set<Key> hanging) {
+        Set<Key> fresh = new HashSet<>(hanging);
+        fresh.removeAll(reported);
+        reported = hanging;
+        for (Key one : fresh) {
+            String topic = topicNames.apply(one.partition().topicId());
+            int partition = one.partition().partition();
+            events.publish(
+                    "transaction.hanging",
+                    "Readers of committed records wait at offset " + one.firstOffset() + " of " + topic + "-"
+                            + partition + ": no coordinator knows the open transaction of producer " + one.producerId()
+                            + ".",
+                    Map.of(
+                            "topic",
+                            topic,
+                            "partition",
+                            partition,
+                            "producerId",
+                            one.producerId(),
+                            "firstOffset",
+                            one.firstOffset()));
+        }
+    }
+
+    /** Ends one that this node leads; rejected while a coordinator knows it, which would tear it apart. */
+    CompletableFuture<ProduceOutcome> end(TopicPartition partition, Marker marker, int timeoutMs) {
+        return open.find(partition, marker.producerId()).thenCompose(found -> {
+            if (found.isEmpty()) {
+                // as after a repeated request
+                return CompletableFuture.completedFuture(new ProduceOutcome.Appended(-1, -1, -1, -1, true));
+            }
+            OpenTransaction seen = found.get();
+            Optional<ProduceOutcome> mistake = mistake(seen, marker);
+            return mistake.isPresent()
+                    ? CompletableFuture.completedFuture(mistake.get())
+                    : search.find(List.of(participant(seen)), timeoutMs).thenCompose(outcome -> switch (outcome) {
+                        case Outcome.Refused<Found>(Fault fault, String detail, String _) -> refused(fault, detail);
+                        case Outcome.Ok<Found>(Found known) ->
+                            known.known().isEmpty()
+                                    ? open.end(seen, sameCoordinator(seen, marker), timeoutMs)
+                                    : refused(
+                                            Fault.INVALID_TXN_STATE,
+                                            "The coordinator of the transaction knows it and will end it.");
+                    });
+        });
+    }
+
+    /** A higher epoch would fence the coordinators that write later markers. */
+    private static Marker sameCoordinator(OpenTransaction seen, Marker marker) {
+        return new Marker(
+                marker.producerId(),
+                marker.producerEpoch(),
+                marker.number(),
+                marker.commit(),
+                Math.max(0, seen.coordinatorEpoch()));
+    }
+
+    private static CompletableFuture<ProduceOutcome> refused(Fault fault, String detail) {
+        return CompletableFuture.completedFuture(new ProduceOutcome.Refused(fault, detail));
+    }
+
+    private static Optional<ProduceOutcome> mistake(OpenTransaction seen, Marker marker) {
+        if (marker.producerEpoch() != seen.producerEpoch()) {
+            return Optional.of(new ProduceOutcome.Refused(
+                    Fault.FENCED_PRODUCER,
+                    "The open transaction has the producer epoch " + seen.producerEpoch() + "."));
+        }
+        return marker.coordinatorEpoch() < seen.coordinatorEpoch()
+                ? Optional.of(new ProduceOutcome.Refused(
+                        Fault.NOT_COORDINATOR,
+                        "The partition has a marker with the coordinator epoch " + seen.coordinatorEpoch() + "."))
+                : Optional.empty();
+    }
+}

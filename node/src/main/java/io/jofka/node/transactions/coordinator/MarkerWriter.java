@@ -1,0 +1,145 @@
+package io.jofka.node.transactions.coordinator;
+
+import io.jofka.node.broker.ProduceOutcome;
+import io.jofka.node.broker.TransactionMarkers;
+import io.jofka.node.broker.TransactionMarkers.Marker;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.coordinator.ShardLog;
+import io.jofka.node.groups.coordinator.ConsumerGroups;
+import io.jofka.node.groups.message.GroupRequest.EndTransaction;
+import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.transactions.machine.TransactionAction.WriteMarkers;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Writes the markers of decided transactions to the leaders of their partitions, tells the coordinators of their groups,
+ * and repeats that until all know the outcome or this node no longer coordinates the transaction. Thread-safe; never blocks.
+ */
+final class MarkerWriter {
+    private static final int FIRST_PAUSE_MS = 20;
+    private static final int LONGEST_PAUSE_MS = 1_000;
+    private static final int TIMEOUT_MS = 5_000;
+    /**
+     * Attempts after which a partition that is not in the metadata counts as deleted; before, this node may not know it
+     * yet.
+     */
+    private static final int ATTEMPTS_WITHOUT_PARTITION = 8;
+
+    private final TransactionMarkers partitions;
+    private final ConsumerGroups groups;
+    private final MetadataImages images;
+    private final TransactionMetrics metrics;
+    private final Pause pause;
+
+    /** Runs something on another thread after a pause. */
+    @FunctionalInterface
+    interface Pause {
+        void thenRun(int ms, Runnable next);
+
+        static Pause on(Executor threads) {
+            return (ms, next) -> (ms == 0
+                            ? threads
+                            : CompletableFuture.delayedExecutor(ms, TimeUnit.MILLISECONDS, threads))
+                    .execute(next);
+        }
+    }
+
+    /** @param partitions writes markers to the leader of any partition */
+    MarkerWriter(
+            TransactionMarkers partitions,
+            ConsumerGroups groups,
+            MetadataImages images,
+            TransactionMetrics metrics,
+            Pause pause) {
+        this.partitions = partitions;
+        this.groups = groups;
+        this.images = images;
+        this.metrics = metrics;
+        this.pause = pause;
+    }
+
+    /** One transaction, until the last partition and group know its outcome. */
+    private record Ending(WriteMarkers decided, Marker marker, ShardLog<?> log, AtomicInteger missing, Runnable done) {
+        void written() {
+            if (missing.decrementAndGet() == 0) {
+                done.run();
+            }
+        }
+    }
+
+    /** @param log of the shard that decided the transaction */
+    void write(WriteMarkers decided, ShardLog<?> log, Runnable done) {
+        Runnable known = metrics.decided(decided);
+        Marker marker = new Marker(
+                decided.producer().id(), decided.producer().epoch(), decided.number(), decided.commit(), log.epoch());
+        // one more, so that a transaction without partitions ends too
+        Ending ending = new Ending(
+                decided,
+                marker,
+                log,
+                new AtomicInteger(decided.partitions().size() + decided.groups().size() + 1),
+                () -> {
+                    known.run();
+                    done.run();
+                });
+        decided.partitions().forEach(partition -> pause.thenRun(0, () -> write(ending, partition, 0)));
+        decided.groups().forEach(group -> pause.thenRun(0, () -> end(ending, group, 0)));
+        ending.written();
+    }
+
+    private void end(Ending ending, String group, int attempt) {
+        if (ending.log().isOver()) {
+            return;
+        }
+        WriteMarkers decided = ending.decided();
+        EndTransaction end = new EndTransaction(group, decided.producer().id(), decided.number(), decided.commit());
+        // an answer that cannot be read also means: again
+        var _ = groups.ask(end, TIMEOUT_MS).whenComplete((outcome, _) -> {
+            if (outcome instanceof Outcome.Ok<?>) {
+                ending.written();
+            } else {
+                later(attempt, () -> end(ending, group, attempt + 1));
+            }
+        });
+    }
+
+    private void write(Ending ending, TopicPartition partition, int attempt) {
+        if (ending.log().isOver()) {
+            return;
+        }
+        Optional<PartitionImage> target = images.current().partition(partition);
+        if (target.isEmpty()) {
+            if (attempt >= ATTEMPTS_WITHOUT_PARTITION && images.contact() == MetadataImages.ControllerContact.CURRENT) {
+                ending.written();
+            } else {
+                repeat(ending, partition, attempt);
+            }
+            return;
+        }
+        var _ = partitions
+                .write(partition, target.get().leaderEpoch(), ending.marker(), TIMEOUT_MS)
+                .whenComplete((outcome, _) -> {
+                    if (outcome instanceof ProduceOutcome.Appended) {
+                        metrics.markers.increment();
+                        ending.written();
+                    } else {
+                        repeat(ending, partition, attempt);
+                    }
+                });
+    }
+
+    private void repeat(Ending ending, TopicPartition partition, int attempt) {
+        metrics.repeatedMarkers.increment();
+        later(attempt, () -> write(ending, partition, attempt + 1));
+    }
+
+    private void later(int attempt, Runnable next) {
+        pause.thenRun(Math.min(LONGEST_PAUSE_MS, FIRST_PAUSE_MS << Math.min(attempt, 10)), next);
+    }
+}

@@ -1,0 +1,98 @@
+package io.jofka.node.transactions.coordinator;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.InternalTopic;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.transactions.machine.Participant;
+import io.jofka.node.transactions.machine.TransactionAnswer.Completed;
+import io.jofka.node.transactions.machine.TransactionAnswer.Found;
+import io.jofka.node.transactions.machine.TransactionRequest.FindOpen;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Asks the coordinators on all nodes which transactions they know. The answer is complete or a refusal: a transaction
+ * that is not in it is unknown to the whole cluster. Thread-safe; never blocks.
+ */
+final class TransactionSearch {
+    /** Asks the coordinator of a shard on this node. */
+    @FunctionalInterface
+    interface Here {
+        CompletableFuture<Outcome<Found>> ask(TopicPartition shard, FindOpen request, int timeoutMs);
+    }
+
+    private final int self;
+    private final InternalTopic topic;
+    private final MetadataImages images;
+    private final TransactionCalls calls;
+    private final Here here;
+
+    TransactionSearch(int self, InternalTopic topic, MetadataImages images, TransactionCalls calls, Here here) {
+        this.self = self;
+        this.topic = topic;
+        this.images = images;
+        this.calls = calls;
+        this.here = here;
+    }
+
+    /** Finds those that belong to a transaction which is open or being ended. */
+    CompletableFuture<Outcome<Found>> find(List<Participant> participants, int timeoutMs) {
+        if (images.contact() != MetadataImages.ControllerContact.CURRENT) {
+            return refused("This node has no contact to the active controller.");
+        }
+        FindOpen request = new FindOpen(participants);
+        Map<Integer, List<TopicPartition>> shards = new TreeMap<>();
+        for (TopicImage state : topic.current().stream().toList()) {
+            for (PartitionImage shard : state.partitions()) {
+                shards.computeIfAbsent(shard.leader(), _ -> new ArrayList<>())
+                        .add(new TopicPartition(state.id(), shard.partition()));
+            }
+        }
+        if (shards.keySet().stream().anyMatch(leader -> leader < 0)) {
+            return refused("Some transactions have no coordinator at the moment.");
+        }
+        return together(shards.entrySet().stream()
+                .map(entry -> entry.getKey() == self
+                        ? findHere(entry.getValue(), request, timeoutMs)
+                        : calls.findOpen(entry.getKey(), entry.getValue(), request, timeoutMs))
+                .toList());
+    }
+
+    private static CompletableFuture<Outcome<Found>> refused(String detail) {
+        return CompletableFuture.completedFuture(new Outcome.Refused<>(Fault.COORDINATOR_NOT_AVAILABLE, detail));
+    }
+
+    /** Asks the coordinators of these shards, which this node is expected to lead. */
+    CompletableFuture<Outcome<Found>> findHere(List<TopicPartition> shards, FindOpen request, int timeoutMs) {
+        return together(shards.stream()
+                .map(shard -> here.ask(shard, request, timeoutMs))
+                .toList());
+    }
+
+    private static CompletableFuture<Outcome<Found>> together(List<CompletableFuture<Outcome<Found>>> answers) {
+        return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
+                .thenApply(_ -> {
+                    List<Participant> known = new ArrayList<>();
+                    List<Completed> completed = new ArrayList<>();
+                    for (CompletableFuture<Outcome<Found>> answer : answers) {
+                        switch (answer.resultNow()) {
+                            case Outcome.Ok<Found>(Found found) -> {
+                                known.addAll(found.known());
+                                completed.addAll(found.completed());
+                            }
+                            case Outcome.Refused<Found>(Fault _, String detail, String _) -> {
+                                return new Outcome.Refused<>(Fault.COORDINATOR_NOT_AVAILABLE, detail);
+                            }
+                        }
+                    }
+                    return new Outcome.Ok<>(new Found(known, completed));
+                });
+    }
+}

@@ -1,0 +1,166 @@
+package io.jofka.node.transactions.rest;
+
+import io.helidon.http.Header;
+import io.helidon.http.HeaderNames;
+import io.helidon.http.HeaderValues;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.jofka.api.batch.Murmur2;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.access.QuotaKey;
+import io.jofka.node.broker.ProduceOutcome.Appended;
+import io.jofka.node.common.Clock;
+import io.jofka.node.records.idempotency.IdempotencyService;
+import io.jofka.node.records.idempotency.KeyEntry;
+import io.jofka.node.records.idempotency.KeyEntry.PartitionResult;
+import io.jofka.node.records.idempotency.KeyedRequest;
+import io.jofka.node.records.idempotency.KeyedRequest.Ticket;
+import io.jofka.node.records.produce.IdempotentProduce;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.AdmissionLimit;
+import io.jofka.node.rest.data.exchange.DataContext;
+import io.jofka.node.rest.data.exchange.DataLimits;
+import io.jofka.node.rest.data.exchange.MediaTypes;
+import io.jofka.node.rest.data.exchange.RequestBody;
+import io.jofka.node.rest.data.exchange.ResponseSender;
+import io.jofka.node.rest.data.json.JsonOut;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongFunction;
+
+/** A whole transaction in one request. Thread-safe. */
+public final class TransactionRoutes {
+    private static final Header REPLAYED = HeaderValues.createCached(HeaderNames.create("Idempotent-Replayed"), "true");
+    private static final List<String> JSON_ONLY = List.of(MediaTypes.JSON);
+    private static final int DEFAULT_TIMEOUT_MS = 30_000;
+    private static final int MAX_TIMEOUT_MS = 60_000;
+    private static final int RESULT_BYTES = 64;
+
+    private final DataLimits limits;
+    private final AdmissionLimit requests;
+    private final AdmissionLimit bodies;
+    private final Clock clock;
+    private final ResponseSender answers;
+    private final TransactionBodies reader;
+    private final RequestTransactions transactions;
+    private final IdempotencyService idempotency;
+
+    public TransactionRoutes(
+            DataContext context,
+            TransactionBodies reader,
+            RequestTransactions transactions,
+            IdempotencyService idempotency) {
+        this.limits = context.limits();
+        this.requests = context.admission().requests();
+        this.bodies = context.admission().bodies();
+        this.clock = context.clock();
+        this.answers = context.answers();
+        this.reader = reader;
+        this.transactions = transactions;
+        this.idempotency = idempotency;
+    }
+
+    public void produce(ServerRequest request, ServerResponse response) {
+        MediaTypes.ofBody(request.headers(), JSON_ONLY);
+        MediaTypes.ofResponse(request.headers(), JSON_ONLY);
+        int timeoutMs =
+                Parameters.of(request.query(), "timeoutMs").whole("timeoutMs", 1, MAX_TIMEOUT_MS, DEFAULT_TIMEOUT_MS);
+        CallerAccess.current().requireQuota(QuotaKey.PRODUCER_BYTE_RATE);
+        requests.admit(() -> {
+            try (RequestBody body = RequestBody.read(request, limits.maxBodyBytes(), bodies)) {
+                if (request.headers().contains(IdempotentProduce.KEY)) {
+                    produceOnce(response, IdempotentProduce.key(request), body, timeoutMs);
+                } else {
+                    TopicBatches records = reader.read(body, -1, clock.wallMs());
+                    send(response, records, transactions.write(records, timeoutMs));
+                }
+            }
+        });
+    }
+
+    private void send(ServerResponse response, TopicBatches records, List<Appended> stored) {
+        JsonOut out = new JsonOut(RESULT_BYTES * Math.min(records.size(), 1_000) + RESULT_BYTES);
+        records.write(out, stored);
+        answers.json(response, out);
+    }
+
+    private void produceOnce(ServerResponse response, String key, RequestBody body, int timeoutMs) {
+        int keyless = Murmur2.hash(key.getBytes(StandardCharsets.UTF_8)) & Integer.MAX_VALUE;
+        long now = clock.wallMs();
+        TopicBatches records = reader.read(body, keyless, now);
+        KeyedRequest begun = idempotency.begin(
+                IdempotentProduce.ofCaller(key),
+                digest(records, body),
+                1,
+                now,
+                lease -> transactions.prepare(lease.producerId()));
+        serve(response, begun, timeMs -> timeMs == now ? records : reader.read(body, keyless, timeMs), timeoutMs);
+    }
+
+    /** @param request builds the records with a timestamp */
+    private void serve(ServerResponse response, KeyedRequest keyed, LongFunction<TopicBatches> request, int timeoutMs) {
+        switch (keyed) {
+            case KeyedRequest.Fresh(Ticket ticket) -> write(response, ticket, request, timeoutMs);
+            case KeyedRequest.Resumed(Ticket ticket) -> write(response, ticket, request, timeoutMs);
+            case KeyedRequest.Replay(KeyEntry entry) -> {
+                response.header(REPLAYED);
+                send(
+                        response,
+                        request.apply(entry.timeMs()),
+                        entry.results().stream()
+                                .map(one -> new Appended(
+                                        one.baseOffset(), one.lastOffset(), one.logAppendTimeMs(), -1, false))
+                                .toList());
+            }
+            case KeyedRequest.Refused(Fault fault, String detail) -> throw new ProblemException(fault, detail);
+        }
+    }
+
+    private void write(ServerResponse response, Ticket ticket, LongFunction<TopicBatches> request, int timeoutMs) {
+        boolean done = false;
+        try {
+            TopicBatches records = request.apply(ticket.entry().timeMs());
+            List<KeyedRequest> overtaken = new ArrayList<>(1);
+            List<Appended> stored = transactions.writeOnce(
+                    ticket.entry(),
+                    records,
+                    timeoutMs,
+                    () -> overtaken.addAll(
+                            idempotency.overtaken(ticket).stream().toList()));
+            if (!overtaken.isEmpty()) {
+                serve(response, overtaken.getFirst(), request, timeoutMs);
+                return;
+            }
+            List<PartitionResult> results = new ArrayList<>();
+            for (Appended one : stored) {
+                // numbered as the partitions of the request, which may have several topics
+                results.add(
+                        new PartitionResult(results.size(), one.baseOffset(), one.lastOffset(), one.logAppendTimeMs()));
+            }
+            done = true;
+            idempotency.finish(ticket, results);
+            send(response, records, stored);
+        } finally {
+            if (!done) {
+                idempotency.release(ticket);
+            }
+        }
+    }
+
+    /** A topic with more partitions than before makes another request: the records could go to others. */
+    private static byte[] digest(TopicBatches records, RequestBody body) {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            digest.update(records.identity().getBytes(StandardCharsets.UTF_8));
+            digest.update(body.array(), 0, body.length());
+            return digest.digest();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.jofka.node.transactions.rest;
+
+import io.jofka.api.model.TransactionPage;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.Clock;
+import io.jofka.node.groups.rest.GroupCalls;
+import io.jofka.node.rest.ApiNames;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.Paging;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.server.Platform;
+import io.jofka.node.transactions.coordinator.ClusterTransactions;
+import io.jofka.node.transactions.machine.TransactionFilter;
+import io.jofka.node.transactions.machine.TransactionRecord.Head;
+import io.jofka.node.transactions.machine.TransactionState;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.UriInfo;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The transactional ids of all producers. */
+@Path("/transactions")
+@Produces(MediaType.APPLICATION_JSON)
+public final class TransactionsResource {
+    static final int MAX_ID = 1_000;
+    private static final long LONGEST_MS = Long.MAX_VALUE / 4;
+
+    private final ClusterTransactions transactions;
+    private final TransactionViews views;
+    private final Clock clock;
+
+    public TransactionsResource(Platform platform, ClusterTransactions transactions) {
+        this.transactions = transactions;
+        this.views = new TransactionViews(transactions, platform.images());
+        this.clock = platform.clock();
+    }
+
+    @GET
+    public TransactionPage list(@Context UriInfo uri) {
+        Parameters parameters =
+                new Parameters(uri.getQueryParameters(), "limit", "pageToken", "state", "idPrefix", "olderThanMs");
+        Paging paging = Paging.of(parameters);
+        long olderThanMs = parameters.whole("olderThanMs", 0, LONGEST_MS, -1);
+        TransactionFilter filter = new TransactionFilter(
+                states(parameters.text("state").orElse("")),
+                parameters.text("idPrefix", MAX_ID).orElse(""),
+                olderThanMs < 0 ? Long.MAX_VALUE : clock.wallMs() - olderThanMs);
+        CallerAccess access = CallerAccess.current();
+        access.requireLoginForList(AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID);
+        List<Head> all =
+                GroupCalls.value(GroupCalls.await(transactions.list(filter, GroupCalls.PATIENCE_MS), 0))
+                        .heads()
+                        .stream()
+                        .filter(head -> access.shows(
+                                AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, head.transactionalId()))
+                        .sorted(Comparator.comparing(Head::transactionalId))
+                        .toList();
+        Paging.Slice<Head> slice = paging.byText(all, Head::transactionalId);
+        return new TransactionPage(
+                slice.map(views::summary), slice.nextPageToken().orElse(null), slice.total());
+    }
+
+    private static Set<TransactionState> states(String words) {
+        Set<TransactionState> states = EnumSet.noneOf(TransactionState.class);
+        for (String word : words.isEmpty() ? new String[0] : words.split(",", -1)) {
+            states.add(EnumSet.allOf(TransactionState.class).stream()
+                    .filter(state -> ApiNames.of(state).equals(word))
+                    .findFirst()
+                    .orElseThrow(() -> ProblemException.parameter(
+                            "state",
+                            "'state' must be one of "
+                                    + EnumSet.allOf(TransactionState.class).stream()
+                                            .map(ApiNames::of)
+                                            .collect(Collectors.joining(", "))
+                                    + ".")));
+        }
+        return states;
+    }
+}

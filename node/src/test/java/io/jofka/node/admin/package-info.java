@@ -1,0 +1,4 @@
+@NullMarked
+package io.jofka.node.admin;
+
+import org.jspecify.annotations.NullMarked;

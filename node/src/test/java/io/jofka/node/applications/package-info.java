@@ -1,0 +1,4 @@
+@NullMarked
+package io.jofka.node.applications;
+
+import org.jspecify.annotations.NullMarked;

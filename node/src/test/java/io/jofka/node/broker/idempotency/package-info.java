@@ -1,4 +1,0 @@
-@NullMarked
-package io.jofka.node.broker.idempotency;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,67 @@
+package io.jofka.node.broker.replica;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.is;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.ProduceOutcome;
+import io.jofka.node.partition.AppendAnswer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class OrphanedAppendsTest {
+    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+
+    private final OrphanedAppends appends = new OrphanedAppends();
+    private final CompletableFuture<ProduceOutcome> first = handedOver(5);
+    private final CompletableFuture<ProduceOutcome> second = handedOver(8);
+
+    private CompletableFuture<ProduceOutcome> handedOver(long offset) {
+        CompletableFuture<ProduceOutcome> future = new CompletableFuture<>();
+        appends.add(List.of(new OrphanedAppend(
+                future, new AppendAnswer.Done(offset, offset + 2, -1, false), 30 * SECOND, Runnable::run)));
+        return future;
+    }
+
+    private static Fault unknown(CompletableFuture<ProduceOutcome> answered) {
+        return ((ProduceOutcome.Unknown) answered.resultNow()).fault();
+    }
+
+    @Test
+    void whatIsBelowTheHighWatermarkIsAcknowledged() {
+        appends.committed(8, 0);
+        assertThat(((ProduceOutcome.Appended) first.resultNow()).baseOffset(), is(5L));
+        assertThat(second.isDone(), is(false));
+        assertThat(appends.someCut(), is(false));
+    }
+
+    @Test
+    void whatWasCutIsRefusedWhenNobodyHasIt() {
+        appends.cut(8, 0);
+        appends.agreed();
+        assertThat(((ProduceOutcome.Refused) second.resultNow()).fault(), is(Fault.NOT_LEADER));
+        assertThat(first.isDone(), is(false));
+        assertThat(appends.any(), is(true));
+    }
+
+    @Test
+    void whatWasCutIsUnknownWhenThatIsNotHeardInTime() {
+        appends.cut(8, 2 * SECOND);
+        appends.expire(3 * SECOND);
+        assertThat(second.isDone(), is(false));
+        appends.expire(3 * SECOND + 1);
+        assertThat(unknown(second), is(Fault.NOT_LEADER));
+        assertThat(first.isDone(), is(false));
+    }
+
+    @Test
+    void nobodyWaitsLongerThanTheRequestSaid() {
+        appends.expire(30 * SECOND - 1);
+        assertThat(first.isDone(), is(false));
+        appends.expire(30 * SECOND);
+        assertThat(unknown(first), is(Fault.OUTCOME_UNKNOWN));
+        assertThat(appends.any(), is(false));
+    }
+}

@@ -1,0 +1,130 @@
+package io.jofka.node.broker.replica;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.is;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.jofka.node.broker.replica.proto.ReplicaFetchRequest;
+import io.jofka.node.broker.replica.proto.ReplicaFetchResponse;
+import io.jofka.node.broker.replica.proto.ReplicaFetchResult;
+import io.jofka.node.broker.replica.proto.ReplicaPosition;
+import io.jofka.node.common.Network;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.metadata.TopicSettings;
+import io.jofka.node.sim.SimulatedClock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Which partitions a node fetches from its leader, which the test simulates. */
+final class ReplicaFetchersTest {
+    private static final UUID TOPIC = new UUID(9, 9);
+    private static final int PARTITIONS = 150;
+    private static final PartitionSettings SETTINGS =
+            PartitionSettings.of(TopicSettings.of(Map.of("durability", "replicated")), 86_400_000L, true);
+
+    private final BrokerKit kit = new BrokerKit();
+    private final SimulatedClock clock = new SimulatedClock();
+    private final List<Throwable> bugs = new CopyOnWriteArrayList<>();
+    private final List<List<ReplicaPosition>> requested = new CopyOnWriteArrayList<>();
+    private final List<Integer> waits = new CopyOnWriteArrayList<>();
+    private final LogStore store = new DirectoryStore(kit.directory);
+    private final FollowerReplicas followers = TestFollowers.of(store, clock, Runnable::run, bugs);
+    private final ReplicaFetchers fetchers =
+            new ReplicaFetchers(new UUID(1, 1), followers, store, new Leader(), clock, 10_000);
+    private volatile int partitionWithRecords = -1;
+
+    /** Has one record in one partition. */
+    private final class Leader implements Network {
+        @Override
+        public CompletableFuture<byte[]> call(int node, Call call, byte[] request, int timeoutMs) {
+            return CompletableFuture.supplyAsync(
+                    () -> answer(request), CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS));
+        }
+
+        private byte[] answer(byte[] request) {
+            ReplicaFetchResponse.Builder answer = ReplicaFetchResponse.newBuilder();
+            try {
+                ReplicaFetchRequest parsed = ReplicaFetchRequest.parseFrom(request);
+                waits.add(parsed.getMaxWaitMs());
+                List<ReplicaPosition> positions = parsed.getPositionsList();
+                requested.add(positions);
+                for (ReplicaPosition position : positions) {
+                    boolean hasRecords = position.getPartition() == partitionWithRecords && position.getOffset() == 0;
+                    answer.addParts(ReplicaFetchResult.newBuilder()
+                            .setBatches(hasRecords ? ByteString.copyFrom(Batches.of(1, "v")) : ByteString.EMPTY));
+                }
+            } catch (InvalidProtocolBufferException e) {
+                bugs.add(e);
+            }
+            return answer.build().toByteArray();
+        }
+
+        @Override
+        public void serve(Call call, Handler handler) {
+            throw new IllegalStateException("only sends requests");
+        }
+    }
+
+    @AfterEach
+    void close() {
+        fetchers.stop();
+        followers.close().join();
+        assertThat(bugs, empty());
+        kit.close();
+    }
+
+    private static void await(String what, BooleanSupplier condition) {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+        while (!condition.getAsBoolean()) {
+            assertThat("in time: " + what, System.nanoTime() - deadline < 0, is(true));
+            LockSupport.parkNanos(1_000_000);
+        }
+    }
+
+    private void follow(int partitions) {
+        followers.onMoreToFetch(fetchers::changed);
+        for (int i = 0; i < partitions; i++) {
+            followers.follow(
+                    new TopicPartition(TOPIC, i),
+                    new PartitionImage(i, List.of(2, 1), List.of(2, 1), List.of(), 2, 1, 1),
+                    SETTINGS);
+        }
+    }
+
+    @Test
+    void followerAsksLessOftenWhileNothingChanges() {
+        follow(1);
+        await("an idle follower lets the leader wait for longer", () -> waits.contains(1_500));
+        assertThat(waits.getFirst(), is(500));
+        int before = waits.size();
+        partitionWithRecords = 0;
+        await("after new records it soon asks for the high watermark", () -> waits.lastIndexOf(500) >= before);
+    }
+
+    @Test
+    void partitionsWithNewRecordsAreFetchedMoreOftenThanIdleOnes() {
+        follow(PARTITIONS);
+        await("all are in one request", () -> requested.stream().anyMatch(round -> round.size() == PARTITIONS));
+        clock.advanceMs(10_000);
+        partitionWithRecords = 7;
+        await(
+                "the partition with new records is fetched alone",
+                () -> new ArrayList<>(requested)
+                        .stream()
+                                .anyMatch(round -> round.size() == 1
+                                        && round.getFirst().getPartition() == 7
+                                        && round.getFirst().getOffset() == 1));
+    }
+}

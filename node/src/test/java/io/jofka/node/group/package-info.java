@@ -1,4 +1,0 @@
-@NullMarked
-package io.jofka.node.group;
-
-import org.jspecify.annotations.NullMarked;

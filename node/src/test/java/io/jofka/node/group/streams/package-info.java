@@ -1,4 +1,0 @@
-@NullMarked
-package io.jofka.node.group.streams;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.jofka.node.groups.coordinator;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,53 @@
+package io.jofka.node.groups.machine;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.is;
+
+import io.jofka.node.groups.machine.GroupWorld.Planted;
+import io.jofka.node.sim.Seeds;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Groups under faults, reproducible from a seed. Members of both protocols join, leave, crash, pause and return while
+ * coordinators crash with uncommitted records, requests are lost, delayed or duplicated, and topics change. {@link
+ * GroupChecks} and {@link GroupRun} check the invariants.
+ *
+ * <p>{@code -Dseed=} runs one seed, {@code -Dseeds=} sets their number, {@code -Dfirst=} the first one; {@code
+ * -Dtrace=true} prints every request, record and response.
+ */
+class GroupSim {
+    /** Seeds that once found a bug. */
+    private static final long[] FOUND = {10, 42, 6_977, 18_343, 21_382, 21_833, 22_471, 99_304, 103_801};
+
+    /** The timeout detects steps that never end. */
+    @Test
+    @Timeout(value = 15, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void promisesHoldUnderFaults() {
+        Seeds.of(1_000, FOUND).forEach(seed -> GroupRun.of(seed, Planted.NOTHING));
+    }
+
+    /** The same with Kafka Streams: no task is ever active twice, or in two roles in one process. */
+    @Test
+    @Timeout(value = 15, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void promisesToStreamsGroupsHoldUnderFaults() {
+        Seeds.of(333).forEach(seed -> GroupRun.ofStreams(seed, Planted.NOTHING));
+    }
+
+    @ParameterizedTest
+    @EnumSource(value = Planted.class, mode = EnumSource.Mode.EXCLUDE, names = "NOTHING")
+    void plantedFaultIsFound(Planted planted) {
+        boolean found = false;
+        for (long seed = 1; seed <= 300 && !found; seed++) {
+            try {
+                GroupRun.of(seed, planted);
+            } catch (AssertionError e) {
+                found = true;
+            }
+        }
+        assertThat(planted + " was found", found, is(true));
+    }
+}

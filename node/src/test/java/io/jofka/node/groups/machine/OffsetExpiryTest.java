@@ -1,0 +1,113 @@
+package io.jofka.node.groups.machine;
+
+import static io.jofka.node.groups.machine.Coordinator.offset;
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsInAnyOrder;
+import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.hasItem;
+import static org.hamcrest.Matchers.hasSize;
+import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.not;
+
+import io.jofka.node.groups.message.GroupAnswer;
+import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
+import io.jofka.node.groups.message.GroupRequest.ConsumerHeartbeat;
+import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
+import io.jofka.node.groups.message.GroupRequest.ListGroups;
+import io.jofka.node.groups.message.GroupRequest.NewOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+final class OffsetExpiryTest {
+    private static final long HOUR_MS = 3_600_000;
+
+    private final Coordinator coordinator =
+            new Coordinator(FakeTopics.NONE.with("orders", 2).with("other", 1).with("third", 1));
+    private final Consumer member = new Consumer(coordinator, "g", "m", Optional.empty(), "orders");
+
+    private void commit(String id, int epoch, NewOffset... offsets) {
+        coordinator.ask(new CommitOffsets("g", id, epoch, Optional.empty(), List.of(offsets), false));
+    }
+
+    private List<NewOffset> committed() {
+        return coordinator.ask(new FetchOffsets("g", Optional.empty(), -1, Optional.empty())).offsets().stream()
+                .map(GroupAnswer.CommittedOffset::offset)
+                .toList();
+    }
+
+    private void live(long ms) {
+        for (long end = coordinator.nowMs + ms; coordinator.nowMs < end; ) {
+            coordinator.pass(9_000);
+            member.beat();
+        }
+    }
+
+    @Test
+    void offsetsFromOutsideExpireADayAfterTheirCommitAndTheGroupWithThem() {
+        commit("", -1, offset("orders", 0, 1));
+        coordinator.pass(12 * HOUR_MS);
+        commit("", -1, offset("orders", 1, 1));
+        coordinator.pass(13 * HOUR_MS);
+        assertThat(committed(), contains(offset("orders", 1, 1)));
+        coordinator.move();
+        coordinator.pass(12 * HOUR_MS);
+        assertThat(committed(), is(empty()));
+        assertThat(coordinator.ask(new ListGroups(Set.of(), Set.of())).groups(), is(empty()));
+    }
+
+    @Test
+    void aClientCanSetTheRetentionOfItsOffsets() {
+        commit("", -1, offset("orders", 0, 1));
+        keep(2 * HOUR_MS, offset("orders", 1, 1));
+        keep(72 * HOUR_MS, offset("other", 0, 1));
+        keep(Long.MAX_VALUE, offset("third", 0, 1));
+        coordinator.pass(HOUR_MS);
+        assertThat(committed(), hasSize(4));
+        coordinator.move();
+        coordinator.pass(2 * HOUR_MS);
+        assertThat(committed(), not(hasItem(offset("orders", 1, 1))));
+        coordinator.pass(24 * HOUR_MS);
+        assertThat(committed(), containsInAnyOrder(offset("other", 0, 1), offset("third", 0, 1)));
+        coordinator.pass(48 * HOUR_MS);
+        assertThat(committed(), contains(offset("third", 0, 1)));
+    }
+
+    private void keep(long retentionMs, NewOffset offset) {
+        coordinator.ask(
+                new CommitOffsets("g", "", -1, Optional.empty(), List.of(offset), false, OptionalLong.of(retentionMs)));
+    }
+
+    @Test
+    void whatMembersAreSubscribedToNeverExpiresAndTheRestDoes() {
+        member.join();
+        commit("m", member.epoch, offset("orders", 0, 1), offset("other", 0, 1));
+        live(25 * HOUR_MS);
+        assertThat(committed(), contains(offset("orders", 0, 1)));
+    }
+
+    @Test
+    void theTimeBeginsWhenTheGroupBecomesEmpty() {
+        member.join();
+        commit("m", member.epoch, offset("orders", 0, 1));
+        live(25 * HOUR_MS);
+        member.leave(ConsumerHeartbeat.LEAVE);
+        coordinator.pass(23 * HOUR_MS);
+        assertThat(committed(), contains(offset("orders", 0, 1)));
+        coordinator.pass(2 * HOUR_MS);
+        assertThat(committed(), is(empty()));
+    }
+
+    @Test
+    void offsetsOfADeletedTopicGoSoon() {
+        commit("", -1, offset("orders", 0, 1), offset("orders", 1, 1), offset("other", 0, 1));
+        assertThat(
+                committed(), containsInAnyOrder(offset("orders", 0, 1), offset("orders", 1, 1), offset("other", 0, 1)));
+        coordinator.change(coordinator.topics.without("orders"));
+        coordinator.pass(HOUR_MS);
+        assertThat(committed(), contains(offset("other", 0, 1)));
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.jofka.node.groups.message;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,21 @@
+package io.jofka.node.groups.rest.member;
+
+import io.jofka.node.groups.Groups;
+import io.jofka.node.records.DataServer;
+
+/** The data path with groups. */
+public class GroupServer extends DataServer {
+    public final MemoryGroups groups;
+
+    public GroupServer() {
+        this.groups = new MemoryGroups(images);
+        Groups.serve(platform, extensions, groups);
+    }
+
+    /** Another node of the same cluster. */
+    public GroupServer(GroupServer other) {
+        super(other);
+        this.groups = other.groups;
+        Groups.serve(platform, extensions, groups);
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.jofka.node.kafka.migration;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.jofka.node.records.idempotency;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,60 @@
+package io.jofka.node.rest;
+
+import io.jofka.node.admin.TestAdmin;
+import io.jofka.node.common.NoNetwork;
+import io.jofka.node.common.SystemClock;
+import io.jofka.node.demo.DemoLoads;
+import io.jofka.node.groups.Groups;
+import io.jofka.node.groups.rest.member.MemoryGroups;
+import io.jofka.node.lab.LabService;
+import io.jofka.node.lab.TestLabs;
+import io.jofka.node.live.LiveConfig;
+import io.jofka.node.live.LivePlane;
+import io.jofka.node.observe.Observe;
+import io.jofka.node.records.Records;
+import io.jofka.node.records.idempotency.IdempotencyConfig;
+import io.jofka.node.transactions.Transactions;
+import io.jofka.node.transactions.coordinator.ClusterCoordinators;
+import io.jofka.node.transactions.rest.MemoryTransactions;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.util.List;
+import java.util.Optional;
+
+/** The REST API with all features. */
+public final class WholeRestNode extends RestNode {
+    final MemoryGroups groups = new MemoryGroups(cluster);
+    final MemoryTransactions transactions = new MemoryTransactions(cluster);
+    final LivePlane live;
+
+    public WholeRestNode() {
+        this(Optional.of(TestLabs.ofOne(FakeCluster.NODE, List.of(FakeCluster.NODE, FakeCluster.NODE + 1))), false);
+    }
+
+    /** @param login whether callers must log in */
+    public WholeRestNode(Optional<LabService> lab, boolean login) {
+        this(lab, login, new LivePlane(FakeCluster.NODE, new SystemClock(), LiveConfig.defaults()));
+    }
+
+    private WholeRestNode(Optional<LabService> lab, boolean login, LivePlane live) {
+        super(login, live.figures());
+        this.live = live;
+        log.admitting(transactions::admit);
+        live.start(cluster, cluster, cluster, groups, () -> 0, new NoNetwork());
+        with(_ -> {
+            Records records = new Records(platform, extensions, IdempotencyConfig.defaults());
+            TestAdmin.serve(platform, extensions);
+            Groups.serve(platform, extensions, groups);
+            Transactions.serveRest(platform, extensions, new ClusterCoordinators(groups, transactions), records);
+            DemoLoads demo =
+                    new DemoLoads(FakeCluster.NODE, new SystemClock(), live.events(), new NoNetwork(), List::of);
+            Observe.serve(platform, extensions, live, demo, lab, new PrometheusRegistry());
+        });
+    }
+
+    @Override
+    public void close() {
+        super.close();
+        live.close();
+        groups.close();
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package io.jofka.node.rest.data;
-
-import org.jspecify.annotations.NullMarked;

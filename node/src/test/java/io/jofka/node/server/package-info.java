@@ -1,0 +1,4 @@
+@NullMarked
+package io.jofka.node.server;
+
+import org.jspecify.annotations.NullMarked;

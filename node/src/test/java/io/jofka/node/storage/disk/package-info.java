@@ -1,0 +1,4 @@
+@NullMarked
+package io.jofka.node.storage.disk;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.jofka.node.tls;
+
+import org.jspecify.annotations.NullMarked;

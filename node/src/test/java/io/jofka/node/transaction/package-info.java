@@ -1,4 +1,0 @@
-@NullMarked
-package io.jofka.node.transaction;
-
-import org.jspecify.annotations.NullMarked;
