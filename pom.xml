@@ -28,6 +28,16 @@
     <module>sdk-java/streams</module>
     <module>sdk-java/cli</module>
     <module>sdk-java/examples</module>
+    <module>node/parent</module>
+    <module>node/storage</module>
+    <module>node/cluster</module>
+    <module>node/broker</module>
+    <module>node/server</module>
+    <module>node/records</module>
+    <module>node/admin</module>
+    <module>node/groups</module>
+    <module>node/transactions</module>
+    <module>node/observe</module>
     <module>node</module>
     <module>tests</module>
   </modules>
@@ -73,6 +83,8 @@
 
     <!-- compiler settings that modules may lower (api is read by older JVMs) -->
     <release>25</release>
+    <!-- ./jofka compiles inside Maven, where javac warms up once for all modules -->
+    <compiler.fork>true</compiler.fork>
     <skipITs>false</skipITs>
     <!-- the npm script that builds the web console -->
     <console.script>build</console.script>
@@ -205,7 +217,7 @@
           <configuration>
             <release>${release}</release>
             <parameters>true</parameters>
-            <fork>true</fork>
+            <fork>${compiler.fork}</fork>
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-path,-serial,-requires-automatic,-exports,-classfile</arg>

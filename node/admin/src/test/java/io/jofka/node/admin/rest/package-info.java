@@ -1,0 +1,4 @@
+@NullMarked
+package io.jofka.node.admin.rest;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.jofka.node.controller.runtime;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.jofka.node.groups.machine;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.jofka.node.lab;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.jofka.node.security;
+
+import org.jspecify.annotations.NullMarked;

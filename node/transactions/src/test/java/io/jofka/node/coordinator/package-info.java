@@ -1,0 +1,4 @@
+@NullMarked
+package io.jofka.node.coordinator;
+
+import org.jspecify.annotations.NullMarked;

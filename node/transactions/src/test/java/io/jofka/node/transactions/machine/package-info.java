@@ -1,0 +1,4 @@
+@NullMarked
+package io.jofka.node.transactions.machine;
+
+import org.jspecify.annotations.NullMarked;
