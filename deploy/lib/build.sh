@@ -17,14 +17,29 @@ cli_stale() {
       -not -path '*/target/*' -not -path '*/src/test/*' -not -path '*/examples/*' -print 2>/dev/null | head -n 1)" ]
 }
 
+# The generator of protobuf classes skips files that have not changed, but keeps the classes of deleted messages.
+remove_stale_messages() {
+  for sources in "$home"/node/*/src/main/protobuf; do
+    target=${sources%/src/*}/target
+    [ -d "$sources" ] || continue
+    if [ ! -f "$target/protobuf.stamp" ] || [ -n "$(find "$sources" -newer "$target/protobuf.stamp")" ]; then
+      rm -rf "$target/generated-sources/protobuf" "$target/protobuf-maven-plugin"
+      mkdir -p "$target"
+      touch "$target/protobuf.stamp"
+    fi
+  done
+}
+
 # Runs Maven without tests and linters and prints its steps. $1 is the log file, the rest are Maven's arguments.
 run_maven() {
   log=$1
   shift
   began=$(date +%s)
+  remove_stale_messages
   {
     code=0
-    (cd "$home" && mvn -B -T 2 -Pquick -Dmaven.test.skip=true -Dprotobuf.compiler.incremental=false "$@" 2>&1) || code=$?
+    (cd "$home" && MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m ${MAVEN_OPTS:-}" \
+      mvn -B -T 2 -Pquick -Dmaven.test.skip=true -Dcompiler.fork=false "$@" 2>&1) || code=$?
     printf '\nexit code %s\n' "$code"
   } | tee "$log" | awk -v began="$began" '
     function told(text) { "date +%s" | getline now; close("date +%s"); printf "  %3d s  %s\n", now - began, text; fflush() }

@@ -41,12 +41,94 @@ print_slowest() {
   done | tr -d , | sort -rn | head -n 20 | awk '{ printf "  %5.0f s  %s\n", $1, $2 }' >&2
 }
 
+# Prints the directories of all Maven modules.
+modules() { sed -n 's,.*<module>\(.*\)</module>.*,\1,p' pom.xml; }
+
+# Prints the directory of the module that is named by its directory or by the last part of it.
+module_named() {
+  modules | grep -xF -e "${1%/}" || modules | awk -F/ -v name="${1%/}" '$NF == name' | grep . ||
+    die "there is no module '$1'; these exist: $(modules | tr '\n' ' ')"
+}
+
+# Prints the files that differ from the upstream branch or, without one, from the last commit.
+changed_files() {
+  base=$(git merge-base HEAD '@{upstream}' 2>/dev/null) || base=HEAD
+  git -c core.quotePath=false diff --name-only --no-renames "$base"
+  git -c core.quotePath=false ls-files --others --exclude-standard
+}
+
+# Prints the modules that have the files on standard input. Tests in node check pages and scripts, which are in no module.
+modules_of_files() {
+  awk -v all="$(modules | tr '\n' ' ')" '
+    BEGIN { count = split(all, module, " ") }
+    $0 == "pom.xml" { for (i = 1; i <= count; i++) print module[i]; next }
+    {
+      found = ""
+      for (i = 1; i <= count; i++) if (index($0, module[i] "/") == 1 && length(module[i]) > length(found)) found = module[i]
+      print (found == "" ? "node" : found)
+    }' | sort -u
+}
+
+# Prints the given modules and all that depend on them.
+with_dependents() {
+  names=$(for module in "$@"; do sed -n 's,^  \(<artifactId>.*</artifactId>\)$,\1,p' "$module/pom.xml"; done)
+  found=$(for module in $(modules); do if grep -qF "$names" "$module/pom.xml"; then echo "$module"; fi; done)
+  # shellcheck disable=SC2086 # a list of names
+  if [ "$(printf '%s\n' "$found" | wc -l)" -gt $# ]; then with_dependents $found; else printf '%s\n' "$found"; fi
+}
+
+# Prints the test classes among the files on standard input, as a list for Maven.
+class_list() { sed -n 's,.*/src/test/java/\(.*\)\.java$,\1,p' | paste -sd, -; }
+
+# Prints Maven's arguments that run the unit tests and simulations of the given modules, and none of those that they need.
+select_modules() {
+  classes=$(for module in "$@"; do
+    find "$module/src/test/java" -name '*Test.java' -o -name '*Sim.java' -o -name '*Fuzz.java' 2>/dev/null || true
+  done | class_list)
+  echo "-pl $(echo "$@" | tr ' ' ,) -am -Dtest=${classes:-none} -Dsurefire.failIfNoSpecifiedTests=false"
+}
+
+# Sets $selection to Maven's goal and arguments for the module $1.
+select_module() {
+  module=$(module_named "$1") || exit 1
+  case $module in
+    tests|web-console*) selection="verify $(select_modules "$module")" ;;
+    *) selection="test $(select_modules "$module") -Dconsole.skip=true" ;;
+  esac
+}
+
+# The same for what has changed. Of the black-box tests, it takes those that have changed and a few that use all faces.
+select_changed() {
+  git rev-parse HEAD >/dev/null 2>&1 || die "--changed needs a Git repository"
+  changed=$(changed_files | modules_of_files)
+  [ -n "$changed" ] || { say "No file has changed."; exit 0; }
+  # shellcheck disable=SC2086 # a list of names
+  affected=$(with_dependents $changed)
+  say "Testing $(printf '%s\n' "$affected" | tr '\n' ' ')"
+  boxes=$(changed_files | grep '^tests/.*IT\.java$' | class_list)
+  # shellcheck disable=SC2086
+  selection="verify $(select_modules $affected) -Dit.test=ClientsIT,ReadmeIT,SdkPagesIT${boxes:+,$boxes}"
+}
+
 run_tests() {
   find_java
   find_maven
   cd "$home" || exit
   # Maven runs too briefly for the C2 compiler, and its libraries would make the JVM warn of sun.misc.Unsafe
-  export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m --sun-misc-unsafe-memory-access=allow ${MAVEN_OPTS:-}"
+  options='-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=400m --sun-misc-unsafe-memory-access=allow'
+  # Error Prone runs inside Maven
+  for package in api file main model parser processing tree util; do
+    options="$options --add-exports=jdk.compiler/com.sun.tools.javac.$package=ALL-UNNAMED"
+  done
+  for package in code comp; do options="$options --add-opens=jdk.compiler/com.sun.tools.javac.$package=ALL-UNNAMED"; done
+  export MAVEN_OPTS="$options ${MAVEN_OPTS:-}"
+  selection=verify
+  case ${1:--} in
+    --changed) shift; select_changed ;;
+    -*) ;;
+    *) select_module "$1"; shift ;;
+  esac
+  remove_stale_messages
   began_tests=$(date +%s)
   if [ "${1:-}" = --all ]; then
     shift
@@ -64,7 +146,8 @@ run_tests() {
   (
     maven=$(exec sh -c 'echo $PPID')
     (watch_tests "${TEST_MINUTES:-80}" "$maven" &)
-    exec mvn -B -ntp -T 3 verify -Dprotobuf.compiler.incremental=false -Dunit.forks=2 -Dit.forks=4 "$@"
+    # shellcheck disable=SC2086 # a list of arguments
+    exec mvn -B -ntp -T 3 $selection -Dcompiler.fork=false -Dunit.forks=2 -Dit.forks=4 "$@"
   ) || code=$?
   print_slowest
   seconds=$(($(date +%s) - began_tests))

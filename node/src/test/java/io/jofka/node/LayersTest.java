@@ -1,7 +1,8 @@
 package io.jofka.node;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.greaterThan;
@@ -10,14 +11,14 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The picture of docs/internals/architecture.md, executed. */
+/** The rules of docs/internals/architecture.md that the dependencies between modules do not enforce. */
 final class LayersTest {
     private static final String ROOT = "io.jofka.node.";
 
@@ -33,51 +34,48 @@ final class LayersTest {
         }
     };
 
-    static final ArchRule LAYERS = layeredArchitecture()
-            .consideringOnlyDependenciesInLayers()
-            .withOptionalLayers(true)
-            .layer("boot")
-            .definedBy(ROOT + "boot..")
-            .layer("edges")
-            .definedBy(
-                    ROOT + "rest..",
-                    ROOT + "kafka..",
-                    ROOT + "live..",
-                    ROOT + "lab..",
-                    ROOT + "demo..",
-                    ROOT + "peer..")
-            .layer("application")
-            .definedBy(ROOT + "broker..", ROOT + "controller..", ROOT + "coordinator..", ROOT + "security..")
-            .layer("machines")
-            .definedBy(
-                    ROOT + "partition..",
-                    ROOT + "metadata..",
-                    ROOT + "group..",
-                    ROOT + "shard..",
-                    ROOT + "transaction..",
-                    ROOT + "access..")
-            .layer("files")
-            .definedBy(ROOT + "storage..", ROOT + "consensus..")
-            .layer("common")
-            .definedBy(ROOT + "common..")
-            .whereLayer("boot")
-            .mayNotBeAccessedByAnyLayer()
-            .whereLayer("edges")
-            .mayOnlyBeAccessedByLayers("boot")
-            .whereLayer("application")
-            .mayOnlyBeAccessedByLayers("boot", "edges")
-            .whereLayer("machines")
-            .mayOnlyBeAccessedByLayers("boot", "edges", "application", "files")
-            .whereLayer("files")
-            .mayOnlyBeAccessedByLayers("boot", "application", "machines")
-            .ignoreDependency(DescribedPredicate.alwaysTrue(), STORAGE_VALUES);
+    private static final String[] MACHINES = packages(
+            "partition",
+            "metadata",
+            "shard",
+            "access",
+            "groups.message",
+            "groups.machine",
+            "groups.streams",
+            "transactions.machine");
 
-    static final ArchRule EDGES_DO_NOT_KNOW_PARTITION_MACHINES = noClasses()
+    private static final String[] EDGES = packages(
+            "rest",
+            "kafka",
+            "*.rest",
+            "*.kafka",
+            "records.produce",
+            "records.read",
+            "live",
+            "lab",
+            "demo",
+            "applications");
+
+    static final ArchRule EDGES_USE_SERVICES = noClasses()
             .that()
-            .resideInAnyPackage(ROOT + "rest..", ROOT + "kafka..", ROOT + "live..")
+            .resideInAnyPackage(EDGES)
             .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(ROOT + "partition..", ROOT + "consensus..");
+            .dependOnClassesThat(resideInAnyPackage(packages(
+                            "storage",
+                            "partition",
+                            "consensus",
+                            "broker.replica",
+                            "controller.runtime",
+                            "groups.machine"))
+                    .and(not(STORAGE_VALUES)));
+
+    static final ArchRule MACHINES_USE_NO_SERVICES = noClasses()
+            .that()
+            .resideInAnyPackage(MACHINES)
+            .should()
+            .dependOnClassesThat(resideInAnyPackage(EDGES)
+                    .or(resideInAnyPackage(packages(
+                            "broker", "controller", "coordinator", "*.coordinator", "security", "server", "peer"))));
 
     static final ArchRule NO_CYCLES =
             slices().matching("io.jofka.node.(*)..").should().beFreeOfCycles();
@@ -100,13 +98,7 @@ final class LayersTest {
 
     static final ArchRule MACHINES_ARE_PURE = noClasses()
             .that()
-            .resideInAnyPackage(
-                    ROOT + "partition..",
-                    ROOT + "metadata..",
-                    ROOT + "group..",
-                    ROOT + "shard..",
-                    ROOT + "transaction..",
-                    ROOT + "access..")
+            .resideInAnyPackage(MACHINES)
             .and()
             .resideOutsideOfPackage(ROOT + "metadata.proto..")
             .should()
@@ -151,7 +143,7 @@ final class LayersTest {
 
     static final ArchRule ONLY_KAFKA_AND_CONSENSUS_KNOW_KAFKA = noClasses()
             .that()
-            .resideOutsideOfPackages(ROOT + "kafka..", ROOT + "consensus..")
+            .resideOutsideOfPackages(packages("kafka", "*.kafka", "consensus"))
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.apache.kafka..");
@@ -171,12 +163,12 @@ final class LayersTest {
     @Test
     void rulesHold() {
         JavaClasses classes = new ClassFileImporter()
-                .withImportOption(new ImportOption.DoNotIncludeTests())
+                .withImportOption(location -> !location.contains("test-classes") && !location.contains("-tests.jar"))
                 .importPackages("io.jofka.node");
         assertThat("classes were found", classes.size(), greaterThan(100));
         for (ArchRule rule : List.of(
-                LAYERS,
-                EDGES_DO_NOT_KNOW_PARTITION_MACHINES,
+                EDGES_USE_SERVICES,
+                MACHINES_USE_NO_SERVICES,
                 NO_CYCLES,
                 NO_CYCLES_OF_SUBPACKAGES,
                 MACHINES_ARE_PURE,
@@ -186,5 +178,9 @@ final class LayersTest {
                 ONLY_BOOT_READS_CONFIGURATION)) {
             rule.check(classes);
         }
+    }
+
+    private static String[] packages(String... names) {
+        return Stream.of(names).map(name -> ROOT + name + "..").toArray(String[]::new);
     }
 }
