@@ -9,10 +9,10 @@ import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.PartitionImage;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Sends requests to the coordinator of their key, wherever it is, and retries while it moves, until the caller's
@@ -32,7 +32,9 @@ public final class ShardRouter<Q> {
     private final Delivery<Q> delivery;
 
     /** Outstanding answers of other nodes, by shard. */
-    private final Map<TopicPartition, Set<CompletableFuture<Outcome<?>>>> outstanding = new ConcurrentHashMap<>();
+    private final Map<TopicPartition, Map<Long, CompletableFuture<Outcome<?>>>> outstanding = new ConcurrentHashMap<>();
+
+    private final AtomicLong lastCall = new AtomicLong();
 
     ShardRouter(
             int self, ShardedTopic<Q, ?> shards, ShardKind<Q, ?> kind, MetadataImages images, Delivery<Q> delivery) {
@@ -100,13 +102,14 @@ public final class ShardRouter<Q> {
 
     private CompletableFuture<Outcome<?>> watched(
             TopicPartition shard, int leader, CompletableFuture<Outcome<?>> answer) {
-        Set<CompletableFuture<Outcome<?>>> calls =
-                outstanding.computeIfAbsent(shard, _ -> ConcurrentHashMap.newKeySet());
-        calls.add(answer);
+        long call = lastCall.incrementAndGet();
+        Map<Long, CompletableFuture<Outcome<?>>> calls =
+                outstanding.computeIfAbsent(shard, _ -> new ConcurrentHashMap<>());
+        calls.put(call, answer);
         if (leader(images.current(), shard) != leader) {
             giveUpSoon(answer, leader);
         }
-        return answer.whenComplete((_, _) -> calls.remove(answer));
+        return answer.whenComplete((_, _) -> calls.remove(call));
     }
 
     private static void giveUpSoon(CompletableFuture<Outcome<?>> answer, int replaced) {
@@ -128,7 +131,7 @@ public final class ShardRouter<Q> {
             int replaced = leader(before, shard);
             // without a leader before, the calls already go to the new one
             if (!calls.isEmpty() && replaced >= 0 && replaced != leader(after, shard)) {
-                calls.forEach(answer -> giveUpSoon(answer, replaced));
+                calls.values().forEach(answer -> giveUpSoon(answer, replaced));
             }
         });
     }
