@@ -1353,7 +1353,7 @@ paths:
       operationId: exchangeStreamsReport
       x-right: read group, inside
       tags: [Streams]
-      summary: Report the figures of a member, and get questions for it
+      summary: Report the metrics of a member, and fetch queries for it
       description: |
         Used by the library for stream processing. The response is sent when there are questions, or after `waitMs`. A
         member that does not report for 5 seconds is forgotten. Also needs the right to write the state topic of the

@@ -53,11 +53,6 @@ final class NodeHealth {
         }
     }
 
-    @Nullable
-    Throwable fault() {
-        return fault;
-    }
-
     private boolean isInSync() {
         SyncCheck replicas = sync;
         return replicas != null && replicas.isDone();

@@ -189,8 +189,8 @@ final class SettingsTest {
             ./jofka config check jofka.kafka.port=9093 log.retention.ms=30d
             ```
 
-            - **Every setting counts or is named.** An invalid value or a misspelled key stops the start. Anything else that looks like
-              a setting and has no effect causes a warning. A stray key for the data folder, log retention or security stops the start;
+            - **Every setting takes effect or is reported.** An invalid value or a misspelled key stops the start. Anything else that looks like
+              a setting and has no effect causes a warning. A stray key for the data directory, log retention or security stops the start;
               a variable that only resembles one, or an empty value that hides no other, causes a warning.
             - **Units.** Sizes accept KiB, MiB, GiB and TiB (also as `k` or `Ki`), and KB, MB, GB and TB as powers of 1,000. Durations
               accept ms, s, m, h, d, w and ISO 8601. This also holds for Kafka's names, and for configurations that REST or the command

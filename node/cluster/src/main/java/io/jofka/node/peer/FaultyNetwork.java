@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Loses and delays messages that this node sends or receives, requests and responses alike, of every type except {@link
- * Network.Call#LAB}, so that faults can always be ended. A lost message is never reported as refused: the call ends at
+ * #LAB}, so that faults can always be ended. A lost message is never reported as refused: the call ends at
  * its timeout or, like a call on a broken connection, when the fault ends. Thread-safe.
  */
 public final class FaultyNetwork implements Network, AutoCloseable {

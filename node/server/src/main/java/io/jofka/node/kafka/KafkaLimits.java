@@ -68,19 +68,20 @@ public record KafkaLimits(
 
     public static KafkaLimits defaults() {
         return new KafkaLimits(
-                12_000,
-                100 * MIB,
-                controlFrameBytes(Runtime.getRuntime().maxMemory()),
-                8 * MIB,
-                256L * MIB,
-                32L * MIB,
-                64,
-                600_000,
-                30_000,
-                30_000,
-                180_000,
-                55 * MIB,
-                60_000,
-                120_000);
+                /* maxConnections= */ 12_000,
+                /* maxFrameBytes= */ 100 * MIB,
+                /* maxControlFrameBytes= */ controlFrameBytes(
+                        Runtime.getRuntime().maxMemory()),
+                /* maxFirstFrameBytes= */ 8 * MIB,
+                /* requestBytes= */ 256L * MIB,
+                /* responseBytes= */ 32L * MIB,
+                /* maxOutstanding= */ 64,
+                /* idleMs= */ 600_000,
+                /* frameMs= */ 30_000,
+                /* writeStallMs= */ 30_000,
+                /* answerMs= */ 180_000,
+                /* maxFetchBytes= */ 55 * MIB,
+                /* maxFetchWaitMs= */ 60_000,
+                /* adminTimeoutMs= */ 120_000);
     }
 }

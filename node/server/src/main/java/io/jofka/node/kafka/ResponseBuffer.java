@@ -45,15 +45,6 @@ final class ResponseBuffer {
         return new ResponseBuffer(pool, chunk != null ? chunk : Chunk.onHeap(bytes));
     }
 
-    boolean isEmpty() {
-        return bytes.position() == 0;
-    }
-
-    /** Number of responses in the buffer. */
-    int responses() {
-        return responses;
-    }
-
     boolean hasRoom(Sized response) {
         return bytes.remaining() >= response.inlineBytes();
     }

@@ -15,6 +15,7 @@ import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.OffsetService.Query;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.broker.ProduceOutcome;
+import io.jofka.node.broker.ProduceService;
 import io.jofka.node.broker.ProduceService.Acks;
 import io.jofka.node.broker.ReplicaDescriptions;
 import io.jofka.node.common.Outcome;
@@ -26,6 +27,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -70,6 +72,36 @@ class BrokerTest {
             assertThat(kit.values(t, 2), contains("c"));
             assertThat(appended(kit.produce(t, "d")).baseOffset(), is(3L));
             assertThat(kit.bugs, empty());
+        }
+    }
+
+    @Test
+    void aCheckThatRejectsOrFailsKeepsEvenTrustedBatchesOut() {
+        TopicPartition open = topic("open", Map.of());
+        TopicPartition closed = topic("closed", Map.of());
+        TopicPartition broken = topic("broken", Map.of());
+        try (BrokerKit kit = new BrokerKit(disk, images)) {
+            kit.broker.checkAppends((partition, _) -> {
+                if (partition.equals(broken)) {
+                    throw new IllegalStateException("a bug in the check");
+                }
+                return partition.equals(closed)
+                        ? Optional.of(new ProduceOutcome.Refused(Fault.POLICY_VIOLATION, "closed"))
+                        : Optional.empty();
+            });
+            ProduceService.ProduceOptions trusted =
+                    new ProduceService.ProduceOptions(ProduceService.Acks.ALL, 10_000, true);
+            assertThat(
+                    refusal(kit.broker
+                            .services()
+                            .produce()
+                            .produce(closed, Batches.producer(9, 0, 0, kit.now(), "a"), trusted)
+                            .join()),
+                    is(Fault.POLICY_VIOLATION));
+            assertThat(refusal(kit.produce(broken, "a")), is(Fault.INTERNAL));
+            assertThat(appended(kit.produce(open, "a")).baseOffset(), is(0L));
+            assertThat(kit.values(closed, 0), empty());
+            assertThat(kit.values(broken, 0), empty());
         }
     }
 

@@ -4,7 +4,6 @@ import io.jofka.node.common.Network;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.logging.Handler;
 import java.util.stream.Stream;
 
 /** Carries the calls for copies of damaged batches. They block, so the simulation delivers them at once, or not. */

@@ -52,24 +52,24 @@ public record DataLimits(
         Duration stalledReader) {
     public static DataLimits defaults() {
         return new DataLimits(
-                32 << 20,
-                200,
-                256L << 20,
-                100_000,
-                512,
-                256,
-                64 << 10,
-                4 << 20,
-                64 << 20,
-                2_000,
-                5_000,
-                2_000,
-                10_000,
-                16 << 20,
-                100_000,
-                1_000,
-                Duration.ofSeconds(15),
-                Duration.ofSeconds(5),
-                Duration.ofSeconds(30));
+                /* maxBodyBytes= */ 32 << 20,
+                /* maxInflationRatio= */ 200,
+                /* bodyBudgetBytes= */ 256L << 20,
+                /* maxRecordsPerRequest= */ 100_000,
+                /* maxJsonDepth= */ 512,
+                /* maxHeadersPerRecord= */ 256,
+                /* maxHeaderBytesPerRecord= */ 64 << 10,
+                /* maxLineBytes= */ 4 << 20,
+                /* maxAnswerBacklogBytes= */ 64 << 20,
+                /* concurrentRequests= */ 2_000,
+                /* longPolls= */ 5_000,
+                /* sseClients= */ 2_000,
+                /* maxReadRecords= */ 10_000,
+                /* maxReadBytes= */ 16 << 20,
+                /* maxScanRecords= */ 100_000,
+                /* maxFetchPositions= */ 1_000,
+                /* heartbeat= */ Duration.ofSeconds(15),
+                /* slowReader= */ Duration.ofSeconds(5),
+                /* stalledReader= */ Duration.ofSeconds(30));
     }
 }

@@ -1,0 +1,103 @@
+package io.jofka.node.metadata.decide;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.is;
+
+import com.google.protobuf.ByteString;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.metadata.FeatureTable;
+import io.jofka.node.metadata.ImageRecords;
+import io.jofka.node.metadata.MetadataCommand;
+import io.jofka.node.metadata.MetadataCommand.ChangeTable;
+import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.metadata.NodeImage;
+import io.jofka.node.metadata.codec.ImageTables;
+import io.jofka.node.metadata.codec.RecordCodec;
+import io.jofka.node.storage.disk.NioDisk;
+import io.jofka.node.storage.snapshot.H2Images;
+import io.jofka.node.storage.snapshot.ImageDatabase;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TableDecisionsTest {
+    private static final Optional<ByteString> VALUE = Optional.of(ByteString.copyFrom(new byte[] {0, -1}));
+
+    private final MachineFixture cluster = new MachineFixture().nodes(1);
+
+    private Outcome<Long> change(String table, long revision, Map<String, Optional<ByteString>> rows) {
+        return cluster.run(new ChangeTable(table, revision, rows));
+    }
+
+    @Test
+    void aChangeOfAnOutdatedRevisionChangesNothing() {
+        assertThat(change("t", 0, Map.of("a", VALUE)), is(new Outcome.Ok<>(1L)));
+        assertThat(MachineFixture.faultOf(change("t", 0, Map.of("b", VALUE))), is(Fault.PRECONDITION_FAILED));
+        assertThat(cluster.image.table("t").rows().keySet(), contains("a"));
+        assertThat(cluster.image.table("other"), is(FeatureTable.EMPTY));
+    }
+
+    @Test
+    void theFirstChangeRaisesTheLevelOnceAllNodesSupportIt() {
+        NodeImage old = new NodeImage(
+                2,
+                new UUID(7, 2),
+                true,
+                false,
+                true,
+                "",
+                Map.of("kafka", new NodeImage.Endpoint("h", 9092)),
+                List.of());
+        cluster.run(MetadataCommand.RegisterNode.of(cluster.image, old));
+        assertThat(MachineFixture.faultOf(change("t", 0, Map.of("a", VALUE))), is(Fault.FEATURE_OFF));
+        assertThat(cluster.image.metadataLevel(), is(1));
+        cluster.replay(new MetadataRecord.RemoveNode(2));
+        change("t", 0, Map.of("a", VALUE));
+        assertThat(cluster.image.metadataLevel(), is(7));
+    }
+
+    @Test
+    void tablesAreLimitedInBytesButCanAlwaysShrink() {
+        Optional<ByteString> large = Optional.of(ByteString.copyFrom(new byte[1_000_000]));
+        assertThat(MachineFixture.faultOf(change("t", 0, Map.of("a", large, "b", large))), is(Fault.POLICY_VIOLATION));
+        long revision = 0;
+        while (change("t", revision, Map.of("row" + revision, large)) instanceof Outcome.Ok<Long>(Long next)) {
+            revision = next;
+        }
+        assertThat(revision, is(TableDecisions.MAX_BYTES / 1_000_000));
+        assertThat(MachineFixture.faultOf(change("other", 0, Map.of("a", large))), is(Fault.POLICY_VIOLATION));
+        change("t", revision, Map.of("row0", Optional.empty()));
+        assertThat(change("other", 0, Map.of("a", large)), is(new Outcome.Ok<>(1L)));
+    }
+
+    @Test
+    void rowsAndRevisionsSurviveTheLogAndBothKindsOfSnapshot(@TempDir Path directory) throws Exception {
+        change("t", 0, Map.of("a", VALUE, "", Optional.of(ByteString.EMPTY), "gone", VALUE));
+        change("t", 1, Map.of("gone", Optional.empty()));
+        change("emptied", 0, Map.of("a", Optional.empty()));
+        H2Images images = new H2Images(directory, new NioDisk());
+        try (ImageDatabase database =
+                images.open(images.write(ImageTables.header(cluster.image), ImageTables.tables(cluster.image)))) {
+            for (MetadataImage read : List.of(
+                    decoded(cluster.log), decoded(ImageRecords.of(cluster.image)), ImageTables.read(database))) {
+                assertThat(read.tables(), is(cluster.image.tables()));
+            }
+        }
+    }
+
+    private static MetadataImage decoded(List<MetadataRecord> records) {
+        return ImageRecords.image(
+                records.stream()
+                        .map(record -> RecordCodec.record(RecordCodec.bytes(record)))
+                        .toList(),
+                9,
+                1);
+    }
+}
