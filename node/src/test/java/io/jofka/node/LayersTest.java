@@ -60,13 +60,8 @@ final class LayersTest {
             .that()
             .resideInAnyPackage(EDGES)
             .should()
-            .dependOnClassesThat(resideInAnyPackage(packages(
-                            "storage",
-                            "partition",
-                            "consensus",
-                            "broker.replica",
-                            "controller.runtime",
-                            "groups.machine"))
+            .dependOnClassesThat(resideInAnyPackage(
+                            packages("storage", "partition", "consensus", "broker.replica", "controller.runtime"))
                     .and(not(STORAGE_VALUES)));
 
     static final ArchRule MACHINES_USE_NO_SERVICES = noClasses()

@@ -39,7 +39,7 @@ record CounterKind(long max) implements ShardKind<Increment, Count>, ShardCodec<
     }
 
     @Override
-    public String key(Increment request) {
+    public String shardKey(Increment request) {
         return request.name();
     }
 

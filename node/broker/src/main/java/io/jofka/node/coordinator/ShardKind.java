@@ -35,7 +35,7 @@ public interface ShardKind<Q, R> {
     String metrics();
 
     /** Selects the shard of a request. */
-    String key(Q request);
+    String shardKey(Q request);
 
     /** Whether the request can create an entry. Other requests are answered without creating the topic. */
     boolean creates(Q request);

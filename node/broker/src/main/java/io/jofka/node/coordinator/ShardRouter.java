@@ -57,7 +57,7 @@ public final class ShardRouter<Q> {
     }
 
     private CompletableFuture<Outcome<?>> attempt(Q request, CoordinatorPacing pacing) {
-        Optional<ShardedTopic.Shard> shard = shards.shard(kind.key(request));
+        Optional<ShardedTopic.Shard> shard = shards.shard(kind.shardKey(request));
         if (shard.isEmpty() || (kind.creates(request) && images.current().metadataLevel() < kind.metadataLevel())) {
             return CompletableFuture.completedFuture(request)
                     .thenComposeAsync(_ -> findTopic(request, pacing), pacing.threads());
@@ -77,7 +77,7 @@ public final class ShardRouter<Q> {
     /** Creates the topic on first use. Blocks. */
     private CompletableFuture<Outcome<?>> findTopic(Q request, CoordinatorPacing pacing) {
         if (kind.creates(request)) {
-            return switch (shards.find(kind.key(request), leftMs(pacing))) {
+            return switch (shards.find(kind.shardKey(request), leftMs(pacing))) {
                 case ShardLocation.At _ -> attempt(request, pacing);
                 case ShardLocation.Nowhere(Fault fault, String detail) -> refused(fault, detail);
             };

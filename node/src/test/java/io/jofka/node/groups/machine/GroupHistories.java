@@ -10,6 +10,7 @@ import io.jofka.node.scenario.Scenarios;
 import io.jofka.node.shard.ClockReading;
 import io.jofka.node.shard.Effects;
 import io.jofka.node.shard.Topics.Topic;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,8 +35,9 @@ public final class GroupHistories implements GroupWorld.Observer {
     public final Map<UUID, Topic> topics = new HashMap<>();
 
     public GroupHistories(long firstSeed, int seeds) throws Throwable {
-        for (DynamicTest scenario :
-                Scenarios.in("group", () -> new GroupStage(this)).toList()) {
+        for (DynamicTest scenario : Scenarios.in(
+                        Path.of("groups/src/test/resources/scenarios/group"), () -> new GroupStage(this))
+                .toList()) {
             scenario.getExecutable().execute();
         }
         for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {

@@ -25,9 +25,13 @@ public final class Scenarios {
 
     private Scenarios() {}
 
-    /** A test for each file of the folder. */
+    /** A test for each file in a folder of this module's scenarios. */
     public static Stream<DynamicTest> in(String folder, Supplier<Stage> stages) throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("src/test/resources/scenarios", folder))) {
+        return in(Path.of("src/test/resources/scenarios", folder), stages);
+    }
+
+    public static Stream<DynamicTest> in(Path folder, Supplier<Stage> stages) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
             List<Path> sorted = files.sorted().toList();
             assertThat("no scenarios in " + folder, sorted.isEmpty(), is(false));
             return sorted.stream()

@@ -93,7 +93,7 @@ public record GroupKind(CoordinatorConfig config)
     }
 
     @Override
-    public String key(GroupRequest<?> request) {
+    public String shardKey(GroupRequest<?> request) {
         return request.group();
     }
 

@@ -145,7 +145,7 @@ record TransactionKind(
     }
 
     @Override
-    public String key(TransactionRequest<?> request) {
+    public String shardKey(TransactionRequest<?> request) {
         return request.transactionalId();
     }
 
