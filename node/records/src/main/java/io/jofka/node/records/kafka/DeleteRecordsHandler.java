@@ -26,19 +26,11 @@ import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsTo
 import org.apache.kafka.common.protocol.Errors;
 
 /** DeleteRecords: raises the log start offset of partitions; -1 means the high watermark (KIP-107). */
-final class DeleteRecordsHandler {
+record DeleteRecordsHandler(OffsetService service, MetadataImages images) {
     private static final long HIGH_WATERMARK = -1;
     private static final long UNKNOWN = -1;
     /** Kafka answers a request without a timeout, too, unless it must wait for followers. */
     private static final int MIN_TIMEOUT_MS = 1_000;
-
-    private final OffsetService service;
-    private final MetadataImages images;
-
-    DeleteRecordsHandler(OffsetService service, MetadataImages images) {
-        this.service = service;
-        this.images = images;
-    }
 
     private record Slot(DeleteRecordsPartitionResult answer, CompletableFuture<Outcome<Long>> result) {}
 

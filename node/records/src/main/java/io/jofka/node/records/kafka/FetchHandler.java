@@ -34,28 +34,14 @@ import org.jspecify.annotations.Nullable;
  * Fetch: returns whole batches directly from the segment files, using sessions for consumers of many partitions.
  * Followers do not use this API.
  */
-final class FetchHandler {
+record FetchHandler(
+        FetchService service,
+        MetadataImages images,
+        KafkaLimits limits,
+        TrafficListener traffic,
+        FetchSessions sessions) {
     private static final short FIRST_VERSION_WITH_IDS = 13;
     private static final int VERIFIER = -2;
-
-    private final FetchService service;
-    private final MetadataImages images;
-    private final KafkaLimits limits;
-    private final TrafficListener traffic;
-    private final FetchSessions sessions;
-
-    FetchHandler(
-            FetchService service,
-            MetadataImages images,
-            KafkaLimits limits,
-            TrafficListener traffic,
-            FetchSessions sessions) {
-        this.sessions = sessions;
-        this.traffic = traffic;
-        this.service = service;
-        this.images = images;
-        this.limits = limits;
-    }
 
     HandlerReply handle(FetchRequestData request, RequestContext call) {
         boolean byId = call.version() >= FIRST_VERSION_WITH_IDS;

@@ -32,19 +32,11 @@ import org.apache.kafka.common.requests.ListOffsetsRequest;
  * Without tiered storage, earliest-local (-4) is the same as earliest, and latest-tiered (-5) and
  * earliest-pending-upload (-6) have no offset.
  */
-final class ListOffsetsHandler {
+record ListOffsetsHandler(OffsetService service, MetadataImages images) {
     private static final short FIRST_VERSION_WITH_EPOCH = 4;
     private static final long NONE = -1;
     private static final List<Long> SPECIAL = List.of(-1L, -2L, -3L, -4L, -5L, -6L);
     private static final List<Integer> SPECIAL_SINCE = List.of(0, 0, 7, 8, 9, 11);
-
-    private final OffsetService service;
-    private final MetadataImages images;
-
-    ListOffsetsHandler(OffsetService service, MetadataImages images) {
-        this.service = service;
-        this.images = images;
-    }
 
     HandlerReply handle(ListOffsetsRequestData request, RequestContext call) {
         ClusterImage image = images.current();

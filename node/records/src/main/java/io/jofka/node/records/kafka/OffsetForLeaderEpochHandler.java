@@ -25,15 +25,7 @@ import org.apache.kafka.common.protocol.Errors;
  * OffsetForLeaderEpoch: returns the end offset of an epoch, so that consumers can detect that records they read were
  * truncated (KIP-320).
  */
-final class OffsetForLeaderEpochHandler {
-    private final OffsetService service;
-    private final MetadataImages images;
-
-    OffsetForLeaderEpochHandler(OffsetService service, MetadataImages images) {
-        this.service = service;
-        this.images = images;
-    }
-
+record OffsetForLeaderEpochHandler(OffsetService service, MetadataImages images) {
     HandlerReply handle(OffsetForLeaderEpochRequestData request, RequestContext call) {
         ClusterImage image = images.current();
         OffsetForLeaderEpochResponseData response = new OffsetForLeaderEpochResponseData();

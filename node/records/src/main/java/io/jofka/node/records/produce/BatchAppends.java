@@ -16,20 +16,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 
 /** Appends the batches of a request to the log, all partitions in parallel, and waits for the outcomes. Thread-safe. */
-public final class BatchAppends {
+public record BatchAppends(ProduceService log, DataMetrics metrics) {
     /**
      * Time to wait after the deadline, which the produce service enforces itself, before a missing outcome counts as
      * unknown.
      */
     private static final int GRACE_MS = 2_000;
-
-    private final ProduceService log;
-    private final DataMetrics metrics;
-
-    public BatchAppends(ProduceService log, DataMetrics metrics) {
-        this.log = log;
-        this.metrics = metrics;
-    }
 
     /** Returns the outcomes in the order of {@link BatchCollector#batches}. */
     List<ProduceOutcome> append(TopicTarget target, BatchCollector records, ProduceOptions options) {

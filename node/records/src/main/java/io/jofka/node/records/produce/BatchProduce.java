@@ -9,11 +9,8 @@ import io.jofka.node.broker.ProduceService.Acks;
 import io.jofka.node.broker.ProduceService.ProduceOptions;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
-import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.data.exchange.DataContext;
-import io.jofka.node.rest.data.exchange.DataLimits;
 import io.jofka.node.rest.data.exchange.RequestBody;
-import io.jofka.node.rest.data.exchange.ResponseSender;
 import io.jofka.node.rest.data.json.JsonOut;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -22,20 +19,7 @@ import java.util.List;
  * Serves {@code POST .../partitions/{p}/batches}: appends record batches in Kafka's wire format unchanged. The log
  * validates CRC and sizes and assigns offsets. Thread-safe.
  */
-final class BatchProduce {
-    private final DataLimits limits;
-    private final AdmissionLimit bodies;
-    private final BatchAppends appends;
-    private final TransactionAppends inTransaction;
-    private final ResponseSender answers;
-
-    BatchProduce(DataContext context, BatchAppends appends, TransactionAppends inTransaction) {
-        this.inTransaction = inTransaction;
-        this.limits = context.limits();
-        this.bodies = context.admission().bodies();
-        this.appends = appends;
-        this.answers = context.answers();
-    }
+record BatchProduce(DataContext context, BatchAppends appends, TransactionAppends inTransaction) {
 
     /** @param hasGaps whether the batch may have offsets without records */
     void serve(ProduceCall call, boolean hasGaps) {
@@ -51,7 +35,10 @@ final class BatchProduce {
         }
         ProduceOptions options = TransactionalProduce.options(call);
         ProduceOutcome outcome;
-        try (RequestBody body = RequestBody.read(call.request(), limits.maxBodyBytes(), bodies)) {
+        try (RequestBody body = RequestBody.read(
+                call.request(),
+                context.limits().maxBodyBytes(),
+                context.admission().bodies())) {
             if (body.length() == 0) {
                 throw new ProblemException(
                         Fault.CORRUPT_BATCH, "The body is empty; it must be one or more record batches.");
@@ -104,7 +91,7 @@ final class BatchProduce {
         JsonOut out = new JsonOut(160);
         out.ascii("{\"partition\":").number(call.partition());
         if (call.options().acks() == Acks.NONE) {
-            answers.json(call.response(), Status.ACCEPTED_202, out.raw('}'));
+            context.answers().json(call.response(), Status.ACCEPTED_202, out.raw('}'));
             return;
         }
         out.ascii(",\"baseOffset\":").number(appended.baseOffset());
@@ -114,6 +101,6 @@ final class BatchProduce {
             out.ascii(",\"logAppendTimeMs\":").number(appended.logAppendTimeMs());
         }
         out.ascii(appended.duplicate() ? ",\"duplicate\":true}" : ",\"duplicate\":false}");
-        answers.json(call.response(), Status.OK_200, out);
+        context.answers().json(call.response(), Status.OK_200, out);
     }
 }

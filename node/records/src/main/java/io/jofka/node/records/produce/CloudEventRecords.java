@@ -16,8 +16,10 @@ import java.util.List;
 /**
  * CloudEvents 1.0 in JSON, single or batched. Each event becomes a record in structured mode (Kafka binding 3.3): the
  * value is the event exactly as it was sent, the key its {@code partitionkey}. Thread-safe.
+ *
+ * @param batch whether the body is an array of events
  */
-final class CloudEventRecords implements RecordSource {
+record CloudEventRecords(DataLimits limits, boolean batch) implements RecordSource {
     private static final int ID = 1;
     private static final int SOURCE = 2;
     private static final int SPEC_VERSION = 4;
@@ -31,15 +33,6 @@ final class CloudEventRecords implements RecordSource {
             List.of("partitionkey", "subject", "time", "datacontenttype", "dataschema", "data_base64");
     private static final byte[] CONTENT_TYPE =
             (MediaTypes.CLOUD_EVENT + "; charset=UTF-8").getBytes(StandardCharsets.UTF_8);
-
-    private final DataLimits limits;
-    private final boolean batch;
-
-    /** @param batch whether the body is an array of events */
-    CloudEventRecords(DataLimits limits, boolean batch) {
-        this.limits = limits;
-        this.batch = batch;
-    }
 
     @Override
     public void read(RequestBody body, BatchCollector records) {

@@ -36,25 +36,14 @@ import java.util.stream.Stream;
  * follow from what was stored when the key was first used. A retry after a crash therefore builds the same batches,
  * which the log recognizes as duplicates. Thread-safe.
  */
-public final class IdempotentProduce {
+public record IdempotentProduce(
+        IdempotencyService idempotency, Clock clock, BatchAppends appends, ProduceResults answer) {
     public static final HeaderName KEY = HeaderNames.create("Idempotency-Key");
     private static final Header REPLAYED = HeaderValues.createCached(HeaderNames.create("Idempotent-Replayed"), "true");
     private static final int MAX_KEY = 255;
     /** Prefixes of the request headers that become part of a record. */
     private static final List<String> RECORD_HEADERS =
             List.of("content-type", CloudEventHeaders.PREFIX, RawRecord.PREFIX);
-
-    private final IdempotencyService idempotency;
-    private final Clock clock;
-    private final BatchAppends appends;
-    private final ProduceResults answer;
-
-    IdempotentProduce(IdempotencyService idempotency, Clock clock, BatchAppends appends, ProduceResults answer) {
-        this.idempotency = idempotency;
-        this.clock = clock;
-        this.appends = appends;
-        this.answer = answer;
-    }
 
     void serve(ProduceCall call, RequestBody body, RecordSource source) {
         String key = key(call.request());

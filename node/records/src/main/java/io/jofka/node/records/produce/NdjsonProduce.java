@@ -5,14 +5,9 @@ import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
 import io.helidon.webserver.http.ServerRequest;
 import io.jofka.api.fault.Fault;
-import io.jofka.node.common.Clock;
 import io.jofka.node.rest.ProblemException;
-import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.data.exchange.DataContext;
-import io.jofka.node.rest.data.exchange.DataLimits;
 import io.jofka.node.rest.data.exchange.MediaTypes;
-import io.jofka.node.rest.data.exchange.ResponseSender;
-import io.jofka.node.rest.stream.StreamGuard;
 
 /**
  * A stream of any length with one record per line. Lines are batched as they arrive and appended in pipelined batches.
@@ -20,29 +15,11 @@ import io.jofka.node.rest.stream.StreamGuard;
  * reading the response is slowed down when the {@link ResponseQueue} is full, and disconnected if it makes no progress.
  * Thread-safe.
  */
-final class NdjsonProduce {
+record NdjsonProduce(DataContext context, StickyPartitions sticky, BatchAppends appends) {
     private static final Header TYPE = HeaderValues.createCached(HeaderNames.CONTENT_TYPE, MediaTypes.NDJSON);
     private static final Header NO_STORE = HeaderValues.createCached(HeaderNames.CACHE_CONTROL, "no-store");
     /** Maximum memory of one stream: chunks, the batch being filled, batches in flight and responses. */
     private static final int HELD_BYTES = 4 << 20;
-
-    private final DataLimits limits;
-    private final AdmissionLimit bodies;
-    private final StreamGuard streams;
-    private final Clock clock;
-    private final StickyPartitions sticky;
-    private final BatchAppends appends;
-    private final ResponseSender answers;
-
-    NdjsonProduce(DataContext context, StickyPartitions sticky, BatchAppends appends) {
-        this.limits = context.limits();
-        this.bodies = context.admission().bodies();
-        this.streams = context.streams();
-        this.clock = context.clock();
-        this.sticky = sticky;
-        this.appends = appends;
-        this.answers = context.answers();
-    }
 
     void serve(ProduceCall call) {
         if (call.producer() != null) {
@@ -64,22 +41,25 @@ final class NdjsonProduce {
         if (!request.content().hasEntity()) {
             throw new ProblemException(Fault.MALFORMED_REQUEST, "The body is empty.");
         }
-        long reservedBytes = HELD_BYTES + 2L * limits.maxLineBytes();
-        bodies.enter(reservedBytes);
+        long reservedBytes = HELD_BYTES + 2L * context.limits().maxLineBytes();
+        context.admission().bodies().enter(reservedBytes);
         try {
             call.response().header(TYPE);
             call.response().header(NO_STORE);
             PartitionChooser placement = PartitionChooser.byKey(
                     call.target().partitions(), sticky.of(call.target().topic()));
             try (ResponseQueue backlog = ResponseQueue.open(
-                            call.response().outputStream(), streams, bodies, limits.maxAnswerBacklogBytes());
+                            call.response().outputStream(),
+                            context.streams(),
+                            context.admission().bodies(),
+                            context.limits().maxAnswerBacklogBytes());
                     BodyChunks chunks = BodyChunks.start(request)) {
-                LineResults results = new LineResults(call, answers, backlog);
-                new LineProducer(call, limits, clock, placement, appends, results).run(chunks);
+                LineResults results = new LineResults(call, context.answers(), backlog);
+                new LineProducer(call, context.limits(), context.clock(), placement, appends, results).run(chunks);
                 backlog.finish();
             }
         } finally {
-            bodies.leave(reservedBytes);
+            context.admission().bodies().leave(reservedBytes);
         }
     }
 }

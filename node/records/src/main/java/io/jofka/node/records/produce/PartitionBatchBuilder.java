@@ -36,11 +36,6 @@ public final class PartitionBatchBuilder {
         return count;
     }
 
-    /** Size so far, before compression. */
-    int sizeBytes() {
-        return closedBytes + open.sizeBytes();
-    }
-
     /** Adds the record. Returns false without adding it if it exceeds the topic's maximum batch size. */
     boolean append(RecordFields record, long timestampMs) {
         long bound = BatchBuilder.upperBound(record.key, record.value, record.headers());

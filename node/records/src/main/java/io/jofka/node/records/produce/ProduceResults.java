@@ -17,14 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Responds with the result of each record, in the order of the request. Thread-safe. */
-public final class ProduceResults {
+public record ProduceResults(ResponseSender answers) {
     private static final int RESULT_BYTES = 64;
-
-    private final ResponseSender answers;
-
-    ProduceResults(ResponseSender answers) {
-        this.answers = answers;
-    }
 
     /**
      * Responds with 200, 202 for {@code acks=0}, 207 if some partitions failed, or the problem itself if all failed.

@@ -19,16 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Serves {@code POST /producers}: allocates a producer id. Thread-safe. */
-final class ProducerCreation {
+record ProducerCreation(ProducerIds producerIds, ResponseSender answers) {
     private static final int WAIT_S = 30;
-
-    private final ProducerIds producerIds;
-    private final ResponseSender answers;
-
-    ProducerCreation(ProducerIds producerIds, ResponseSender answers) {
-        this.producerIds = producerIds;
-        this.answers = answers;
-    }
 
     void serve(ServerRequest request, ServerResponse response) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));

@@ -18,20 +18,10 @@ import java.util.Set;
  * stored as the record header {@code content-type}, and {@code Jofka-Header-Name: value} as the record header {@code
  * name}. With {@code ce-*} headers, the record is a CloudEvent in binary mode. One instance per request.
  */
-final class RawRecord implements RecordSource {
+record RawRecord(DataLimits limits, ServerRequestHeaders headers, Parameters params) implements RecordSource {
     static final Set<String> PARAMETERS = Set.of("acks", "timeoutMs", "key", "partition", "timestampMs");
 
     static final String PREFIX = "jofka-header-";
-
-    private final DataLimits limits;
-    private final ServerRequestHeaders headers;
-    private final Parameters params;
-
-    RawRecord(DataLimits limits, ServerRequestHeaders headers, Parameters params) {
-        this.limits = limits;
-        this.headers = headers;
-        this.params = params;
-    }
 
     /** The partition named by the client, or -1. */
     static int partition(Parameters params) {

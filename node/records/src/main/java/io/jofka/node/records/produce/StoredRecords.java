@@ -22,14 +22,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Compares the records of a repeated request with those that the first one stored. Thread-safe. */
-final class StoredRecords {
+record StoredRecords(FetchService log) {
     private static final int WAIT_MS = 2_000;
-
-    private final FetchService log;
-
-    StoredRecords(FetchService log) {
-        this.log = log;
-    }
 
     /**
      * Returns the stored timestamps, or empty if the records are different. Records that are already deleted count as the

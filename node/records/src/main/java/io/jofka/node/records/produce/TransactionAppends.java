@@ -15,23 +15,13 @@ import java.util.concurrent.TimeUnit;
  * Appends the batches of a transaction, and waits while the previous one is ending or its coordinator moves: then nothing
  * was stored. Thread-safe.
  */
-public final class TransactionAppends {
+public record TransactionAppends(MetadataImages images, Clock clock, BatchAppends appends) {
     private static final int PAUSE_MS = 20;
     private static final Set<Fault> TRANSIENT = EnumSet.of(
             Fault.CONCURRENT_TRANSACTIONS,
             Fault.COORDINATOR_NOT_AVAILABLE,
             Fault.COORDINATOR_LOAD_IN_PROGRESS,
             Fault.NOT_COORDINATOR);
-
-    private final MetadataImages images;
-    private final Clock clock;
-    private final BatchAppends appends;
-
-    public TransactionAppends(MetadataImages images, Clock clock, BatchAppends appends) {
-        this.images = images;
-        this.clock = clock;
-        this.appends = appends;
-    }
 
     public CompletableFuture<ProduceOutcome> start(
             TopicTarget target, int partition, ByteBuffer batch, ProduceOptions options) {

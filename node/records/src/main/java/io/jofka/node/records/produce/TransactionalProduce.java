@@ -30,27 +30,9 @@ import java.util.concurrent.CompletableFuture;
  * A produce request within a transaction. Everything that the partitions need follows from the cursor and the body, so
  * that any node can repeat the request, and the partitions recognize what they have. Thread-safe.
  */
-final class TransactionalProduce {
+record TransactionalProduce(
+        MetadataImages images, Clock clock, TransactionAppends appends, StoredRecords stored, ProduceResults answer) {
     private static final int METADATA_MS = 5_000;
-
-    private final MetadataImages images;
-    private final Clock clock;
-    private final TransactionAppends appends;
-    private final StoredRecords stored;
-    private final ProduceResults answer;
-
-    TransactionalProduce(
-            MetadataImages images,
-            Clock clock,
-            TransactionAppends appends,
-            StoredRecords stored,
-            ProduceResults answer) {
-        this.images = images;
-        this.clock = clock;
-        this.appends = appends;
-        this.stored = stored;
-        this.answer = answer;
-    }
 
     static boolean isAsked(ProduceCall call) {
         return call.request().headers().contains(TransactionCursor.HEADER);

@@ -43,7 +43,7 @@ import java.util.Optional;
  * is followed by that many bytes of complete batches, or of a problem as JSON. For read-committed readers, batches of
  * aborted transactions are omitted. Thread-safe.
  */
-final class BinaryFetchResponse {
+record BinaryFetchResponse(MetadataImages images, FetchService log, ResponseSender answers, DataMetrics metrics) {
     private static final Header TYPE =
             HeaderValues.createCached(HeaderNames.CONTENT_TYPE, MediaTypes.PARTITION_BATCHES);
     private static final int HEAD_BYTES = 1 + 4 * 8 + 4;
@@ -51,18 +51,6 @@ final class BinaryFetchResponse {
     private static final byte PROBLEM = 1;
     /** Minimum share of each partition, so that reads of many partitions still use large blocks. */
     private static final int MIN_SHARE_BYTES = 256 << 10;
-
-    private final MetadataImages images;
-    private final FetchService log;
-    private final ResponseSender answers;
-    private final DataMetrics metrics;
-
-    BinaryFetchResponse(MetadataImages images, FetchService log, ResponseSender answers, DataMetrics metrics) {
-        this.images = images;
-        this.log = log;
-        this.answers = answers;
-        this.metrics = metrics;
-    }
 
     /** The content for one position: bytes from memory or from the log. */
     private sealed interface Part {

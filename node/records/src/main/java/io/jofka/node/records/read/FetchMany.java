@@ -13,9 +13,7 @@ import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
-import io.jofka.node.rest.data.exchange.Admission;
 import io.jofka.node.rest.data.exchange.DataContext;
-import io.jofka.node.rest.data.exchange.DataLimits;
 import io.jofka.node.rest.data.exchange.MediaTypes;
 import io.jofka.node.rest.data.exchange.RequestBody;
 import java.util.List;
@@ -25,36 +23,22 @@ import java.util.Objects;
  * Serves {@code POST /records/fetch}: a page of records from positions in many topics or from the cursor of an earlier
  * page, or record batches. Thread-safe.
  */
-final class FetchMany {
+record FetchMany(
+        DataContext context,
+        MetadataImages images,
+        OffsetService offsets,
+        TopicPage pages,
+        BinaryFetchResponse batches) {
     private static final int MAX_BODY_BYTES = 256 << 10;
-
-    private final MetadataImages images;
-    private final OffsetService offsets;
-    private final DataLimits limits;
-    private final Admission admission;
-    private final TopicPage pages;
-    private final BinaryFetchResponse batches;
-
-    FetchMany(
-            DataContext context,
-            MetadataImages images,
-            OffsetService offsets,
-            TopicPage pages,
-            BinaryFetchResponse batches) {
-        this.images = images;
-        this.offsets = offsets;
-        this.limits = context.limits();
-        this.admission = context.admission();
-        this.pages = pages;
-        this.batches = batches;
-    }
 
     void serve(ServerRequest request, ServerResponse response) {
         String type = MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON, MediaTypes.PARTITION_BATCHES));
         MediaTypes.ofBody(request.headers(), List.of(MediaTypes.JSON));
         Parameters.of(request.query());
-        FetchBody requested = RequestBody.json(request, MAX_BODY_BYTES, admission.bodies(), FetchBody.class);
-        List<OffsetAt> starts = OffsetAt.list("positions", requested.positions(), limits.maxFetchPositions());
+        FetchBody requested =
+                RequestBody.json(request, MAX_BODY_BYTES, context.admission().bodies(), FetchBody.class);
+        List<OffsetAt> starts = OffsetAt.list(
+                "positions", requested.positions(), context.limits().maxFetchPositions());
         String cursor = Objects.requireNonNullElse(requested.cursor(), "");
         if (starts.isEmpty() == cursor.isEmpty()) {
             throw BodyFields.invalid("", "Either positions or a cursor is required.");
@@ -64,9 +48,9 @@ final class FetchMany {
                 .map(OffsetAt::topic)
                 .distinct()
                 .forEach(topic -> CallerAccess.current().require(AclOperation.READ, ResourceType.TOPIC, topic));
-        ReadOptions options = requested.options().options(limits);
+        ReadOptions options = requested.options().options(context.limits());
         RecordFormat format = requested.options().recordFormat();
-        admission.reads(options.waitMs()).admit(() -> {
+        context.admission().reads(options.waitMs()).admit(() -> {
             if (type.equals(MediaTypes.JSON)) {
                 pages.send(request, response, positions(starts, cursor), options, format, true);
             } else if (starts.isEmpty()) {

@@ -84,11 +84,6 @@ public final class JsonPageResponse implements RecordSink {
         return out.raw(']');
     }
 
-    /** Whether part of the response was already sent, so that an error can no longer be reported as a problem. */
-    boolean isStarted() {
-        return stream != null;
-    }
-
     public void end() {
         out.raw('}');
         OutputStream to = stream;

@@ -2,16 +2,14 @@ package io.jofka.node.records.read;
 
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
-import io.jofka.node.common.Clock;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.rest.HeadRequest;
 import io.jofka.node.rest.ProblemException;
-import io.jofka.node.rest.data.exchange.DataLimits;
+import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.exchange.ResponseSender;
 import io.jofka.node.rest.stream.GuardedStream;
 import io.jofka.node.rest.stream.SseEncoder;
-import io.jofka.node.rest.stream.StreamGuard;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -23,33 +21,11 @@ import java.util.concurrent.TimeUnit;
  * buffered; a client that falls behind reads from the log. If its connection takes a page too slowly, the client
  * receives {@code lagged} with its cursor, and the stream ends; it can reconnect at any time. Thread-safe.
  */
-public final class LiveTail {
+public record LiveTail(DataContext context, MetadataImages images, MultiPartitionReader reader) {
     private static final int PAGE_RECORDS = 500;
     private static final int PAGE_BYTES = 1 << 20;
     /** Maximum number of records scanned before a filtered tail reports its progress. */
     private static final int PAGE_SCAN = 10_000;
-
-    private final MetadataImages images;
-    private final MultiPartitionReader reader;
-    private final DataLimits limits;
-    private final StreamGuard streams;
-    private final Clock clock;
-    private final ResponseSender answers;
-
-    LiveTail(
-            MetadataImages images,
-            MultiPartitionReader reader,
-            DataLimits limits,
-            StreamGuard streams,
-            Clock clock,
-            ResponseSender answers) {
-        this.images = images;
-        this.reader = reader;
-        this.limits = limits;
-        this.streams = streams;
-        this.clock = clock;
-        this.answers = answers;
-    }
 
     void send(
             ServerRequest request,
@@ -58,8 +34,9 @@ public final class LiveTail {
             ReadOptions options,
             RecordFormat format) {
         SseEncoder.headers(response);
-        try (GuardedStream stream = streams.open(request, response)) {
-            EventWriter events = new EventWriter(stream, positions::cursor, format, limits.maxJsonDepth(), false);
+        try (GuardedStream stream = context.streams().open(request, response)) {
+            EventWriter events = new EventWriter(
+                    stream, positions::cursor, format, context.limits().maxJsonDepth(), false);
             events.open();
             if (HeadRequest.is(request)) {
                 return;
@@ -67,8 +44,8 @@ public final class LiveTail {
             try {
                 follow(request, positions, options, events, stream);
             } catch (ProblemException refusal) {
-                if (!streams.isClosed()) {
-                    answers.slot(request, events.event("problem"), refusal.problem());
+                if (!context.streams().isClosed()) {
+                    context.answers().slot(request, events.event("problem"), refusal.problem());
                     events.close();
                     events.flush();
                 }
@@ -78,25 +55,25 @@ public final class LiveTail {
 
     private void follow(
             ServerRequest request, Positions positions, ReadOptions options, EventWriter events, GuardedStream stream) {
-        long heartbeatNanos = limits.heartbeat().toNanos();
-        long lastSent = clock.nanos();
+        long heartbeatNanos = context.limits().heartbeat().toNanos();
+        long lastSent = context.clock().nanos();
         Set<TopicPartition> reported = Set.of();
-        while (!streams.isClosed() && !Thread.currentThread().isInterrupted()) {
-            long silent = clock.nanos() - lastSent;
+        while (!context.streams().isClosed() && !Thread.currentThread().isInterrupted()) {
+            long silent = context.clock().nanos() - lastSent;
             if (silent >= heartbeatNanos) {
                 events.heartbeat();
-                lastSent = clock.nanos();
+                lastSent = context.clock().nanos();
                 silent = 0;
             }
             int waitMs = (int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(heartbeatNanos - silent));
             events.positions(positions.size());
             MultiPartitionReader.Result result = reader.next(positions, page(options, waitMs), events);
             result.lags().forEach(events::gap);
-            reported = unavailable(answers, request, result.unavailable(), reported, events, false);
+            reported = unavailable(context.answers(), request, result.unavailable(), reported, events, false);
             if (events.endPage(result.records(), result.scanned())) {
-                lastSent = clock.nanos();
+                lastSent = context.clock().nanos();
             }
-            if (stream.slowestNanos() > limits.slowReader().toNanos()) {
+            if (stream.slowestNanos() > context.limits().slowReader().toNanos()) {
                 events.lagged("\"reason\":\"slow\"");
                 events.flush();
                 return;

@@ -20,16 +20,8 @@ import java.util.List;
 import java.util.Set;
 
 /** Serves {@code GET /topics/{t}/offsets?at=}: one offset per partition. Thread-safe. */
-final class OffsetLookup {
+record OffsetLookup(OffsetService offsets, ResponseSender answers) {
     private static final Set<String> PARAMETERS = Set.of("at", "isolation");
-
-    private final OffsetService offsets;
-    private final ResponseSender answers;
-
-    OffsetLookup(OffsetService offsets, ResponseSender answers) {
-        this.offsets = offsets;
-        this.answers = answers;
-    }
 
     void serve(ServerRequest request, ServerResponse response, TopicImage topic) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));

@@ -10,14 +10,10 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
-import io.jofka.node.rest.data.exchange.Admission;
 import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.data.exchange.DataContext;
-import io.jofka.node.rest.data.exchange.DataLimits;
 import io.jofka.node.rest.data.exchange.MediaTypes;
-import io.jofka.node.rest.data.exchange.ResponseSender;
 import io.jofka.node.rest.data.json.JsonOut;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,36 +22,15 @@ import java.util.Set;
  * Serves {@code GET /topics/{t}/partitions/{p}/records}: a page of one partition, from an offset or a time.
  * Thread-safe.
  */
-final class PartitionRead {
-    private static final Set<String> PARAMETERS = parameters();
-
-    private final PageReader pages;
-    private final OffsetService offsets;
-    private final DataLimits limits;
-    private final Admission admission;
-    private final ResponseSender answers;
-
-    PartitionRead(DataContext context, PageReader pages, OffsetService offsets) {
-        this.pages = pages;
-        this.offsets = offsets;
-        this.limits = context.limits();
-        this.admission = context.admission();
-        this.answers = context.answers();
-    }
-
-    private static Set<String> parameters() {
-        Set<String> names = new HashSet<>(ReadOptions.PARAMETERS);
-        names.add("offset");
-        names.add("at");
-        return Set.copyOf(names);
-    }
+record PartitionRead(DataContext context, PageReader pages, OffsetService offsets) {
+    private static final Set<String> PARAMETERS = ReadOptions.parametersAnd("offset", "at");
 
     void serve(ServerRequest request, ServerResponse response, String topic, TopicPartition partition) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));
         Parameters params = Parameters.of(request.query(), PARAMETERS);
-        ReadOptions options = ReadOptions.of(params, limits);
+        ReadOptions options = ReadOptions.of(params, context.limits());
         RecordFormat format = RecordFormat.of(params, false);
-        AdmissionLimit limit = admission.reads(options.waitMs());
+        AdmissionLimit limit = context.admission().reads(options.waitMs());
         limit.enter(1);
         try {
             serve(response, topic, partition, params, options, format);
@@ -73,7 +48,8 @@ final class PartitionRead {
             RecordFormat format) {
         long start = OffsetSpec.of(params).resolve(offsets, partition, options.isolation());
         Position position = new Position(topic, partition, start);
-        JsonPageResponse answer = new JsonPageResponse(answers, response, format, limits.maxJsonDepth(), false);
+        JsonPageResponse answer = new JsonPageResponse(
+                context.answers(), response, format, context.limits().maxJsonDepth(), false);
         PageReader.Page page = pages.read(List.of(position), options, answer);
         Refused refused = position.refused();
         if (refused != null && page.records() == 0) {

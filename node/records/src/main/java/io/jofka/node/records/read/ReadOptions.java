@@ -5,6 +5,8 @@ import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.data.exchange.DataLimits;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How much to read, and which records.
@@ -59,5 +61,10 @@ public record ReadOptions(
 
     ReadOptions withRecords(int records) {
         return new ReadOptions(records, maxBytes, waitMs, isolation, filter, maxScan, group);
+    }
+
+    /** The query parameters of an operation that has more than those of all reads. */
+    static Set<String> parametersAnd(String... more) {
+        return Stream.concat(PARAMETERS.stream(), Stream.of(more)).collect(Collectors.toUnmodifiableSet());
     }
 }

@@ -36,8 +36,8 @@ public final class ReadRoutes {
                 images,
                 offsets,
                 page,
-                new RecordStream(images, reader, limits, context.streams(), answers),
-                new LiveTail(images, reader, limits, context.streams(), context.clock(), answers));
+                new RecordStream(context, images, reader),
+                new LiveTail(context, images, reader));
         this.many = new FetchMany(
                 context, images, offsets, page, new BinaryFetchResponse(images, log, answers, context.metrics()));
         this.partitions = new PartitionRead(context, pages, offsets);

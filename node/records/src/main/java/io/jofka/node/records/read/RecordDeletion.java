@@ -11,11 +11,9 @@ import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
-import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.exchange.MediaTypes;
 import io.jofka.node.rest.data.exchange.RequestBody;
-import io.jofka.node.rest.data.exchange.ResponseSender;
 import io.jofka.node.rest.data.json.JsonOut;
 import java.util.List;
 import java.util.Map;
@@ -26,29 +24,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Serves {@code POST .../partitions/{p}/truncate}: deletes records below an offset (KIP-107). Thread-safe. */
-final class RecordDeletion {
+record RecordDeletion(DataContext context, OffsetService offsets) {
     private static final int MAX_BODY_BYTES = 4 << 10;
     private static final int WAIT_S = 30;
 
     /** @param beforeOffset the first offset to keep; -1 is the high watermark */
     private record TruncateBody(long beforeOffset) {}
 
-    private final OffsetService offsets;
-    private final AdmissionLimit bodies;
-    private final ResponseSender answers;
-
-    RecordDeletion(DataContext context, OffsetService offsets) {
-        this.offsets = offsets;
-        this.bodies = context.admission().bodies();
-        this.answers = context.answers();
-    }
-
     void serve(ServerRequest request, ServerResponse response, TopicPartition partition) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));
         MediaTypes.ofBody(request.headers(), List.of(MediaTypes.JSON));
         Parameters params = Parameters.of(request.query(), Set.of("dryRun"));
         boolean dryRun = params.flag("dryRun").orElse(false);
-        long beforeOffset = RequestBody.json(request, MAX_BODY_BYTES, bodies, TruncateBody.class)
+        long beforeOffset = RequestBody.json(
+                        request, MAX_BODY_BYTES, context.admission().bodies(), TruncateBody.class)
                 .beforeOffset();
         if (beforeOffset < -1) {
             throw BodyFields.invalid("/beforeOffset", "The value must be 0 or more, or -1 for the high watermark.");
@@ -72,7 +61,7 @@ final class RecordDeletion {
         out.ascii(",\"deletedOffsets\":").number(Math.max(0, start - now.logStartOffset()));
         out.ascii(",\"highWatermark\":").number(now.highWatermark());
         out.ascii(dryRun ? ",\"dryRun\":true}" : ",\"dryRun\":false}");
-        answers.json(response, out);
+        context.answers().json(response, out);
     }
 
     private static Outcome<Long> await(CompletableFuture<Outcome<Long>> deleted) {

@@ -8,12 +8,10 @@ import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.rest.ProblemException;
-import io.jofka.node.rest.data.exchange.DataLimits;
+import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.exchange.MediaTypes;
-import io.jofka.node.rest.data.exchange.ResponseSender;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.stream.GuardedStream;
-import io.jofka.node.rest.stream.StreamGuard;
 import java.util.List;
 
 /**
@@ -21,29 +19,10 @@ import java.util.List;
  * topic once no new record arrives within {@code waitMs}. The last line contains the cursor to continue from.
  * Thread-safe.
  */
-final class RecordStream {
+record RecordStream(DataContext context, MetadataImages images, MultiPartitionReader reader) {
     private static final Header TYPE = HeaderValues.createCached(HeaderNames.CONTENT_TYPE, MediaTypes.NDJSON);
     private static final Header NO_STORE = HeaderValues.createCached(HeaderNames.CACHE_CONTROL, "no-store");
     private static final int CHUNK_BYTES = 128 << 10;
-
-    private final MetadataImages images;
-    private final MultiPartitionReader reader;
-    private final DataLimits limits;
-    private final StreamGuard streams;
-    private final ResponseSender answers;
-
-    RecordStream(
-            MetadataImages images,
-            MultiPartitionReader reader,
-            DataLimits limits,
-            StreamGuard streams,
-            ResponseSender answers) {
-        this.images = images;
-        this.reader = reader;
-        this.limits = limits;
-        this.streams = streams;
-        this.answers = answers;
-    }
 
     /** @param maxRecords maximum number of records in the whole stream, -1 for no limit */
     void send(
@@ -55,8 +34,8 @@ final class RecordStream {
             long maxRecords) {
         response.header(TYPE);
         response.header(NO_STORE);
-        try (GuardedStream stream = streams.openFinite(response.outputStream(), Thread.currentThread())) {
-            Lines lines = new Lines(stream, format, limits.maxJsonDepth());
+        try (GuardedStream stream = context.streams().openFinite(response.outputStream(), Thread.currentThread())) {
+            Lines lines = new Lines(stream, format, context.limits().maxJsonDepth());
             try {
                 List<MultiPartitionReader.Unavailable> unavailable = copy(positions, options, lines, maxRecords);
                 lines.out
@@ -64,11 +43,11 @@ final class RecordStream {
                         .ascii(positions.cursor())
                         .ascii("\",\"atEnd\":")
                         .ascii(Boolean.toString(positions.isAtEnd(options.isolation())));
-                TopicPage.unavailable(answers, request, lines.out, unavailable, false);
+                TopicPage.unavailable(context.answers(), request, lines.out, unavailable, false);
                 lines.out.ascii("}\n");
             } catch (ProblemException refusal) {
                 lines.out.ascii("{\"cursor\":\"").ascii(positions.cursor()).ascii("\",\"problem\":");
-                answers.slot(request, lines.out, refusal.problem());
+                context.answers().slot(request, lines.out, refusal.problem());
                 lines.out.ascii("}\n");
             }
             lines.flush();
@@ -81,7 +60,8 @@ final class RecordStream {
         List<MultiPartitionReader.Unavailable> unavailable = List.of();
         long left = maxRecords < 0 ? Long.MAX_VALUE : maxRecords;
         while (left > 0) {
-            ReadOptions page = options.withRecords((int) Math.min(left, limits.maxReadRecords()));
+            ReadOptions page =
+                    options.withRecords((int) Math.min(left, context.limits().maxReadRecords()));
             MultiPartitionReader.Result result = reader.next(positions, page, lines);
             for (MultiPartitionReader.Lag lag : result.lags()) {
                 lines.out.ascii("{\"lagged\":");

@@ -16,12 +16,7 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /** Looks up the timestamps of records. Thread-safe; call on virtual threads. */
-public final class RecordTimes {
-    private final FetchService log;
-
-    public RecordTimes(FetchService log) {
-        this.log = log;
-    }
+public record RecordTimes(FetchService log) {
 
     /** Timestamp of the first record at or after an offset, in ms since 1970; empty if there is none to read now. */
     public OptionalLong from(TopicPartition partition, long offset) {

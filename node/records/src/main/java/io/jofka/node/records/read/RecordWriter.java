@@ -11,17 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Writes records as JSON objects. Belongs to one response; not thread-safe. */
-final class RecordWriter {
-    private final JsonOut out;
-    private final RecordFormat format;
-    private final int maxDepth;
-
-    RecordWriter(JsonOut out, RecordFormat format, int maxDepth) {
-        this.out = out;
-        this.format = format;
-        this.maxDepth = maxDepth;
-    }
-
+record RecordWriter(JsonOut out, RecordFormat format, int maxDepth) {
     /**
      * Writes one object. An empty {@code topic} and a null key are omitted; a null value is written as {@code null}.
      */

@@ -18,11 +18,8 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
-import io.jofka.node.rest.data.exchange.Admission;
 import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.data.exchange.DataContext;
-import io.jofka.node.rest.data.exchange.DataLimits;
-import io.jofka.node.rest.data.exchange.DataMetrics;
 import io.jofka.node.rest.data.exchange.MediaTypes;
 import io.jofka.node.storage.LogSlice;
 import java.io.IOException;
@@ -36,7 +33,7 @@ import java.util.Set;
  * the requested offset. Headers carry the next offset and the offsets of the partition. Aborted transactions are
  * included, as in Kafka's protocol. Thread-safe.
  */
-final class StoredBatches {
+record StoredBatches(DataContext context, FetchService log, OffsetService offsets) {
     private static final Set<String> PARAMETERS = Set.of("offset", "at", "maxBytes", "waitMs", "isolation");
     private static final Header TYPE = HeaderValues.createCached(HeaderNames.CONTENT_TYPE, MediaTypes.BATCHES);
     private static final HeaderName NEXT_OFFSET = HeaderNames.create("Jofka-Next-Offset");
@@ -44,28 +41,14 @@ final class StoredBatches {
     private static final HeaderName LOG_START = HeaderNames.create("Jofka-Log-Start-Offset");
     private static final HeaderName LAST_STABLE = HeaderNames.create("Jofka-Last-Stable-Offset");
 
-    private final FetchService log;
-    private final OffsetService offsets;
-    private final DataLimits limits;
-    private final Admission admission;
-    private final DataMetrics metrics;
-
-    StoredBatches(DataContext context, FetchService log, OffsetService offsets) {
-        this.log = log;
-        this.offsets = offsets;
-        this.limits = context.limits();
-        this.admission = context.admission();
-        this.metrics = context.metrics();
-    }
-
     void serve(ServerRequest request, ServerResponse response, TopicPartition partition) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.BATCHES));
         Parameters params = Parameters.of(request.query(), PARAMETERS);
-        int maxBytes = params.whole("maxBytes", 1, limits.maxReadBytes(), ReadOptions.DEFAULT_BYTES);
+        int maxBytes = params.whole("maxBytes", 1, context.limits().maxReadBytes(), ReadOptions.DEFAULT_BYTES);
         int waitMs = params.whole("waitMs", 0, ReadOptions.MAX_WAIT_MS, 0);
         Isolation isolation =
                 ReadOptions.isolation(params.choice("isolation", "readCommitted", "readCommitted", "readUncommitted"));
-        AdmissionLimit limit = admission.reads(waitMs);
+        AdmissionLimit limit = context.admission().reads(waitMs);
         limit.enter(1);
         try {
             long start = OffsetSpec.of(params).resolve(offsets, partition, isolation);
@@ -77,7 +60,7 @@ final class StoredBatches {
                     try (LogSlice slice = data.slice()) {
                         CallerAccess.current().requireValid();
                         send(response, slice, data.offsets());
-                        metrics.read(0, slice.sizeBytes());
+                        context.metrics().read(0, slice.sizeBytes());
                         CallerAccess.current().use(QuotaKey.CONSUMER_BYTE_RATE, slice.sizeBytes());
                     }
                 }

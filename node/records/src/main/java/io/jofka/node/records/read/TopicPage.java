@@ -8,16 +8,7 @@ import io.jofka.node.rest.data.json.JsonOut;
 import java.util.List;
 
 /** A JSON page of many partitions, with the cursor to continue from. Thread-safe. */
-public final class TopicPage {
-    private final MultiPartitionReader reader;
-    private final DataLimits limits;
-    private final ResponseSender answers;
-
-    TopicPage(MultiPartitionReader reader, DataLimits limits, ResponseSender answers) {
-        this.reader = reader;
-        this.limits = limits;
-        this.answers = answers;
-    }
+public record TopicPage(MultiPartitionReader reader, DataLimits limits, ResponseSender answers) {
 
     void send(
             ServerRequest request,

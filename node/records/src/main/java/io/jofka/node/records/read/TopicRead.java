@@ -10,12 +10,9 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
-import io.jofka.node.rest.data.exchange.Admission;
 import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.data.exchange.DataContext;
-import io.jofka.node.rest.data.exchange.DataLimits;
 import io.jofka.node.rest.data.exchange.MediaTypes;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -23,48 +20,25 @@ import java.util.Set;
  * Serves {@code GET /topics/{t}/records}: all partitions from a cursor, as a page, as NDJSON or as a live tail.
  * Thread-safe.
  */
-final class TopicRead {
-    private static final Set<String> PARAMETERS = parameters();
+record TopicRead(
+        DataContext context,
+        MetadataImages images,
+        OffsetService offsets,
+        TopicPage pages,
+        RecordStream streams,
+        LiveTail tails) {
+    private static final Set<String> PARAMETERS = ReadOptions.parametersAnd("cursor", "from");
     private static final List<String> ANSWERS = List.of(MediaTypes.JSON, MediaTypes.NDJSON, MediaTypes.SSE);
     private static final HeaderName LAST_EVENT_ID = HeaderNames.create("Last-Event-ID");
-
-    private final MetadataImages images;
-    private final OffsetService offsets;
-    private final DataLimits limits;
-    private final Admission admission;
-    private final TopicPage pages;
-    private final RecordStream streams;
-    private final LiveTail tails;
-
-    TopicRead(
-            DataContext context,
-            MetadataImages images,
-            OffsetService offsets,
-            TopicPage pages,
-            RecordStream streams,
-            LiveTail tails) {
-        this.images = images;
-        this.offsets = offsets;
-        this.limits = context.limits();
-        this.admission = context.admission();
-        this.pages = pages;
-        this.streams = streams;
-        this.tails = tails;
-    }
-
-    private static Set<String> parameters() {
-        Set<String> names = new HashSet<>(ReadOptions.PARAMETERS);
-        names.add("cursor");
-        names.add("from");
-        return Set.copyOf(names);
-    }
 
     void serve(ServerRequest request, ServerResponse response, TopicImage topic) {
         String type = MediaTypes.ofResponse(request.headers(), ANSWERS);
         Parameters params = Parameters.of(request.query(), PARAMETERS);
-        ReadOptions options = ReadOptions.of(params, limits);
+        ReadOptions options = ReadOptions.of(params, context.limits());
         RecordFormat format = RecordFormat.of(params, !type.equals(MediaTypes.JSON));
-        AdmissionLimit limit = type.equals(MediaTypes.JSON) ? admission.reads(options.waitMs()) : admission.tails();
+        AdmissionLimit limit = type.equals(MediaTypes.JSON)
+                ? context.admission().reads(options.waitMs())
+                : context.admission().tails();
         limit.enter(1);
         try {
             Positions positions = positions(request, params, topic, options, type.equals(MediaTypes.SSE));
