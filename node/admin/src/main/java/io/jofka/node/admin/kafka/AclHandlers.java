@@ -44,22 +44,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** DescribeAcls, CreateAcls and DeleteAcls (KIP-140, KIP-290). */
-final class AclHandlers {
+record AclHandlers(AccessAdmin admin, MetadataImages images, KafkaLimits limits) {
     /** Kafka's code for a field that matches everything. */
     private static final byte ANY = 1;
 
     private static final String UNKNOWN =
             "The request has a resource type, pattern type, operation or permission that" + " does not exist.";
-
-    private final AccessAdmin admin;
-    private final MetadataImages images;
-    private final KafkaLimits limits;
-
-    private AclHandlers(AccessAdmin admin, MetadataImages images, KafkaLimits limits) {
-        this.admin = admin;
-        this.images = images;
-        this.limits = limits;
-    }
 
     static List<ServedApi<?>> of(AccessAdmin admin, MetadataImages images, KafkaLimits limits) {
         AclHandlers acls = new AclHandlers(admin, images, limits);

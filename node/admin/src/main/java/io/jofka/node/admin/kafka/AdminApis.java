@@ -14,6 +14,9 @@ import static io.jofka.node.kafka.ApiRights.NOTHING;
 import static io.jofka.node.kafka.ApiRights.needs;
 
 import io.jofka.node.broker.LeaderElections;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.controller.MetadataServices;
+import io.jofka.node.kafka.KafkaLimits;
 import io.jofka.node.kafka.ServedApi;
 import io.jofka.node.server.Platform;
 import java.util.List;
@@ -47,71 +50,71 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /** The Kafka APIs that describe and change topics, configurations, nodes, users, ACLs and quotas. */
 public final class AdminApis {
-    private AdminApis() {}
+    private final Platform platform;
+    private final MetadataServices metadata;
+    private final MetadataImages images;
+    private final KafkaLimits limits;
+
+    private AdminApis(Platform platform) {
+        this.platform = platform;
+        this.metadata = platform.metadata();
+        this.images = platform.images();
+        this.limits = platform.kafka().limits();
+    }
 
     /** @param levels the features of Kafka that the cluster announces */
     public static List<ServedApi<?>> of(Platform platform, Supplier<Map<String, Short>> levels) {
+        return new AdminApis(platform).all(levels);
+    }
+
+    private List<ServedApi<?>> all(Supplier<Map<String, Short>> levels) {
         return Stream.of(
-                        topics(platform),
-                        configs(platform),
-                        descriptions(platform),
-                        cluster(platform),
-                        operations(platform, levels),
-                        users(platform),
-                        AclHandlers.of(
-                                platform.metadata().access(),
-                                platform.images(),
-                                platform.kafka().limits()),
-                        QuotaHandlers.of(
-                                platform.metadata().access(),
-                                platform.images(),
-                                platform.kafka().limits()))
+                        topics(),
+                        configs(),
+                        descriptions(),
+                        cluster(),
+                        operations(levels),
+                        users(),
+                        AclHandlers.of(metadata.access(), images, limits),
+                        QuotaHandlers.of(metadata.access(), images, limits))
                 .flatMap(List::stream)
                 .toList();
     }
 
-    private static List<ServedApi<?>> topics(Platform platform) {
-        KafkaConfigs configs = new KafkaConfigs(platform.metadata().configs(), platform.images());
+    private List<ServedApi<?>> topics() {
+        KafkaConfigs configs = new KafkaConfigs(metadata.configs(), images);
         return List.of(
                 new ServedApi<MetadataRequestData>(
                         ApiKeys.METADATA,
                         needs(TOPIC, DESCRIBE),
                         MetadataRequestData::new,
-                        new MetadataHandler(platform.kafka(), platform.metadata(), platform.clock())::handle,
+                        new MetadataHandler(platform.kafka(), metadata, platform.clock())::handle,
                         "creates missing topics if both client and node allow it"),
                 new ServedApi<CreateTopicsRequestData>(
                         ApiKeys.CREATE_TOPICS,
                         needs(TOPIC, CREATE, CREATE),
                         CreateTopicsRequestData::new,
-                        new CreateTopicsHandler(
-                                platform.metadata(), platform.kafka().limits(), configs)::handle,
+                        new CreateTopicsHandler(metadata, limits, configs)::handle,
                         ""),
                 new ServedApi<DeleteTopicsRequestData>(
                         ApiKeys.DELETE_TOPICS,
                         needs(TOPIC, DELETE, DELETE),
                         DeleteTopicsRequestData::new,
-                        new DeleteTopicsHandler(
-                                platform.metadata(), platform.kafka().limits())::handle,
+                        new DeleteTopicsHandler(metadata, limits)::handle,
                         ""),
                 new ServedApi<CreatePartitionsRequestData>(
                         ApiKeys.CREATE_PARTITIONS,
                         needs(TOPIC, ALTER),
                         CreatePartitionsRequestData::new,
-                        new CreatePartitionsHandler(
-                                platform.metadata().topics(),
-                                platform.images(),
-                                platform.kafka().limits())::handle,
+                        new CreatePartitionsHandler(metadata.topics(), images, limits)::handle,
                         ""));
     }
 
-    private static List<ServedApi<?>> configs(Platform platform) {
+    private List<ServedApi<?>> configs() {
         BrokerLoggers loggers = new BrokerLoggers();
         IncrementalAlterConfigsHandler incremental = new IncrementalAlterConfigsHandler(
-                platform.metadata(),
-                platform.kafka(),
-                loggers,
-                platform.security().audit());
-        KafkaConfigs texts = new KafkaConfigs(platform.metadata().configs(), platform.images());
+                metadata, platform.kafka(), loggers, platform.security().audit());
+        KafkaConfigs texts = new KafkaConfigs(metadata.configs(), images);
         return List.of(
                 new ServedApi<DescribeConfigsRequestData>(
                         ApiKeys.DESCRIBE_CONFIGS,
@@ -119,7 +122,7 @@ public final class AdminApis {
                                 .and(TOPIC, DESCRIBE_CONFIGS)
                                 .and(GROUP, DESCRIBE_CONFIGS),
                         DescribeConfigsRequestData::new,
-                        new DescribeConfigsHandler(texts, platform.images(), platform.kafka(), loggers)::handle,
+                        new DescribeConfigsHandler(texts, images, platform.kafka(), loggers)::handle,
                         "topics, brokers, groups, client metrics, and the loggers of the receiving node"),
                 new ServedApi<IncrementalAlterConfigsRequestData>(
                         ApiKeys.INCREMENTAL_ALTER_CONFIGS,
@@ -131,92 +134,84 @@ public final class AdminApis {
                         ApiKeys.ALTER_CONFIGS,
                         needs(CLUSTER, ALTER_CONFIGS).and(TOPIC, ALTER_CONFIGS).and(GROUP, ALTER_CONFIGS),
                         AlterConfigsRequestData::new,
-                        new AlterConfigsHandler(incremental, platform.images())::handle,
+                        new AlterConfigsHandler(incremental, images)::handle,
                         "as DescribeConfigs, without loggers; deletes configurations that the request omits"),
                 new ServedApi<ListConfigResourcesRequestData>(
                         ApiKeys.LIST_CONFIG_RESOURCES,
                         needs(CLUSTER, DESCRIBE_CONFIGS),
                         ListConfigResourcesRequestData::new,
-                        new ListConfigResourcesHandler(platform.images())::handle,
+                        new ListConfigResourcesHandler(images)::handle,
                         "lists only groups and client metrics that have a configuration"));
     }
 
-    private static List<ServedApi<?>> descriptions(Platform platform) {
+    private List<ServedApi<?>> descriptions() {
         return List.of(
                 new ServedApi<DescribeLogDirsRequestData>(
                         ApiKeys.DESCRIBE_LOG_DIRS,
                         needs(CLUSTER, DESCRIBE),
                         DescribeLogDirsRequestData::new,
-                        new DescribeLogDirsHandler(platform.partitions().replicas(), platform.images())::handle,
+                        new DescribeLogDirsHandler(platform.partitions().replicas(), images)::handle,
                         "one log directory per node"),
                 new ServedApi<AlterReplicaLogDirsRequestData>(
                         ApiKeys.ALTER_REPLICA_LOG_DIRS,
                         needs(CLUSTER, ALTER),
                         AlterReplicaLogDirsRequestData::new,
-                        new AlterReplicaLogDirsHandler(
-                                platform.partitions().replicas(), platform.images(), platform.nodeId())::handle,
+                        new AlterReplicaLogDirsHandler(platform.partitions().replicas(), images, platform.nodeId())
+                                ::handle,
                         "moves nothing: a node has one log directory"),
                 new ServedApi<DescribeClusterRequestData>(
                         ApiKeys.DESCRIBE_CLUSTER,
                         NOTHING,
                         DescribeClusterRequestData::new,
-                        new DescribeClusterHandler(platform.images(), platform.nodeId())::handle,
+                        new DescribeClusterHandler(images, platform.nodeId())::handle,
                         "brokers only"),
                 new ServedApi<DescribeTopicPartitionsRequestData>(
                         ApiKeys.DESCRIBE_TOPIC_PARTITIONS,
                         needs(TOPIC, DESCRIBE),
                         DescribeTopicPartitionsRequestData::new,
-                        new DescribeTopicPartitionsHandler(platform.images())::handle,
+                        new DescribeTopicPartitionsHandler(images)::handle,
                         "at most 2000 partitions per page"),
                 new ServedApi<DescribeProducersRequestData>(
                         ApiKeys.DESCRIBE_PRODUCERS,
                         needs(TOPIC, READ),
                         DescribeProducersRequestData::new,
-                        new DescribeProducersHandler(
-                                platform.partitions().replicas(), platform.images(), platform.nodeId())::handle,
+                        new DescribeProducersHandler(platform.partitions().replicas(), images, platform.nodeId())
+                                ::handle,
                         ""));
     }
 
-    private static List<ServedApi<?>> cluster(Platform platform) {
+    private List<ServedApi<?>> cluster() {
         LeaderElections elections = new LeaderElections(
-                platform.metadata().cluster(),
-                platform.images(),
-                platform.partitions().replicas());
+                metadata.cluster(), images, platform.partitions().replicas());
         return List.of(
                 new ServedApi<ElectLeadersRequestData>(
                         ApiKeys.ELECT_LEADERS,
                         needs(CLUSTER, ALTER),
                         ElectLeadersRequestData::new,
-                        new ElectLeadersHandler(
-                                elections, platform.images(), platform.kafka().limits())::handle,
+                        new ElectLeadersHandler(elections, images, limits)::handle,
                         "an unclean election chooses the live replica with the most records"),
                 new ServedApi<AlterPartitionReassignmentsRequestData>(
                         ApiKeys.ALTER_PARTITION_REASSIGNMENTS,
                         needs(CLUSTER, ALTER),
                         AlterPartitionReassignmentsRequestData::new,
-                        new AlterPartitionReassignmentsHandler(
-                                platform.metadata().cluster(),
-                                platform.images(),
-                                platform.kafka().limits())::handle,
+                        new AlterPartitionReassignmentsHandler(metadata.cluster(), images, limits)::handle,
                         ""),
                 new ServedApi<ListPartitionReassignmentsRequestData>(
                         ApiKeys.LIST_PARTITION_REASSIGNMENTS,
                         needs(CLUSTER, DESCRIBE),
                         ListPartitionReassignmentsRequestData::new,
-                        new ListPartitionReassignmentsHandler(platform.images())::handle,
+                        new ListPartitionReassignmentsHandler(images)::handle,
                         ""),
                 new ServedApi<DescribeQuorumRequestData>(
                         ApiKeys.DESCRIBE_QUORUM,
                         needs(CLUSTER, DESCRIBE),
                         DescribeQuorumRequestData::new,
-                        new DescribeQuorumHandler(platform.metadata().quorum(), platform.images(), platform.clock())
-                                ::handle,
+                        new DescribeQuorumHandler(metadata.quorum(), images, platform.clock())::handle,
                         "as seen by the quorum leader; returns the endpoints of the internal network"));
     }
 
-    private static List<ServedApi<?>> users(Platform platform) {
-        UserScramHandlers users = new UserScramHandlers(
-                platform.security().users(), platform.kafka().limits());
+    private List<ServedApi<?>> users() {
+        UserScramHandlers users = new UserScramHandlers(platform.security().users(), limits);
         return List.of(
                 new ServedApi<DescribeUserScramCredentialsRequestData>(
                         ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS,
@@ -232,8 +227,8 @@ public final class AdminApis {
                         "the changes of one user succeed or fail together"));
     }
 
-    private static List<ServedApi<?>> operations(Platform platform, Supplier<Map<String, Short>> levels) {
-        RaftVoterHandlers voters = new RaftVoterHandlers(platform.metadata().quorum(), platform.images());
+    private List<ServedApi<?>> operations(Supplier<Map<String, Short>> levels) {
+        RaftVoterHandlers voters = new RaftVoterHandlers(metadata.quorum(), images);
         return List.of(
                 new ServedApi<UpdateFeaturesRequestData>(
                         ApiKeys.UPDATE_FEATURES,
@@ -245,10 +240,7 @@ public final class AdminApis {
                         ApiKeys.UNREGISTER_BROKER,
                         needs(CLUSTER, ALTER),
                         UnregisterBrokerRequestData::new,
-                        new UnregisterBrokerHandler(
-                                platform.metadata().cluster(),
-                                platform.images(),
-                                platform.kafka().limits())::handle,
+                        new UnregisterBrokerHandler(metadata.cluster(), images, limits)::handle,
                         "requires a stopped node without replicas"),
                 new ServedApi<AddRaftVoterRequestData>(
                         ApiKeys.ADD_RAFT_VOTER,

@@ -23,15 +23,7 @@ import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
 /** AlterConfigs, the older API: sets the given keys and deletes all others. */
-final class AlterConfigsHandler {
-    private final IncrementalAlterConfigsHandler incremental;
-    private final MetadataImages images;
-
-    AlterConfigsHandler(IncrementalAlterConfigsHandler incremental, MetadataImages images) {
-        this.incremental = incremental;
-        this.images = images;
-    }
-
+record AlterConfigsHandler(IncrementalAlterConfigsHandler incremental, MetadataImages images) {
     HandlerReply handle(AlterConfigsRequestData request, RequestContext call) {
         ClusterImage image = images.current();
         IncrementalAlterConfigsRequestData changes =

@@ -25,17 +25,7 @@ import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData.R
 import org.apache.kafka.common.protocol.Errors;
 
 /** AlterPartitionReassignments: starts or cancels replica moves (KIP-455). */
-final class AlterPartitionReassignmentsHandler {
-    private final ClusterAdmin cluster;
-    private final MetadataImages images;
-    private final KafkaLimits limits;
-
-    AlterPartitionReassignmentsHandler(ClusterAdmin cluster, MetadataImages images, KafkaLimits limits) {
-        this.cluster = cluster;
-        this.images = images;
-        this.limits = limits;
-    }
-
+record AlterPartitionReassignmentsHandler(ClusterAdmin cluster, MetadataImages images, KafkaLimits limits) {
     HandlerReply handle(AlterPartitionReassignmentsRequestData request, RequestContext call) {
         AlterPartitionReassignmentsResponseData response = new AlterPartitionReassignmentsResponseData()
                 .setErrorMessage(null)

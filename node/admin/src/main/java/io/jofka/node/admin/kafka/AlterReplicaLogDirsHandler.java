@@ -14,17 +14,7 @@ import org.apache.kafka.common.message.AlterReplicaLogDirsResponseData.AlterRepl
 import org.apache.kafka.common.protocol.Errors;
 
 /** AlterReplicaLogDirs (KIP-113): a node has one log directory, so a replica is either there or cannot be moved. */
-final class AlterReplicaLogDirsHandler {
-    private final ReplicaDescriptions replicas;
-    private final MetadataImages images;
-    private final int nodeId;
-
-    AlterReplicaLogDirsHandler(ReplicaDescriptions replicas, MetadataImages images, int nodeId) {
-        this.replicas = replicas;
-        this.images = images;
-        this.nodeId = nodeId;
-    }
-
+record AlterReplicaLogDirsHandler(ReplicaDescriptions replicas, MetadataImages images, int nodeId) {
     HandlerReply handle(AlterReplicaLogDirsRequestData request, RequestContext call) {
         Map<String, AlterReplicaLogDirTopicResult> results = new LinkedHashMap<>();
         for (var target : request.dirs()) {

@@ -24,17 +24,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** CreatePartitions: adds partitions to topics (KIP-195). */
-final class CreatePartitionsHandler {
-    private final TopicAdmin topics;
-    private final MetadataImages images;
-    private final KafkaLimits limits;
-
-    CreatePartitionsHandler(TopicAdmin topics, MetadataImages images, KafkaLimits limits) {
-        this.topics = topics;
-        this.images = images;
-        this.limits = limits;
-    }
-
+record CreatePartitionsHandler(TopicAdmin topics, MetadataImages images, KafkaLimits limits) {
     HandlerReply handle(CreatePartitionsRequestData request, RequestContext call) {
         CreatePartitionsResponseData response = new CreatePartitionsResponseData();
         List<Growth> growths = new ArrayList<>();

@@ -2,9 +2,7 @@ package io.jofka.node.admin.kafka;
 
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.MetadataServices;
-import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.controller.TopicAdmin.Created;
 import io.jofka.node.controller.TopicAdmin.TopicSpec;
 import io.jofka.node.kafka.HandlerReply;
@@ -31,20 +29,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** CreateTopics: one outcome per topic. What only the Kafka protocol can get wrong is refused here. */
-final class CreateTopicsHandler {
+record CreateTopicsHandler(MetadataServices metadata, KafkaLimits limits, KafkaConfigs configs) {
     private static final int UNSET = -1;
-
-    private final TopicAdmin topics;
-    private final MetadataImages images;
-    private final KafkaLimits limits;
-    private final KafkaConfigs configs;
-
-    CreateTopicsHandler(MetadataServices metadata, KafkaLimits limits, KafkaConfigs configs) {
-        this.topics = metadata.topics();
-        this.images = metadata.images();
-        this.limits = limits;
-        this.configs = configs;
-    }
 
     HandlerReply handle(CreateTopicsRequestData request, RequestContext call) {
         CreateTopicsResponseData response = new CreateTopicsResponseData();
@@ -76,7 +62,8 @@ final class CreateTopicsHandler {
             }
         }
         int timeoutMs = AdminHandling.timeout(request.timeoutMs(), limits.adminTimeoutMs());
-        return new HandlerReply.Later(topics.createTopics(specs, request.validateOnly(), timeoutMs)
+        return new HandlerReply.Later(metadata.topics()
+                .createTopics(specs, request.validateOnly(), timeoutMs)
                 .thenApply(made -> answer(response, specs, made.outcomes(), call, request.validateOnly())));
     }
 
@@ -114,7 +101,7 @@ final class CreateTopicsHandler {
 
     /** Comes before all other faults. For a topic without those, the controller checks the name. */
     private Optional<ItemRefusal> nameProblem(String name) {
-        return images.current().topic(name).isPresent()
+        return metadata.images().current().topic(name).isPresent()
                 ? ItemRefusal.of(Errors.TOPIC_ALREADY_EXISTS, "Topic '" + name + "' already exists")
                 : TopicNames.problem(name).map(problem -> new ItemRefusal(Errors.INVALID_TOPIC_EXCEPTION, problem));
     }

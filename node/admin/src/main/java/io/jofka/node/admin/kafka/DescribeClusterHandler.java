@@ -12,17 +12,9 @@ import org.apache.kafka.common.message.DescribeClusterResponseData.DescribeClust
 import org.apache.kafka.common.protocol.Errors;
 
 /** DescribeCluster (KIP-700, KIP-919): lists the brokers. Controllers have no listener for this protocol. */
-final class DescribeClusterHandler {
+record DescribeClusterHandler(MetadataImages images, int nodeId) {
     private static final byte BROKERS = 1;
     private static final byte CONTROLLERS = 2;
-
-    private final MetadataImages images;
-    private final int nodeId;
-
-    DescribeClusterHandler(MetadataImages images, int nodeId) {
-        this.images = images;
-        this.nodeId = nodeId;
-    }
 
     HandlerReply handle(DescribeClusterRequestData request, RequestContext call) {
         DescribeClusterResponseData response = new DescribeClusterResponseData();

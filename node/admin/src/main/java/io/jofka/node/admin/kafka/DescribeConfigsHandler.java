@@ -32,21 +32,9 @@ import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
  * DescribeConfigs: configurations of topics, of this node including its startup settings, of all nodes (empty name), of
  * groups, of client metrics subscriptions, and of the loggers of this node.
  */
-final class DescribeConfigsHandler {
+record DescribeConfigsHandler(KafkaConfigs configs, MetadataImages images, KafkaConfig node, BrokerLoggers loggers) {
     private static final Described UNKNOWN_TYPE =
             Described.failed(Errors.INVALID_REQUEST, "the request has a resource of an unknown type");
-
-    private final KafkaConfigs configs;
-    private final MetadataImages images;
-    private final KafkaConfig node;
-    private final BrokerLoggers loggers;
-
-    DescribeConfigsHandler(KafkaConfigs configs, MetadataImages images, KafkaConfig node, BrokerLoggers loggers) {
-        this.configs = configs;
-        this.images = images;
-        this.node = node;
-        this.loggers = loggers;
-    }
 
     private record Described(Errors error, String message, List<DescribeConfigsResourceResult> configs) {
         static Described failed(Errors error, String message) {

@@ -24,15 +24,7 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDi
 import org.apache.kafka.common.protocol.Errors;
 
 /** DescribeLogDirs: sizes of the replicas on this node. All replicas are listed under the first online directory. */
-final class DescribeLogDirsHandler {
-    private final ReplicaDescriptions replicas;
-    private final MetadataImages images;
-
-    DescribeLogDirsHandler(ReplicaDescriptions replicas, MetadataImages images) {
-        this.replicas = replicas;
-        this.images = images;
-    }
-
+record DescribeLogDirsHandler(ReplicaDescriptions replicas, MetadataImages images) {
     HandlerReply handle(DescribeLogDirsRequestData request, RequestContext call) {
         DescribeLogDirsResponseData response = new DescribeLogDirsResponseData();
         List<DescribeLogDirsTopic> topics = topics(request);

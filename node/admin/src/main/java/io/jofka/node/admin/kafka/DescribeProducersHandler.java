@@ -19,17 +19,7 @@ import org.apache.kafka.common.message.DescribeProducersResponseData.TopicRespon
 import org.apache.kafka.common.protocol.Errors;
 
 /** DescribeProducers: the producer state of the replica on this node, whether leader or follower (KIP-664). */
-final class DescribeProducersHandler {
-    private final ReplicaDescriptions replicas;
-    private final MetadataImages images;
-    private final int nodeId;
-
-    DescribeProducersHandler(ReplicaDescriptions replicas, MetadataImages images, int nodeId) {
-        this.replicas = replicas;
-        this.images = images;
-        this.nodeId = nodeId;
-    }
-
+record DescribeProducersHandler(ReplicaDescriptions replicas, MetadataImages images, int nodeId) {
     HandlerReply handle(DescribeProducersRequestData request, RequestContext call) {
         DescribeProducersResponseData response = new DescribeProducersResponseData();
         for (TopicRequest topic : request.topics()) {

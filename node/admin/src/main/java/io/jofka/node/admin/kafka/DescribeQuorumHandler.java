@@ -27,21 +27,11 @@ import org.apache.kafka.common.message.DescribeQuorumResponseData.TopicData;
 import org.apache.kafka.common.protocol.Errors;
 
 /** DescribeQuorum: the voters of the metadata log as seen by its leader (KIP-595, KIP-836, KIP-853). */
-final class DescribeQuorumHandler {
+record DescribeQuorumHandler(QuorumAdmin quorum, MetadataImages images, Clock clock) {
     private static final String TOPIC = "__cluster_metadata";
     private static final String PEER = "peer";
     /** The first version with directory ids and addresses (KIP-853). */
     private static final short DIRECTORIES = 2;
-
-    private final QuorumAdmin quorum;
-    private final MetadataImages images;
-    private final Clock clock;
-
-    DescribeQuorumHandler(QuorumAdmin quorum, MetadataImages images, Clock clock) {
-        this.quorum = quorum;
-        this.images = images;
-        this.clock = clock;
-    }
 
     HandlerReply handle(DescribeQuorumRequestData request, RequestContext call) {
         boolean known = request.topics().size() == 1

@@ -24,14 +24,8 @@ import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData.Descr
 import org.apache.kafka.common.protocol.Errors;
 
 /** DescribeTopicPartitions (KIP-966): topics sorted by name, in pages. The cursor is the start of the next page. */
-final class DescribeTopicPartitionsHandler {
+record DescribeTopicPartitionsHandler(MetadataImages images) {
     private static final int MAX_PARTITIONS = 2000;
-
-    private final MetadataImages images;
-
-    DescribeTopicPartitionsHandler(MetadataImages images) {
-        this.images = images;
-    }
 
     HandlerReply handle(DescribeTopicPartitionsRequestData request, RequestContext call) {
         ClusterImage image = images.current();

@@ -24,19 +24,9 @@ import org.apache.kafka.common.message.ElectLeadersResponseData.ReplicaElectionR
 import org.apache.kafka.common.protocol.Errors;
 
 /** ElectLeaders: preferred elections (KIP-183), or unclean ones, which accept data loss (KIP-460). */
-final class ElectLeadersHandler {
+record ElectLeadersHandler(LeaderElections elections, MetadataImages images, KafkaLimits limits) {
     private static final byte PREFERRED = 0;
     private static final byte UNCLEAN = 1;
-
-    private final LeaderElections elections;
-    private final MetadataImages images;
-    private final KafkaLimits limits;
-
-    ElectLeadersHandler(LeaderElections elections, MetadataImages images, KafkaLimits limits) {
-        this.images = images;
-        this.elections = elections;
-        this.limits = limits;
-    }
 
     HandlerReply handle(ElectLeadersRequestData request, RequestContext call) {
         boolean all = request.topicPartitions() == null;

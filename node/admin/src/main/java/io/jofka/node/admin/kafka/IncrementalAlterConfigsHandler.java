@@ -4,9 +4,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.ChangeAuthor;
 import io.jofka.node.controller.ClientChange;
-import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.MetadataServices;
-import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.controller.TopicAdmin.Altered;
 import io.jofka.node.controller.TopicAdmin.ConfigChange;
 import io.jofka.node.controller.TopicAdmin.ConfigOp;
@@ -45,24 +43,10 @@ import org.jspecify.annotations.Nullable;
  * IncrementalAlterConfigs: set, delete, append and subtract (KIP-339). Log levels apply to this node only and change
  * immediately.
  */
-final class IncrementalAlterConfigsHandler {
+record IncrementalAlterConfigsHandler(
+        MetadataServices metadata, KafkaConfig node, BrokerLoggers loggers, Consumer<ClientChange> audit) {
     private static final System.Logger LOGGER = System.getLogger(IncrementalAlterConfigsHandler.class.getName());
     private static final Pattern NODE = Pattern.compile("[0-9]{0,10}");
-
-    private final TopicAdmin topics;
-    private final MetadataImages images;
-    private final KafkaConfig node;
-    private final BrokerLoggers loggers;
-    private final Consumer<ClientChange> audit;
-
-    IncrementalAlterConfigsHandler(
-            MetadataServices metadata, KafkaConfig node, BrokerLoggers loggers, Consumer<ClientChange> audit) {
-        this.audit = audit;
-        this.topics = metadata.topics();
-        this.images = metadata.images();
-        this.node = node;
-        this.loggers = loggers;
-    }
 
     HandlerReply handle(IncrementalAlterConfigsRequestData request, RequestContext call) {
         return new HandlerReply.Later(alter(request, call).thenApply(HandlerReply.Now::new));
@@ -90,7 +74,8 @@ final class IncrementalAlterConfigsHandler {
             }
         }
         int timeoutMs = Math.min(30_000, node.limits().adminTimeoutMs());
-        return topics.alterConfigs(changes, request.validateOnly(), timeoutMs)
+        return metadata.topics()
+                .alterConfigs(changes, request.validateOnly(), timeoutMs)
                 .thenApply(altered -> answer(response, resources, altered.outcomes(), request.validateOnly()));
     }
 
@@ -172,7 +157,7 @@ final class IncrementalAlterConfigsHandler {
 
     private Optional<ItemRefusal> topicProblem(String name, Stream<AlterableConfig> set) {
         Map<String, String> current =
-                images.current().topic(name).map(TopicImage::configs).orElse(Map.of());
+                metadata.images().current().topic(name).map(TopicImage::configs).orElse(Map.of());
         return TopicNames.problem(name)
                 .map(problem -> new ItemRefusal(
                         name.isEmpty() ? Errors.INVALID_REQUEST : Errors.INVALID_TOPIC_EXCEPTION, problem))

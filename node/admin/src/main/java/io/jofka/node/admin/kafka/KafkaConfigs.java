@@ -17,16 +17,8 @@ import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType;
 
 /** Effective configurations, and Kafka's names for their sources and types. Thread-safe. */
-final class KafkaConfigs {
+record KafkaConfigs(EffectiveConfigs effective, MetadataImages images) {
     private static final String TIERS = "remote.storage.enable";
-
-    private final EffectiveConfigs effective;
-    private final MetadataImages images;
-
-    KafkaConfigs(EffectiveConfigs effective, MetadataImages images) {
-        this.effective = effective;
-        this.images = images;
-    }
 
     List<EffectiveConfig> ofTopic(TopicImage topic) {
         return effective.topic(images.current(), topic);

@@ -16,19 +16,13 @@ import org.apache.kafka.common.protocol.Errors;
  * ListConfigResources: lists the resources that DescribeConfigs supports (KIP-1142). Version 0 lists only client
  * metrics subscriptions.
  */
-final class ListConfigResourcesHandler {
+record ListConfigResourcesHandler(MetadataImages images) {
     private static final List<ConfigResource.Type> ALL = List.of(
             ConfigResource.Type.TOPIC,
             ConfigResource.Type.BROKER,
             ConfigResource.Type.BROKER_LOGGER,
             ConfigResource.Type.CLIENT_METRICS,
             ConfigResource.Type.GROUP);
-
-    private final MetadataImages images;
-
-    ListConfigResourcesHandler(MetadataImages images) {
-        this.images = images;
-    }
 
     HandlerReply handle(ListConfigResourcesRequestData request, RequestContext call) {
         ListConfigResourcesResponseData response = new ListConfigResourcesResponseData();

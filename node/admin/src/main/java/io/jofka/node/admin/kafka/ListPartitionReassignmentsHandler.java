@@ -18,13 +18,7 @@ import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.On
 import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.OngoingTopicReassignment;
 
 /** ListPartitionReassignments: replica moves in progress, according to this node's image (KIP-455). */
-final class ListPartitionReassignmentsHandler {
-    private final MetadataImages images;
-
-    ListPartitionReassignmentsHandler(MetadataImages images) {
-        this.images = images;
-    }
-
+record ListPartitionReassignmentsHandler(MetadataImages images) {
     HandlerReply handle(ListPartitionReassignmentsRequestData request, RequestContext call) {
         ClusterImage image = images.current();
         List<OngoingTopicReassignment> topics = new ArrayList<>();

@@ -41,14 +41,10 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Describes and changes quotas (KIP-546). */
-final class QuotaHandlers {
+record QuotaHandlers(AccessAdmin admin, MetadataImages images, KafkaLimits limits) {
     private static final byte EXACT = 0;
     private static final byte DEFAULT = 1;
     private static final byte ANY = 2;
-
-    private final AccessAdmin admin;
-    private final MetadataImages images;
-    private final KafkaLimits limits;
 
     /** A property of clients, as requests name it. */
     private enum Type {
@@ -94,12 +90,6 @@ final class QuotaHandlers {
             super(detail);
             this.error = error;
         }
-    }
-
-    private QuotaHandlers(AccessAdmin admin, MetadataImages images, KafkaLimits limits) {
-        this.admin = admin;
-        this.images = images;
-        this.limits = limits;
     }
 
     static List<ServedApi<?>> of(AccessAdmin admin, MetadataImages images, KafkaLimits limits) {

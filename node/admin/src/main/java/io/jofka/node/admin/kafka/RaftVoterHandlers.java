@@ -25,15 +25,7 @@ import org.jspecify.annotations.Nullable;
  * AddRaftVoter and RemoveRaftVoter (KIP-853). A voter is identified by its node id and the id of its metadata
  * directory.
  */
-final class RaftVoterHandlers {
-    private final QuorumAdmin quorum;
-    private final MetadataImages images;
-
-    RaftVoterHandlers(QuorumAdmin quorum, MetadataImages images) {
-        this.quorum = quorum;
-        this.images = images;
-    }
-
+record RaftVoterHandlers(QuorumAdmin quorum, MetadataImages images) {
     private record Problem(Errors error, @Nullable String message) {
         static final Problem NONE = new Problem(Errors.NONE, null);
     }

@@ -14,17 +14,7 @@ import org.apache.kafka.common.message.UnregisterBrokerResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
 /** UnregisterBroker: removes a node that is stopped and has no replicas from the cluster. */
-final class UnregisterBrokerHandler {
-    private final ClusterAdmin cluster;
-    private final MetadataImages images;
-    private final KafkaLimits limits;
-
-    UnregisterBrokerHandler(ClusterAdmin cluster, MetadataImages images, KafkaLimits limits) {
-        this.cluster = cluster;
-        this.images = images;
-        this.limits = limits;
-    }
-
+record UnregisterBrokerHandler(ClusterAdmin cluster, MetadataImages images, KafkaLimits limits) {
     HandlerReply handle(UnregisterBrokerRequestData request, RequestContext call) {
         return new HandlerReply.Later(cluster.unregister(request.brokerId(), limits.adminTimeoutMs())
                 .thenApply(answer -> new HandlerReply.Now(

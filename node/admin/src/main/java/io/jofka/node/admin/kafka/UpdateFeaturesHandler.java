@@ -17,19 +17,13 @@ import org.apache.kafka.common.protocol.Errors;
  * UpdateFeatures: feature levels are fixed. An update to the current level succeeds without effect; any other is
  * rejected.
  */
-final class UpdateFeaturesHandler {
+record UpdateFeaturesHandler(Supplier<Map<String, Short>> announced) {
     /** From this version, a response has no results for single features (KIP-1022). */
     private static final short NO_RESULTS = 2;
 
     /** Features of Kafka that are off here. */
     private static final Set<String> OFF =
             Set.of("kraft.version", "eligible.leader.replicas.version", "share.version", "streams.version");
-
-    private final Supplier<Map<String, Short>> announced;
-
-    UpdateFeaturesHandler(Supplier<Map<String, Short>> announced) {
-        this.announced = announced;
-    }
 
     HandlerReply handle(UpdateFeaturesRequestData request, RequestContext call) {
         UpdateFeaturesResponseData response = new UpdateFeaturesResponseData().setErrorMessage(null);

@@ -33,15 +33,7 @@ import org.apache.kafka.common.message.DescribeUserScramCredentialsResponseData.
 import org.apache.kafka.common.protocol.Errors;
 
 /** DescribeUserScramCredentials and AlterUserScramCredentials (KIP-554). */
-final class UserScramHandlers {
-    private final UserAccounts accounts;
-    private final KafkaLimits limits;
-
-    UserScramHandlers(UserAccounts accounts, KafkaLimits limits) {
-        this.accounts = accounts;
-        this.limits = limits;
-    }
-
+record UserScramHandlers(UserAccounts accounts, KafkaLimits limits) {
     HandlerReply describe(DescribeUserScramCredentialsRequestData request, RequestContext call) {
         UserTable users = accounts.users();
         List<UserName> asked = request.users();

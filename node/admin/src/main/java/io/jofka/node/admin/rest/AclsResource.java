@@ -1,5 +1,6 @@
 package io.jofka.node.admin.rest;
 
+import io.jofka.api.fault.Fault;
 import io.jofka.api.model.AccessAnswer;
 import io.jofka.api.model.AccessQuestion;
 import io.jofka.api.model.Acl;
@@ -40,6 +41,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** ACLs: list, create, delete, and explain. */
 @Path("/acls")
@@ -50,12 +52,11 @@ public final class AclsResource {
 
     private final MetadataImages images;
     private final AccessAdmin admin;
-    private final MetadataChanges changes;
+    private final MetadataChanges changes = new MetadataChanges();
 
     public AclsResource(Platform platform) {
         this.images = platform.images();
         this.admin = platform.metadata().access();
-        this.changes = new MetadataChanges();
     }
 
     @GET
@@ -103,19 +104,16 @@ public final class AclsResource {
         }
         Answer<Integer> answer = changes.join(admin.createAcls(acls, timeoutMs), timeoutMs);
         List<Problem.Pointer> faults = new ArrayList<>();
+        Optional<Fault> first = Optional.empty();
         for (int i = 0; i < answer.outcomes().size(); i++) {
             if (answer.outcomes().get(i) instanceof Outcome.Refused<Integer> refused) {
+                first = first.or(() -> Optional.of(refused.fault()));
                 faults.add(new Problem.Pointer("/items/" + i, refused.fault().name(), refused.detail() + "."));
             }
         }
-        if (answer.outcomes().stream().anyMatch(Outcome.Refused.class::isInstance)) {
-            Outcome.Refused<?> first = answer.outcomes().stream()
-                    .filter(Outcome.Refused.class::isInstance)
-                    .map(Outcome.Refused.class::cast)
-                    .findFirst()
-                    .orElseThrow();
+        if (first.isPresent()) {
             throw new ProblemException(
-                    Problem.of(first.fault(), first.detail() + ".").errors(faults));
+                    Problem.of(first.get(), faults.getFirst().detail()).errors(faults));
         }
         return Response.status(Response.Status.CREATED)
                 .header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), answer.index())

@@ -36,13 +36,12 @@ import org.jspecify.annotations.Nullable;
 public final class ElectionsResource {
     private final Platform platform;
     private final TopicViews views;
-    private final MetadataChanges changes;
+    private final MetadataChanges changes = new MetadataChanges();
     private final LeaderElections elections;
 
     public ElectionsResource(Platform platform) {
         this.platform = platform;
         this.views = new TopicViews(platform);
-        this.changes = new MetadataChanges();
         this.elections = new LeaderElections(
                 platform.metadata().cluster(),
                 platform.images(),

@@ -56,11 +56,10 @@ public final class NodesResource {
     private static final String DEFAULT = "default";
 
     private final Platform platform;
-    private final MetadataChanges changes;
+    private final MetadataChanges changes = new MetadataChanges();
 
     public NodesResource(Platform platform) {
         this.platform = platform;
-        this.changes = new MetadataChanges();
     }
 
     @GET

@@ -39,12 +39,11 @@ import org.jspecify.annotations.Nullable;
 public final class QuotasResource {
     private final MetadataImages images;
     private final AccessAdmin admin;
-    private final MetadataChanges changes;
+    private final MetadataChanges changes = new MetadataChanges();
 
     public QuotasResource(Platform platform) {
         this.images = platform.images();
         this.admin = platform.metadata().access();
-        this.changes = new MetadataChanges();
     }
 
     @GET

@@ -33,7 +33,6 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
 
 /** The metadata quorum and its snapshots. */
 @Path("/raft")
@@ -52,11 +51,10 @@ public final class RaftResource {
     private static final int MAX_TYPE_LENGTH = 32;
 
     private final Platform platform;
-    private final MetadataChanges changes;
+    private final MetadataChanges changes = new MetadataChanges();
 
     public RaftResource(Platform platform) {
         this.platform = platform;
-        this.changes = new MetadataChanges();
     }
 
     @GET
@@ -190,14 +188,10 @@ public final class RaftResource {
         return new RaftVoter(
                 voter.nodeId(),
                 voter.directoryId(),
-                known(voter.logEndOffset()),
-                known(voter.lagRecords()),
-                known(voter.lastFetchMsAgo()),
-                known(voter.lastCaughtUpMsAgo()));
-    }
-
-    private static @Nullable Long known(long number) {
-        return number < 0 ? null : number;
+                TopicViews.nullIfUnknown(voter.logEndOffset()),
+                TopicViews.nullIfUnknown(voter.lagRecords()),
+                TopicViews.nullIfUnknown(voter.lastFetchMsAgo()),
+                TopicViews.nullIfUnknown(voter.lastCaughtUpMsAgo()));
     }
 
     private static RaftSnapshot snapshot(QuorumAdmin.Snapshot snapshot) {

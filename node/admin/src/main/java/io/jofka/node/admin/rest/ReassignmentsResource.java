@@ -42,13 +42,12 @@ public final class ReassignmentsResource {
 
     private final Platform platform;
     private final TopicViews views;
-    private final MetadataChanges changes;
+    private final MetadataChanges changes = new MetadataChanges();
     private final ReplicaMoves moves;
 
     public ReassignmentsResource(Platform platform) {
         this.platform = platform;
         this.views = new TopicViews(platform);
-        this.changes = new MetadataChanges();
         this.moves = new ReplicaMoves(platform, changes);
     }
 

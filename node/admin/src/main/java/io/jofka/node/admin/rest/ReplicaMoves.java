@@ -27,18 +27,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a reassignment request into replica moves, validates all of them, and only then starts them. Thread-safe. */
-final class ReplicaMoves {
+record ReplicaMoves(Platform platform, MetadataChanges changes) {
     static final int MAX_MOVES = 10_000;
     private static final int DEFAULT_MOVES = 1_000;
     private static final String BALANCE = "balance";
-
-    private final Platform platform;
-    private final MetadataChanges changes;
-
-    ReplicaMoves(Platform platform, MetadataChanges changes) {
-        this.platform = platform;
-        this.changes = changes;
-    }
 
     /** The moves listed in the request, or those that the strategy currently computes. */
     List<ReplicaMove> planned(ReassignmentSpec spec) {

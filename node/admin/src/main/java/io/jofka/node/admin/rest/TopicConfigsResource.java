@@ -32,12 +32,11 @@ import org.jspecify.annotations.Nullable;
 public final class TopicConfigsResource {
     private final Platform platform;
     private final TopicViews views;
-    private final MetadataChanges changes;
+    private final MetadataChanges changes = new MetadataChanges();
 
     public TopicConfigsResource(Platform platform) {
         this.platform = platform;
         this.views = new TopicViews(platform);
-        this.changes = new MetadataChanges();
     }
 
     @GET

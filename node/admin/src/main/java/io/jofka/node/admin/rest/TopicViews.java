@@ -26,14 +26,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Converts topics, partitions and configurations to their API representation. Thread-safe. */
-final class TopicViews {
+record TopicViews(Platform platform) {
     private static final Led NOTHING = new Led(PartitionOffsets.UNKNOWN, -1, "", List.of());
-
-    private final Platform platform;
-
-    TopicViews(Platform platform) {
-        this.platform = platform;
-    }
 
     TopicImage find(String name) {
         return TopicLookup.find(platform.images(), name);
@@ -171,7 +165,7 @@ final class TopicViews {
     }
 
     /** Negative numbers mean unknown. */
-    private static @Nullable Long nullIfUnknown(long number) {
+    static @Nullable Long nullIfUnknown(long number) {
         return number < 0 ? null : number;
     }
 

@@ -59,12 +59,11 @@ public final class TopicsResource {
 
     private final Platform platform;
     private final TopicViews views;
-    private final MetadataChanges changes;
+    private final MetadataChanges changes = new MetadataChanges();
 
     public TopicsResource(Platform platform) {
         this.platform = platform;
         this.views = new TopicViews(platform);
-        this.changes = new MetadataChanges();
     }
 
     @GET

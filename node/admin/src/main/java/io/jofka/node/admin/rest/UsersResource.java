@@ -50,11 +50,10 @@ public final class UsersResource {
     private static final int MAX_PASSWORD = 1_024;
 
     private final UserAccounts accounts;
-    private final MetadataChanges changes;
+    private final MetadataChanges changes = new MetadataChanges();
 
     public UsersResource(Platform platform) {
         this.accounts = platform.security().users();
-        this.changes = new MetadataChanges();
     }
 
     @GET
