@@ -7,23 +7,17 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Figures of the applications whose members are connected to this node. They come and go, so nothing is registered for each. */
-final class StreamsGauges implements MultiCollector {
+record StreamsGauges(Supplier<List<SeenMember>> members) implements MultiCollector {
     private static final String MEMBERS = "jofka_streams_members";
     private static final String LAG = "jofka_streams_lag";
     private static final String ERRORS = "jofka_streams_errors";
-
-    private final Supplier<List<SeenMember>> members;
-
-    StreamsGauges(Supplier<List<SeenMember>> members) {
-        this.members = members;
-    }
 
     @Override
     public List<String> getPrometheusNames() {
@@ -41,7 +35,7 @@ final class StreamsGauges implements MultiCollector {
                         "Records that the members of an application have yet to handle",
                         all,
                         member -> member.report().steps().stream()
-                                .mapToLong(step -> orZero(step.lag()))
+                                .mapToLong(step -> Objects.requireNonNullElse(step.lag(), 0L))
                                 .sum()),
                 gauge(
                         ERRORS,
@@ -50,10 +44,6 @@ final class StreamsGauges implements MultiCollector {
                         member -> member.report().steps().stream()
                                 .mapToLong(step -> step.errors())
                                 .sum()));
-    }
-
-    private static long orZero(@Nullable Long number) {
-        return number == null ? 0 : number;
     }
 
     private static GaugeSnapshot gauge(

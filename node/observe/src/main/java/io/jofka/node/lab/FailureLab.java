@@ -30,9 +30,9 @@ public final class FailureLab implements AutoCloseable {
         this.self = node.nodeId();
         this.config = config;
         this.events = node.events();
-        this.faults = new ActiveFaults(node.clock(), node.random(), config.maxFaults());
+        this.faults = new ActiveFaults(node.clock(), node.random(), LabConfig.MAX_FAULTS);
         this.net = new FaultyNetwork(self, net, faults);
-        this.local = new LocalLab(self, config, faults, process, events, here, this.net::healed);
+        this.local = new LocalLab(self, faults, process, events, here, this.net::healed);
         this.net.serve(FaultyNetwork.LAB, local::handle);
     }
 
@@ -49,8 +49,8 @@ public final class FailureLab implements AutoCloseable {
     /** Creates the service for callers, once; {@code members} returns the ids of all registered nodes. */
     public LabService lab(Supplier<List<Integer>> members, Supplier<ClusterImage> images, ReplicaFiles files) {
         LabPeers peers = new LabPeers(self, local, members, net);
-        local.flipBitsWith(new BitFlips(self, images, files, peers, config.answerMs(), events));
-        return new LabService(self, config, peers, new Supervisor(config.supervisor(), config.supervisorMs()), events);
+        local.flipBitsWith(new BitFlips(self, images, files, peers, LabConfig.ANSWER_MS, events));
+        return new LabService(self, peers, new Supervisor(config.supervisor(), LabConfig.SUPERVISOR_MS), events);
     }
 
     /** Reports expired faults; to be called about once a second. */

@@ -1,19 +1,24 @@
 package io.jofka.node.lab;
 
 /**
- * Limits of the failure lab.
+ * The setting and the limits of the failure lab.
  *
  * @param supervisor program that stops, starts and resumes nodes when called as {@code PROGRAM VERB NODE}; empty for
  *     none
- * @param defaultTtlSeconds duration of a fault if the request does not set one
- * @param maxTtlSeconds maximum duration of a fault
- * @param maxFaults concurrent faults per node, 1 to 10,000
- * @param answerMs timeout for an answer of another node
- * @param supervisorMs timeout for the supervisor, which may have to wait until a node has started
  */
-public record LabConfig(
-        String supervisor, int defaultTtlSeconds, int maxTtlSeconds, int maxFaults, int answerMs, int supervisorMs) {
+public record LabConfig(String supervisor) {
+    /** Duration of a fault if the request does not set one. */
+    static final int DEFAULT_TTL_SECONDS = 30;
+
+    static final int MAX_TTL_SECONDS = 3_600;
+    /** Concurrent faults per node. */
+    static final int MAX_FAULTS = 100;
+    /** Timeout for an answer of another node. */
+    static final int ANSWER_MS = 2_000;
+    /** Timeout for the supervisor, which may have to wait until a node has started. */
+    static final int SUPERVISOR_MS = 100_000;
+
     public static LabConfig defaults(String supervisor) {
-        return new LabConfig(supervisor, 30, 3_600, 100, 2_000, 100_000);
+        return new LabConfig(supervisor);
     }
 }

@@ -12,21 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Sends orders to nodes, including this one, by calls that faults of the lab do not affect. Thread-safe; blocks. */
-final class LabPeers {
-    private final int self;
-    private final LocalLab local;
-    private final Supplier<List<Integer>> members;
-    private final Network net;
-
-    /** @param members ids of all registered nodes */
-    LabPeers(int self, LocalLab local, Supplier<List<Integer>> members, Network net) {
-        this.self = self;
-        this.local = local;
-        this.members = members;
-        this.net = net;
-    }
-
+/**
+ * Sends orders to nodes, including this one, by calls that faults of the lab do not affect. Thread-safe; blocks.
+ *
+ * @param members ids of all registered nodes
+ */
+record LabPeers(int self, LocalLab local, Supplier<List<Integer>> members, Network net) {
     /** The reply of a node to an order. */
     sealed interface Reply {
         /** The node answered, but may have rejected the order. */

@@ -68,8 +68,7 @@ public final class LabResource {
         new Parameters(uri.getQueryParameters());
         LabService lab = open();
         LabVerb operation = LabVerb.of(verb);
-        LabSpec spec =
-                new LabSpec("'" + operation.text() + "'", bodies.readOptional(FaultSpec.class, body), lab.config());
+        LabSpec spec = new LabSpec("'" + operation.text() + "'", bodies.readOptional(FaultSpec.class, body));
         spec.only(operation.members());
         int node = node(lab, "node", id);
         int ttlSeconds = spec.ttlSeconds();
@@ -96,7 +95,7 @@ public final class LabResource {
             @PathParam("from") String from, @PathParam("to") String to, InputStream body, @Context UriInfo uri) {
         new Parameters(uri.getQueryParameters());
         LabService lab = open();
-        LabSpec spec = new LabSpec("a link", bodies.readOptional(FaultSpec.class, body), lab.config());
+        LabSpec spec = new LabSpec("a link", bodies.readOptional(FaultSpec.class, body));
         int sender = node(lab, "from", from);
         int receiver = other(sender, node(lab, "to", to));
         int ttlSeconds = spec.ttlSeconds();

@@ -34,22 +34,16 @@ public final class LabService {
                     + " to a program that does this, or start the cluster with ./jofka up --nodes 3 --lab.";
 
     private final int self;
-    private final LabConfig config;
     private final LabPeers nodes;
     private final Supervisor supervisor;
     private final EventSink events;
     private final Semaphore supervised = new Semaphore(SUPERVISED_AT_ONCE);
 
-    LabService(int self, LabConfig config, LabPeers nodes, Supervisor supervisor, EventSink events) {
+    LabService(int self, LabPeers nodes, Supervisor supervisor, EventSink events) {
         this.self = self;
-        this.config = config;
         this.nodes = nodes;
         this.supervisor = supervisor;
         this.events = events;
-    }
-
-    public LabConfig config() {
-        return config;
     }
 
     /** Whether nodes can be resumed and restarted. */
@@ -121,12 +115,12 @@ public final class LabService {
             faults.add(InjectedFault.link(to, from, delayMs, lossPercent));
         }
         Optional<LabOutcome.Refused> refused =
-                refusal(from, nodes.send(from, LabWire.begin(faults, 1_000L * ttlSeconds), config.answerMs()));
+                refusal(from, nodes.send(from, LabWire.begin(faults, 1_000L * ttlSeconds), LabConfig.ANSWER_MS));
         if (refused.isPresent()) {
             return refused.get();
         }
         // the receiver may still have faults of an earlier request for both directions
-        faults.forEach(fault -> nodes.send(to, LabWire.end(Scope.link(fault.node(), fault.to())), config.answerMs()));
+        faults.forEach(fault -> nodes.send(to, LabWire.end(Scope.link(fault.node(), fault.to())), LabConfig.ANSWER_MS));
         return new LabOutcome.Done(state());
     }
 
@@ -135,7 +129,7 @@ public final class LabService {
     }
 
     private LabOutcome send(int node, LabRequest request, Set<Integer> excluded) {
-        return refusal(node, nodes.send(node, request, config.answerMs()))
+        return refusal(node, nodes.send(node, request, LabConfig.ANSWER_MS))
                 .<LabOutcome>map(refused -> refused)
                 .orElseGet(() -> new LabOutcome.Done(state(excluded)));
     }
@@ -172,7 +166,8 @@ public final class LabService {
     /** All other nodes keep a record of the pause, since a suspended node cannot report it. */
     public LabOutcome pause(int node, int ttlSeconds) {
         long ttlMs = 1_000L * ttlSeconds;
-        Optional<LabOutcome.Refused> refused = refusal(node, nodes.send(node, LabWire.pause(ttlMs), config.answerMs()));
+        Optional<LabOutcome.Refused> refused =
+                refusal(node, nodes.send(node, LabWire.pause(ttlMs), LabConfig.ANSWER_MS));
         if (refused.isPresent()) {
             return refused.get();
         }
@@ -243,7 +238,7 @@ public final class LabService {
                 failure = Optional.of(resumed);
             }
         }
-        Map<Integer, Reply> replies = nodes.sendToAll(LabWire.end(scope), _ -> true, config.answerMs());
+        Map<Integer, Reply> replies = nodes.sendToAll(LabWire.end(scope), _ -> true, LabConfig.ANSWER_MS);
         return failure.or(() -> node.flatMap(
                         one -> refusal(one, replies.getOrDefault(one, new Reply.Silent("is not registered", true)))))
                 .orElseGet(() -> new LabOutcome.Done(state()));
@@ -252,7 +247,7 @@ public final class LabService {
     /** Ends the faults of messages in this direction; either node may have them. */
     public LabOutcome healLink(int from, int to) {
         Map<Integer, Reply> replies =
-                nodes.sendTo(LabWire.end(Scope.link(from, to)), Set.of(from, to), config.answerMs());
+                nodes.sendTo(LabWire.end(Scope.link(from, to)), Set.of(from, to), LabConfig.ANSWER_MS);
         boolean ended = replies.values().stream()
                 .anyMatch(reply -> reply instanceof Reply.Answered(LabResponse report) && report.getEnded() > 0);
         return replies.entrySet().stream()

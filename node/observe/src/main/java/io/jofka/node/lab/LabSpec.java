@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The body of a failure lab request, with its defaults and limits. {@code what} names the operation in error messages
  * about members that do not apply.
  */
-record LabSpec(String what, Optional<FaultSpec> given, LabConfig config) {
+record LabSpec(String what, Optional<FaultSpec> given) {
     /** Rejects members that would have no effect. */
     void only(Set<String> members) {
         Map<String, @Nullable Object> all = new LinkedHashMap<>();
@@ -34,8 +34,8 @@ record LabSpec(String what, Optional<FaultSpec> given, LabConfig config) {
                 "ttlSeconds",
                 given.map(FaultSpec::ttlSeconds).orElse(null),
                 1,
-                config.maxTtlSeconds(),
-                config.defaultTtlSeconds());
+                LabConfig.MAX_TTL_SECONDS,
+                LabConfig.DEFAULT_TTL_SECONDS);
     }
 
     boolean saysDelay() {

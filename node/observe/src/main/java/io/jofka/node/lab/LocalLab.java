@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalLab {
     private final int self;
-    private final LabConfig config;
     private final ActiveFaults faults;
     private final ProcessFaults process;
     private final EventSink events;
@@ -36,14 +35,12 @@ final class LocalLab {
      */
     LocalLab(
             int self,
-            LabConfig config,
             ActiveFaults faults,
             ProcessFaults process,
             EventSink events,
             EventSink localEvents,
             Runnable healed) {
         this.self = self;
-        this.config = config;
         this.faults = faults;
         this.process = process;
         this.events = events;
@@ -80,7 +77,7 @@ final class LocalLab {
     }
 
     private boolean isTooLong(long ttlMs) {
-        return ttlMs < 1 || ttlMs > 1_000L * config.maxTtlSeconds();
+        return ttlMs < 1 || ttlMs > 1_000L * LabConfig.MAX_TTL_SECONDS;
     }
 
     private LabResponse begin(StartFaults begin) {
@@ -96,7 +93,7 @@ final class LocalLab {
 
     private LabResponse begin(List<InjectedFault> requested, long ttlMs) {
         if (!faults.begin(requested, ttlMs)) {
-            return report(0, "node " + self + " already has " + config.maxFaults() + " faults");
+            return report(0, "node " + self + " already has " + LabConfig.MAX_FAULTS + " faults");
         }
         requested.forEach(fault -> publish(fault, "lab.begun", " for " + (ttlMs + 999) / 1_000 + " s"));
         return report(0, "");

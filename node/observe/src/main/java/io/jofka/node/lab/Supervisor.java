@@ -8,19 +8,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Resumes and restarts nodes by a program, since a process cannot do this to itself. Thread-safe. */
-final class Supervisor {
+record Supervisor(String program, int timeoutMs) {
     /** Characters to report from the end of its output. */
     private static final int MAX_DETAIL = 600;
 
     private static final int MAX_OUTPUT = 1 << 20;
-
-    private final String program;
-    private final int timeoutMs;
-
-    Supervisor(String program, int timeoutMs) {
-        this.program = program;
-        this.timeoutMs = timeoutMs;
-    }
 
     boolean isConfigured() {
         return !program.isEmpty();

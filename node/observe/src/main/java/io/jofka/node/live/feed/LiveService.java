@@ -15,20 +15,11 @@ import java.util.List;
 /**
  * {@code GET /api/v1/live}: several feeds in one stream, since a browser opens few connections to a node. An id
  * contains the positions in all feeds, 0 for those that were not requested. Thread-safe.
+ *
+ * @param names by which callers select feeds, in the order of the feeds
  */
-public final class LiveService implements HttpService {
+public record LiveService(List<Feed> feeds, List<String> names, FeedStreams streams) implements HttpService {
     private static final int MAX_INCLUDE = 64;
-
-    private final List<Feed> feeds;
-    private final List<String> names;
-    private final FeedStreams streams;
-
-    /** @param names by which callers select feeds, in the order of the feeds */
-    public LiveService(List<Feed> feeds, List<String> names, FeedStreams streams) {
-        this.feeds = feeds;
-        this.names = names;
-        this.streams = streams;
-    }
 
     @Override
     public void routing(HttpRules rules) {

@@ -8,16 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 
 /** Counts what clients of this node produce, whichever node leads, and measures their latency. Thread-safe. */
-public final class CountedProduce implements ProduceService {
-    private final ProduceService inner;
-    private final TrafficMeter meter;
-    private final Clock clock;
-
-    public CountedProduce(ProduceService inner, TrafficMeter meter, Clock clock) {
-        this.inner = inner;
-        this.meter = meter;
-        this.clock = clock;
-    }
+public record CountedProduce(ProduceService inner, TrafficMeter meter, Clock clock) implements ProduceService {
 
     @Override
     public CompletableFuture<ProduceOutcome> produce(

@@ -9,14 +9,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** The last measured lags as {@code jofka_group_lag}. Groups and topics come and go, so nothing is registered for each. */
-final class GroupLagGauge implements Collector {
+record GroupLagGauge(Supplier<List<TopicLag>> lags) implements Collector {
     private static final String NAME = "jofka_group_lag";
-
-    private final Supplier<List<TopicLag>> lags;
-
-    GroupLagGauge(Supplier<List<TopicLag>> lags) {
-        this.lags = lags;
-    }
 
     @Override
     public String getPrometheusName() {

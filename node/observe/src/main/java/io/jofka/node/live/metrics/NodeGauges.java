@@ -17,30 +17,16 @@ import java.util.function.ToLongFunction;
 /**
  * What alerts and dashboards need beyond the counters of each layer: the state of partitions and groups, the node's
  * disk and version. Everything is read from memory when it is scraped, except for the size of the disk.
+ *
+ * @param replicas those on this node
  */
-public final class NodeGauges {
-    private final int self;
-    private final MetadataImages images;
-    private final EffectiveConfigs configs;
-    private final QuorumAdmin quorum;
-    private final ReplicaDescriptions replicas;
-    private final Supplier<List<TopicLag>> lags;
-
-    /** @param replicas those on this node */
-    public NodeGauges(
-            int self,
-            MetadataImages images,
-            EffectiveConfigs configs,
-            QuorumAdmin quorum,
-            ReplicaDescriptions replicas,
-            Supplier<List<TopicLag>> lags) {
-        this.self = self;
-        this.images = images;
-        this.configs = configs;
-        this.quorum = quorum;
-        this.replicas = replicas;
-        this.lags = lags;
-    }
+public record NodeGauges(
+        int self,
+        MetadataImages images,
+        EffectiveConfigs configs,
+        QuorumAdmin quorum,
+        ReplicaDescriptions replicas,
+        Supplier<List<TopicLag>> lags) {
 
     /** Call once for each registry. */
     public void register(PrometheusMeterRegistry metrics, String version) {

@@ -19,22 +19,11 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshot;
  * Partitions by state as {@code jofka_partitions}, counted in one pass for each scrape. A partition is counted by its
  * leader, and by the active controller if it has none, so the sum over all nodes is the number in the cluster.
  */
-final class PartitionStateGauge implements Collector {
+record PartitionStateGauge(int self, MetadataImages images, EffectiveConfigs configs, QuorumAdmin quorum)
+        implements Collector {
     private static final String NAME = "jofka_partitions";
     private static final ConfigKey MIN_ISR =
             TopicConfigKeys.table().key("min.insync.replicas").orElseThrow();
-
-    private final int self;
-    private final MetadataImages images;
-    private final EffectiveConfigs configs;
-    private final QuorumAdmin quorum;
-
-    PartitionStateGauge(int self, MetadataImages images, EffectiveConfigs configs, QuorumAdmin quorum) {
-        this.self = self;
-        this.images = images;
-        this.configs = configs;
-        this.quorum = quorum;
-    }
 
     @Override
     public String getPrometheusName() {
