@@ -14,15 +14,13 @@ final class GroupListings {
 
     static CompletableFuture<Outcome<Listing>> merged(List<CompletableFuture<Outcome<?>>> answers) {
         return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-                .thenApply(_ -> merge(answers.stream()
-                        .<Outcome<?>>map(CompletableFuture::resultNow)
-                        .toList()));
+                .thenApply(_ -> merge(answers));
     }
 
-    private static Outcome<Listing> merge(List<Outcome<?>> outcomes) {
+    private static Outcome<Listing> merge(List<CompletableFuture<Outcome<?>>> answers) {
         List<Listed> all = new ArrayList<>();
-        for (Outcome<?> outcome : outcomes) {
-            switch (outcome) {
+        for (CompletableFuture<Outcome<?>> answer : answers) {
+            switch (answer.resultNow()) {
                 case Outcome.Ok<?>(Listing listing) -> all.addAll(listing.groups());
                 case Outcome.Ok<?> other -> throw new IllegalStateException("expected a listing, not " + other);
                 case Outcome.Refused<?>(Fault fault, String detail, String _) -> {

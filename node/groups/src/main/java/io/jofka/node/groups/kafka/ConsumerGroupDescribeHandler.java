@@ -1,7 +1,6 @@
 package io.jofka.node.groups.kafka;
 
 import io.jofka.node.access.ResourceType;
-import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.groups.message.GroupAnswer.Description;
 import io.jofka.node.groups.message.GroupAnswer.MemberDescription;
@@ -12,11 +11,11 @@ import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.kafka.handler.AuthorizedOperations;
 import io.jofka.node.kafka.handler.TopicIds;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.shard.PartitionSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
@@ -27,42 +26,26 @@ import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.TopicPa
 import org.apache.kafka.common.protocol.Errors;
 
 /** ConsumerGroupDescribe (KIP-848): groups whose partitions are assigned by the coordinator. */
-final class ConsumerGroupDescribeHandler {
-    private final GroupService service;
-    private final MetadataImages images;
-
-    ConsumerGroupDescribeHandler(GroupService service, MetadataImages images) {
-        this.service = service;
-        this.images = images;
-    }
-
+record ConsumerGroupDescribeHandler(GroupService service, MetadataImages images) {
     HandlerReply handle(ConsumerGroupDescribeRequestData request, RequestContext call) {
         return HandlerReply.together(
                 request.groupIds().stream()
-                        .map(group -> describe(group, request.includeAuthorizedOperations(), call))
+                        .map(group -> service.describe(
+                                new DescribeGroup(group),
+                                call,
+                                found -> answer(found, request.includeAuthorizedOperations(), call),
+                                ConsumerGroupDescribeHandler::refused))
                         .toList(),
                 groups -> new ConsumerGroupDescribeResponseData().setGroups(groups));
     }
 
-    private CompletableFuture<DescribedGroup> describe(String group, boolean withOperations, RequestContext call) {
-        if (!call.permits(ResourceType.GROUP, group)) {
-            Errors error = Errors.GROUP_AUTHORIZATION_FAILED;
-            return CompletableFuture.completedFuture(refused(group, error, error.message()));
+    private DescribedGroup answer(Description found, boolean withOperations, RequestContext call) {
+        String group = found.group();
+        if (found.type() != GroupType.CONSUMER) {
+            return refused(group, Errors.GROUP_ID_NOT_FOUND, "Group " + group + " is not a consumer group.");
         }
-        return service.ask(new DescribeGroup(group), GroupService.TIMEOUT_MS)
-                .thenApply(outcome -> GroupService.map(
-                        outcome,
-                        found -> found.type() == GroupType.CONSUMER
-                                ? visible(
-                                        described(found)
-                                                .setAuthorizedOperations(
-                                                        AuthorizedOperations.ofGroup(withOperations, call, group)),
-                                        call)
-                                : refused(
-                                        group,
-                                        Errors.GROUP_ID_NOT_FOUND,
-                                        "Group " + group + " is not a consumer group."),
-                        (error, detail) -> refused(group, error, detail)));
+        int operations = AuthorizedOperations.ofGroup(withOperations, call, group);
+        return visible(described(found).setAuthorizedOperations(operations), call);
     }
 
     /** A group whose members use topics that the client may not describe is shown without them, as in Kafka. */
@@ -118,16 +101,16 @@ final class ConsumerGroupDescribeHandler {
 
     private static Assignment assignment(ClusterImage image, PartitionSet partitions) {
         Map<String, TopicPartitions> topics = new TreeMap<>();
-        for (TopicPartition partition : partitions) {
-            image.topic(partition.topicId())
-                    .ifPresent(topic -> topics.computeIfAbsent(
-                                    topic.name(),
-                                    name -> new TopicPartitions()
-                                            .setTopicName(name)
-                                            .setTopicId(TopicIds.of(topic.id())))
-                            .partitions()
-                            .add(partition.partition()));
-        }
+        partitions
+                .byTopic()
+                .forEach((id, numbers) -> image.topic(id)
+                        .map(TopicImage::name)
+                        .ifPresent(name -> topics.put(
+                                name,
+                                new TopicPartitions()
+                                        .setTopicName(name)
+                                        .setTopicId(TopicIds.of(id))
+                                        .setPartitions(numbers))));
         return new Assignment().setTopicPartitions(List.copyOf(topics.values()));
     }
 }

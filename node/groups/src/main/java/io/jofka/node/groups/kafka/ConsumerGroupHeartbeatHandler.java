@@ -11,10 +11,8 @@ import io.jofka.node.kafka.handler.TopicIds;
 import io.jofka.node.shard.PartitionSet;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.TreeMap;
 import java.util.UUID;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
@@ -24,15 +22,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** ConsumerGroupHeartbeat (KIP-848): a member joins, stays in or leaves its group and receives its assignment. */
-final class ConsumerGroupHeartbeatHandler {
-    private final GroupService service;
-    private final RandomSource random;
-
-    ConsumerGroupHeartbeatHandler(GroupService service, RandomSource random) {
-        this.service = service;
-        this.random = random;
-    }
-
+record ConsumerGroupHeartbeatHandler(GroupService service, RandomSource random) {
     HandlerReply handle(ConsumerGroupHeartbeatRequestData request, RequestContext call) {
         call.require(ResourceType.GROUP, request.groupId());
         if (request.subscribedTopicNames() != null) {
@@ -51,14 +41,14 @@ final class ConsumerGroupHeartbeatHandler {
                 request.groupId(),
                 member,
                 request.memberEpoch(),
-                GroupService.text(request.instanceId()),
-                GroupService.text(request.rackId()),
+                Optional.ofNullable(request.instanceId()),
+                Optional.ofNullable(request.rackId()),
                 request.rebalanceTimeoutMs() < 0 ? OptionalInt.empty() : OptionalInt.of(request.rebalanceTimeoutMs()),
                 OptionalInt.empty(),
                 Optional.ofNullable(request.subscribedTopicNames()),
-                GroupService.text(request.subscribedTopicRegex())
+                Optional.ofNullable(request.subscribedTopicRegex())
                         .map(pattern -> call.client().access().scoped(pattern)),
-                GroupService.text(request.serverAssignor()),
+                Optional.ofNullable(request.serverAssignor()),
                 owned(request.topicPartitions()),
                 0,
                 GroupService.client(call));
@@ -116,12 +106,10 @@ final class ConsumerGroupHeartbeatHandler {
     }
 
     private static List<TopicPartitions> topics(PartitionSet partitions) {
-        Map<UUID, TopicPartitions> topics = new TreeMap<>();
-        for (TopicPartition partition : partitions) {
-            topics.computeIfAbsent(partition.topicId(), id -> new TopicPartitions().setTopicId(TopicIds.of(id)))
-                    .partitions()
-                    .add(partition.partition());
-        }
-        return List.copyOf(topics.values());
+        return partitions.byTopic().entrySet().stream()
+                .map(topic -> new TopicPartitions()
+                        .setTopicId(TopicIds.of(topic.getKey()))
+                        .setPartitions(topic.getValue()))
+                .toList();
     }
 }

@@ -12,13 +12,7 @@ import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupRe
 import org.apache.kafka.common.protocol.Errors;
 
 /** DeleteGroups: deletes groups without members. */
-final class DeleteGroupsHandler {
-    private final GroupService service;
-
-    DeleteGroupsHandler(GroupService service) {
-        this.service = service;
-    }
-
+record DeleteGroupsHandler(GroupService service) {
     HandlerReply handle(DeleteGroupsRequestData request, RequestContext call) {
         return HandlerReply.together(
                 request.groupsNames().stream()

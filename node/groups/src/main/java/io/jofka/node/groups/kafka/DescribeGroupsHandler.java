@@ -20,14 +20,8 @@ import org.apache.kafka.common.protocol.Errors;
  * DescribeGroups: describes classic groups. A group that does not exist or has another type is reported as dead; newer
  * clients also get an error.
  */
-final class DescribeGroupsHandler {
+record DescribeGroupsHandler(GroupService service) {
     private static final short FIRST_VERSION_WITH_NOT_FOUND = 6;
-
-    private final GroupService service;
-
-    DescribeGroupsHandler(GroupService service) {
-        this.service = service;
-    }
 
     HandlerReply handle(DescribeGroupsRequestData request, RequestContext call) {
         return HandlerReply.together(

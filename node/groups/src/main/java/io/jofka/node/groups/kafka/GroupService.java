@@ -1,6 +1,7 @@
 package io.jofka.node.groups.kafka;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.access.ResourceType;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.groups.coordinator.ConsumerGroups;
 import io.jofka.node.groups.message.GroupAnswer;
@@ -41,6 +42,23 @@ public record GroupService(ConsumerGroups groups) {
                 : groups.ask(request, timeoutMs);
     }
 
+    /** Builds the entry of a group that is not described. */
+    @FunctionalInterface
+    interface Undescribed<R> {
+        R of(String group, Errors error, String detail);
+    }
+
+    /** Asks for the description of a group, if the client may see it. */
+    <A extends GroupAnswer, R> CompletableFuture<R> describe(
+            GroupRequest<A> request, RequestContext call, Function<A, R> found, Undescribed<R> undescribed) {
+        BiFunction<Errors, String, R> refused = (error, detail) -> undescribed.of(request.group(), error, detail);
+        if (!call.permits(ResourceType.GROUP, request.group())) {
+            Errors error = Errors.GROUP_AUTHORIZATION_FAILED;
+            return CompletableFuture.completedFuture(refused.apply(error, error.message()));
+        }
+        return ask(request, TIMEOUT_MS).thenApply(outcome -> map(outcome, found, refused));
+    }
+
     static <A extends GroupAnswer, R> R map(
             Outcome<A> outcome, Function<A, ? extends R> done, BiFunction<Errors, String, ? extends R> refused) {
         return switch (outcome) {
@@ -54,10 +72,6 @@ public record GroupService(ConsumerGroups groups) {
         String address = call.client().address();
         int port = address.lastIndexOf(':');
         return new Client(call.clientId(), "/" + (port < 0 ? address : address.substring(0, port)));
-    }
-
-    public static Optional<String> text(@Nullable String text) {
-        return Optional.ofNullable(text);
     }
 
     /** Whether one of the ids is present but has nothing except spaces. */

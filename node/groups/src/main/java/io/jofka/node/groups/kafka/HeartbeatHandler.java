@@ -4,24 +4,19 @@ import io.jofka.node.access.ResourceType;
 import io.jofka.node.groups.message.GroupRequest.ClassicHeartbeat;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
+import java.util.Optional;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 
 /** Heartbeat of a member of a classic group. */
-final class HeartbeatHandler {
-    private final GroupService service;
-
-    HeartbeatHandler(GroupService service) {
-        this.service = service;
-    }
-
+record HeartbeatHandler(GroupService service) {
     HandlerReply handle(HeartbeatRequestData request, RequestContext call) {
         call.require(ResourceType.GROUP, request.groupId());
         ClassicHeartbeat heartbeat = new ClassicHeartbeat(
                 request.groupId(),
                 request.memberId(),
                 request.generationId(),
-                GroupService.text(request.groupInstanceId()));
+                Optional.ofNullable(request.groupInstanceId()));
         return service.answer(
                 heartbeat,
                 GroupService.TIMEOUT_MS,

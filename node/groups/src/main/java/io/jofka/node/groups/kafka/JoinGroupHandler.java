@@ -17,32 +17,21 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * JoinGroup: answered when the new generation starts, which can take as long as the slowest member's rebalance timeout.
+ *
+ * @param longestMs time after which a waiting member is asked to rejoin, because the connection closes if a
+ *     response is overdue
  */
-final class JoinGroupHandler {
+record JoinGroupHandler(GroupService service, RandomSource random, int longestMs) {
     private static final short FIRST_VERSION_WITH_KNOWN_IDS = 4;
     private static final short FIRST_VERSION_WITHOUT_PROTOCOL = 7;
     private static final short FIRST_VERSION_WITH_SKIP = 9;
     private static final int GRACE_MS = 5_000;
 
-    private final GroupService service;
-    private final RandomSource random;
-    private final int longestMs;
-
-    /**
-     * @param longestMs time after which a waiting member is asked to rejoin, because the connection closes if a
-     *     response is overdue
-     */
-    JoinGroupHandler(GroupService service, RandomSource random, int longestMs) {
-        this.service = service;
-        this.random = random;
-        this.longestMs = longestMs;
-    }
-
     HandlerReply handle(JoinGroupRequestData request, RequestContext call) {
         call.require(ResourceType.GROUP, request.groupId());
         // Before version 1, the session timeout is also the rebalance timeout.
         int rebalanceMs = request.rebalanceTimeoutMs() < 0 ? request.sessionTimeoutMs() : request.rebalanceTimeoutMs();
-        Optional<String> instance = GroupService.text(request.groupInstanceId());
+        Optional<String> instance = Optional.ofNullable(request.groupInstanceId());
         String fresh = instance.orElse(call.clientId()) + "-" + random.nextUuid();
         JoinGroup join = new JoinGroup(
                 request.groupId(),

@@ -15,21 +15,15 @@ import org.apache.kafka.common.message.LeaveGroupResponseData;
 import org.apache.kafka.common.message.LeaveGroupResponseData.MemberResponse;
 
 /** LeaveGroup: removes one member or, from version 3, several (KIP-345). */
-final class LeaveGroupHandler {
+record LeaveGroupHandler(GroupService service) {
     private static final short FIRST_BATCHED_VERSION = 3;
-
-    private final GroupService service;
-
-    LeaveGroupHandler(GroupService service) {
-        this.service = service;
-    }
 
     HandlerReply handle(LeaveGroupRequestData request, RequestContext call) {
         call.require(ResourceType.GROUP, request.groupId());
         boolean batched = call.version() >= FIRST_BATCHED_VERSION;
         List<Leaver> leavers = batched
                 ? request.members().stream()
-                        .map(member -> new Leaver(member.memberId(), GroupService.text(member.groupInstanceId())))
+                        .map(member -> new Leaver(member.memberId(), Optional.ofNullable(member.groupInstanceId())))
                         .toList()
                 : List.of(new Leaver(request.memberId(), Optional.empty()));
         return service.answer(

@@ -14,13 +14,7 @@ import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 /**
  * ListGroups: lists the groups that this node coordinates; clients ask every node. Unknown filter values match nothing.
  */
-final class ListGroupsHandler {
-    private final GroupService service;
-
-    ListGroupsHandler(GroupService service) {
-        this.service = service;
-    }
-
+record ListGroupsHandler(GroupService service) {
     HandlerReply handle(ListGroupsRequestData request, RequestContext call) {
         return new HandlerReply.Later(service.groups()
                 .listHere(new ListGroups(Set.of(), Set.of()), GroupService.TIMEOUT_MS)

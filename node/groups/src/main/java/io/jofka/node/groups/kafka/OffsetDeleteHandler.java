@@ -20,15 +20,7 @@ import org.apache.kafka.common.message.OffsetDeleteResponseData.OffsetDeleteResp
 import org.apache.kafka.common.protocol.Errors;
 
 /** OffsetDelete (KIP-496): deletes offsets of topics to which no member is subscribed. */
-final class OffsetDeleteHandler {
-    private final GroupService service;
-    private final MetadataImages images;
-
-    OffsetDeleteHandler(GroupService service, MetadataImages images) {
-        this.service = service;
-        this.images = images;
-    }
-
+record OffsetDeleteHandler(GroupService service, MetadataImages images) {
     HandlerReply handle(OffsetDeleteRequestData request, RequestContext call) {
         call.require(ResourceType.GROUP, request.groupId());
         ClusterImage image = images.current();

@@ -40,19 +40,11 @@ import org.jspecify.annotations.Nullable;
  * partitions without a committed offset and for unknown ones. If the client requires stable offsets, partitions with an
  * offset in an open transaction get UNSTABLE_OFFSET_COMMIT.
  */
-final class OffsetFetchHandler {
+record OffsetFetchHandler(GroupService service, MetadataImages images) {
     private static final short FIRST_VERSION_WITH_ERROR = 2;
     private static final short FIRST_BATCHED_VERSION = 8;
     private static final short FIRST_VERSION_BY_ID = 10;
     private static final int NONE = -1;
-
-    private final GroupService service;
-    private final MetadataImages images;
-
-    OffsetFetchHandler(GroupService service, MetadataImages images) {
-        this.service = service;
-        this.images = images;
-    }
 
     HandlerReply handle(OffsetFetchRequestData request, RequestContext call) {
         if (call.version() >= FIRST_BATCHED_VERSION) {

@@ -16,7 +16,6 @@ import io.jofka.node.kafka.handler.AuthorizedOperations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData;
 import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.Assignment;
@@ -31,36 +30,21 @@ import org.apache.kafka.common.message.StreamsGroupDescribeResponseData.Topology
 import org.apache.kafka.common.protocol.Errors;
 
 /** StreamsGroupDescribe (KIP-1071): the topology, members and tasks of streams groups. */
-final class StreamsGroupDescribeHandler {
+record StreamsGroupDescribeHandler(GroupService service) {
     // statuses of the description of a topology
     private static final byte NOT_REQUESTED = 0;
     private static final byte NOT_STORED = 1;
 
-    private final GroupService service;
-
-    StreamsGroupDescribeHandler(GroupService service) {
-        this.service = service;
-    }
-
     HandlerReply handle(StreamsGroupDescribeRequestData request, RequestContext call) {
         return HandlerReply.together(
                 request.groupIds().stream()
-                        .map(group -> describe(group, request, call))
+                        .map(group -> service.describe(
+                                new DescribeStreams(group),
+                                call,
+                                found -> visible(found, request, call),
+                                StreamsGroupDescribeHandler::refused))
                         .toList(),
                 groups -> new StreamsGroupDescribeResponseData().setGroups(groups));
-    }
-
-    private CompletableFuture<DescribedGroup> describe(
-            String group, StreamsGroupDescribeRequestData request, RequestContext call) {
-        if (!call.permits(ResourceType.GROUP, group)) {
-            Errors error = Errors.GROUP_AUTHORIZATION_FAILED;
-            return CompletableFuture.completedFuture(refused(group, error, error.message()));
-        }
-        return service.ask(new DescribeStreams(group), GroupService.TIMEOUT_MS)
-                .thenApply(outcome -> GroupService.map(
-                        outcome,
-                        found -> visible(found, request, call),
-                        (error, detail) -> refused(group, error, detail)));
     }
 
     /** A group with topics that the client may not describe is shown without them, as in Kafka. */

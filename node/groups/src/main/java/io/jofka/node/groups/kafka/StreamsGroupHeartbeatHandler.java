@@ -40,17 +40,7 @@ import org.jspecify.annotations.Nullable;
  * StreamsGroupHeartbeat (KIP-1071): an instance of Kafka Streams joins, stays in or leaves its group and receives its
  * tasks. Internal topics that the application lacks are created before the response.
  */
-final class StreamsGroupHeartbeatHandler {
-    private final GroupService service;
-    private final StreamsFeature feature;
-    private final InternalTopicCreation creation;
-
-    StreamsGroupHeartbeatHandler(GroupService service, StreamsFeature feature, InternalTopicCreation creation) {
-        this.service = service;
-        this.feature = feature;
-        this.creation = creation;
-    }
-
+record StreamsGroupHeartbeatHandler(GroupService service, StreamsFeature feature, InternalTopicCreation creation) {
     HandlerReply handle(StreamsGroupHeartbeatRequestData request, RequestContext call) {
         call.require(ResourceType.GROUP, request.groupId());
         if (request.topology() != null) {
@@ -102,8 +92,8 @@ final class StreamsGroupHeartbeatHandler {
                 request.groupId(),
                 request.memberId(),
                 request.memberEpoch(),
-                GroupService.text(request.instanceId()),
-                GroupService.text(request.rackId()),
+                Optional.ofNullable(request.instanceId()),
+                Optional.ofNullable(request.rackId()),
                 request.rebalanceTimeoutMs() == -1
                         ? OptionalInt.empty()
                         : OptionalInt.of(Math.max(request.rebalanceTimeoutMs(), 0)),
@@ -127,7 +117,7 @@ final class StreamsGroupHeartbeatHandler {
             sorted.forEach((key, value) -> tags.addAll(List.of(key, value)));
         }
         // a member that names no process is one of its own
-        return GroupService.text(request.processId())
+        return Optional.ofNullable(request.processId())
                 .or(() -> Optional.of(request.memberId()).filter(_ -> request.memberEpoch() == ConsumerHeartbeat.JOIN))
                 .map(process -> new StreamsClient(
                         process,

@@ -7,19 +7,14 @@ import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.kafka.handler.GroupErrors;
 import io.jofka.node.shard.ImmutableBytes;
+import java.util.Optional;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
 /** SyncGroup: answered when the group leader has sent the assignment. */
-final class SyncGroupHandler {
+record SyncGroupHandler(GroupService service) {
     private static final short FIRST_VERSION_WITH_PROTOCOL = 5;
-
-    private final GroupService service;
-
-    SyncGroupHandler(GroupService service) {
-        this.service = service;
-    }
 
     HandlerReply handle(SyncGroupRequestData request, RequestContext call) {
         call.require(ResourceType.GROUP, request.groupId());
@@ -31,9 +26,9 @@ final class SyncGroupHandler {
                 request.groupId(),
                 request.memberId(),
                 request.generationId(),
-                GroupService.text(request.groupInstanceId()),
-                GroupService.text(request.protocolType()),
-                GroupService.text(request.protocolName()),
+                Optional.ofNullable(request.groupInstanceId()),
+                Optional.ofNullable(request.protocolType()),
+                Optional.ofNullable(request.protocolName()),
                 request.assignments().stream()
                         .map(one -> new MemberAssignment(one.memberId(), ImmutableBytes.copyOf(one.assignment())))
                         .toList());

@@ -22,13 +22,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** Handles JoinGroup, SyncGroup and Heartbeat requests of classic groups. */
-final class ClassicDecisions {
-    private final ClassicRebalance generations;
-
-    ClassicDecisions(ClassicRebalance generations) {
-        this.generations = generations;
-    }
-
+record ClassicDecisions(ClassicRebalance generations) {
     /** @param id of the member, which is already in the group or joins it now */
     void join(Step step, long ticket, JoinGroup request, Group group, String id) {
         Optional<Member> known = group.member(id).map(GroupMember::self);
@@ -110,7 +104,8 @@ final class ClassicDecisions {
                 "",
                 subscribed,
                 "",
-                request.protocols());
+                request.protocols(),
+                Optional.empty());
     }
 
     void sync(Step step, long ticket, SyncGroup request, Group group, GroupMember member) {
@@ -120,8 +115,7 @@ final class ClassicDecisions {
         Optional<GroupRefusal> refusal = protocol(request, head.protocolType(), head.protocol())
                 .filter(_ -> checksProtocol)
                 .or(() -> generation(head, member, request.generation()));
-        if (refusal.isPresent()) {
-            refusal.get().answer(step, ticket);
+        if (step.refuses(ticket, refusal)) {
             return;
         }
         if (head.state() == GroupState.STABLE) {

@@ -20,13 +20,7 @@ import java.util.Optional;
  * as their generation, there is no leader, members do not wait for each other, and SyncGroup returns their partitions.
  * When these have to change, the next heartbeat is answered with a rebalance, and the member rejoins.
  */
-final class ClassicMemberDecisions {
-    private final Assignments assignments;
-
-    ClassicMemberDecisions(Assignments assignments) {
-        this.assignments = assignments;
-    }
-
+record ClassicMemberDecisions(Assignments assignments) {
     /**
      * @param self the member as it describes itself now
      * @param old the member as known so far, perhaps with another id; empty: it is new
@@ -81,8 +75,7 @@ final class ClassicMemberDecisions {
         Current current = member.current();
         Optional<GroupRefusal> refusal = generation(group, current, request.generation())
                 .or(() -> ClassicDecisions.protocol(request, ConsumerGroup.PROTOCOL_TYPE, protocol(member)));
-        if (refusal.isPresent()) {
-            refusal.get().answer(step, ticket);
+        if (step.refuses(ticket, refusal)) {
             return;
         }
         ClassicRebalance.lives(step, group, member);
@@ -119,9 +112,7 @@ final class ClassicMemberDecisions {
 
     void heartbeat(Step step, long ticket, ClassicHeartbeat request, Group group, GroupMember member) {
         Current current = member.current();
-        Optional<GroupRefusal> refusal = generation(group, current, request.generation());
-        if (refusal.isPresent()) {
-            refusal.get().answer(step, ticket);
+        if (step.refuses(ticket, generation(group, current, request.generation()))) {
             return;
         }
         ClassicRebalance.lives(step, group, member);

@@ -20,27 +20,10 @@ import java.util.function.BiConsumer;
  * Entry point for requests of the classic protocol: identifies the member and selects the handler for its type of
  * group.
  */
-final class ClassicProtocol {
-    private final GroupSettings settings;
-    private final ClassicDecisions classic;
-    private final ClassicMemberDecisions mixed;
-    private final MemberDepartures departures;
-
-    ClassicProtocol(
-            GroupSettings settings,
-            ClassicDecisions classic,
-            ClassicMemberDecisions mixed,
-            MemberDepartures departures) {
-        this.settings = settings;
-        this.classic = classic;
-        this.mixed = mixed;
-        this.departures = departures;
-    }
-
+record ClassicProtocol(
+        GroupSettings settings, ClassicDecisions classic, ClassicMemberDecisions mixed, MemberDepartures departures) {
     void join(Step step, long ticket, JoinGroup request) {
-        Optional<GroupRefusal> refusal = problem(request);
-        if (refusal.isPresent()) {
-            refusal.get().answer(step, ticket);
+        if (step.refuses(ticket, problem(request))) {
             return;
         }
         Group group = step.shard.obtain(request.group());
@@ -52,14 +35,7 @@ final class ClassicProtocol {
         if (request.group().isEmpty()) {
             return MemberValidation.refusal(Fault.INVALID_GROUP_ID, "A group id must not be empty");
         }
-        if (request.sessionTimeoutMs() < settings.minSessionTimeoutMs()
-                || request.sessionTimeoutMs() > settings.maxSessionTimeoutMs()) {
-            return MemberValidation.refusal(
-                    Fault.INVALID_SESSION_TIMEOUT,
-                    "The session timeout must be between " + settings.minSessionTimeoutMs() + " and "
-                            + settings.maxSessionTimeoutMs() + " ms");
-        }
-        return Optional.empty();
+        return MemberValidation.sessionTimeout(settings, request.sessionTimeoutMs());
     }
 
     /** Why the caller cannot be in one group with the members. It learns this before it gets a member id. */
@@ -106,8 +82,7 @@ final class ClassicProtocol {
                     ? MemberReplacement.tooMany(group, settings)
                     : MemberValidation.unknown(request.member());
         }
-        if (refusal.isPresent()) {
-            refusal.get().answer(step, ticket);
+        if (step.refuses(ticket, refusal)) {
             return;
         }
         if (request.member().isEmpty()

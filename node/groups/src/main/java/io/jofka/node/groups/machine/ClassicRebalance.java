@@ -28,13 +28,7 @@ import java.util.TreeMap;
  * next generation begins and its leader assigns (COMPLETING_REBALANCE), then all members work (STABLE). Members wait
  * for the answer to JoinGroup in the first state and to SyncGroup in the second.
  */
-final class ClassicRebalance {
-    private final GroupSettings settings;
-
-    ClassicRebalance(GroupSettings settings) {
-        this.settings = settings;
-    }
-
+record ClassicRebalance(GroupSettings settings) {
     static ClassicGroup head(Group group) {
         return (ClassicGroup) group.head().orElseThrow();
     }

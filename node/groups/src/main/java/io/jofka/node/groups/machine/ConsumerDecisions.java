@@ -13,31 +13,29 @@ import java.util.List;
 import java.util.Optional;
 
 /** Handles the consumer protocol (KIP-848): members join, stay alive, get their partitions and leave by heartbeats. */
-final class ConsumerDecisions {
+record ConsumerDecisions(
+        GroupSettings settings, Assignments assignments, MemberDepartures departures, MemberHeartbeats heartbeats) {
     private static final int DEFAULT_REBALANCE_TIMEOUT_MS = 300_000;
 
-    private final GroupSettings settings;
-    private final Assignments assignments;
-    private final MemberDepartures departures;
-    private final MemberHeartbeats heartbeats;
-
-    ConsumerDecisions(GroupSettings settings, Assignments assignments, MemberDepartures departures) {
-        this.settings = settings;
-        this.assignments = assignments;
-        this.departures = departures;
-        this.heartbeats = new MemberHeartbeats(settings);
-    }
-
     void heartbeat(Step step, long ticket, ConsumerHeartbeat request) {
-        Optional<GroupRefusal> refusal = problem(step, request);
-        if (refusal.isPresent()) {
-            refusal.get().answer(step, ticket);
+        if (step.refuses(ticket, problem(step, request))) {
             return;
         }
+        if (request.epoch() == ConsumerHeartbeat.JOIN) {
+            join(step, ticket, request);
+            return;
+        }
+        Optional<Group> found = step.shard.group(request.group());
+        if (step.refuses(
+                ticket, MemberValidation.heartbeats(found, GroupType.CONSUMER, request.member(), request.instance()))) {
+            return;
+        }
+        Group group = found.orElseThrow();
+        GroupMember member = group.member(request.member()).orElseThrow();
         switch (request.epoch()) {
-            case ConsumerHeartbeat.JOIN -> join(step, ticket, request);
-            case ConsumerHeartbeat.LEAVE, ConsumerHeartbeat.LEAVE_FOR_A_WHILE -> leave(step, ticket, request);
-            default -> live(step, ticket, request);
+            case ConsumerHeartbeat.LEAVE, ConsumerHeartbeat.LEAVE_FOR_A_WHILE ->
+                leave(step, ticket, request, group, member);
+            default -> live(step, ticket, request, group, member);
         }
     }
 
@@ -51,11 +49,9 @@ final class ConsumerDecisions {
         }
 
         int session = request.sessionTimeoutMs().orElse(settings.minSessionTimeoutMs());
-        if (session < settings.minSessionTimeoutMs() || session > settings.maxSessionTimeoutMs()) {
-            return MemberValidation.refusal(
-                    Fault.INVALID_SESSION_TIMEOUT,
-                    "The session timeout must be between " + settings.minSessionTimeoutMs() + " and "
-                            + settings.maxSessionTimeoutMs() + " ms");
+        Optional<GroupRefusal> timeout = MemberValidation.sessionTimeout(settings, session);
+        if (timeout.isPresent()) {
+            return timeout;
         }
         if (request.assignor().isPresent()
                 && Assignor.named(request.assignor().get()).isEmpty()) {
@@ -80,8 +76,7 @@ final class ConsumerDecisions {
         if (refusal.isEmpty() && assignedThemselves) {
             refusal = AssignmentConversion.toConsumer(step, found.get());
         }
-        if (refusal.isPresent()) {
-            refusal.get().answer(step, ticket);
+        if (step.refuses(ticket, refusal)) {
             return;
         }
         found.ifPresent(group -> StreamsAssignments.end(step, group));
@@ -89,11 +84,7 @@ final class ConsumerDecisions {
                 group -> request.instance().flatMap(group::instance).or(() -> group.member(request.member())));
         Optional<Member> before = old.map(GroupMember::self);
         Member self = self(before, request);
-        if (old.isPresent() && !old.get().id().equals(request.member())) {
-            MemberReplacement.replace(step, found.orElseThrow(), old.get(), self);
-        } else if (!before.equals(Optional.of(self))) {
-            step.write(self);
-        }
+        MemberReplacement.enter(step, old, self);
         Group group = step.shard.group(request.group()).orElseThrow();
         if (assignedThemselves || before.isEmpty() || hasOtherSubscription(before.get(), self)) {
             assignments.rebalance(step, group);
@@ -122,19 +113,12 @@ final class ConsumerDecisions {
         return isNew ? MemberReplacement.tooMany(group, settings) : Optional.empty();
     }
 
-    private void live(Step step, long ticket, ConsumerHeartbeat request) {
-        Optional<Group> found = step.shard.group(request.group());
-        Optional<GroupMember> known = found.flatMap(group -> group.member(request.member()));
-        Optional<GroupRefusal> refusal = MemberValidation.heartbeats(
-                        found, GroupType.CONSUMER, request.member(), request.instance())
-                .or(() -> MemberValidation.fenced(known.orElseThrow().current(), request.epoch(), request.owned()))
-                .or(() -> matchesNothing(step, known.orElseThrow().self(), request));
-        if (refusal.isPresent()) {
-            refusal.get().answer(step, ticket);
+    private void live(Step step, long ticket, ConsumerHeartbeat request, Group group, GroupMember member) {
+        Optional<GroupRefusal> refusal = MemberValidation.fenced(member.current(), request.epoch(), request.owned())
+                .or(() -> matchesNothing(step, member.self(), request));
+        if (step.refuses(ticket, refusal)) {
             return;
         }
-        Group group = found.orElseThrow();
-        GroupMember member = known.orElseThrow();
         Member before = member.self();
         Member self = self(Optional.of(before), request);
         if (!self.equals(before)) {
@@ -180,17 +164,8 @@ final class ConsumerDecisions {
                         .map(problem -> new GroupRefusal(Fault.INVALID_REGULAR_EXPRESSION, problem));
     }
 
-    private void leave(Step step, long ticket, ConsumerHeartbeat request) {
-        Optional<Group> found = step.shard.group(request.group());
-        Optional<GroupMember> known = found.flatMap(group -> group.member(request.member()));
-        Optional<GroupRefusal> refusal =
-                MemberValidation.heartbeats(found, GroupType.CONSUMER, request.member(), request.instance());
-        if (refusal.isPresent()) {
-            refusal.get().answer(step, ticket);
-            return;
-        }
-        GroupMember member = known.orElseThrow();
-        departures.leave(step, found.orElseThrow(), member, request.epoch());
+    private void leave(Step step, long ticket, ConsumerHeartbeat request, Group group, GroupMember member) {
+        departures.leave(step, group, member, request.epoch());
         step.done(ticket, new ConsumerBeat(member.id(), request.epoch(), 0, Optional.empty()));
     }
 
@@ -214,7 +189,8 @@ final class ConsumerDecisions {
                         .or(() -> known.map(Member::topics))
                         .orElse(List.of()),
                 request.pattern().or(() -> known.map(Member::pattern)).orElse(""),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     private static boolean hasOtherSubscription(Member before, Member after) {

@@ -26,13 +26,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Handles administrative requests: list, describe and delete groups, and delete offsets. */
-final class GroupAdminDecisions {
-    private final Assignments assignments;
-
-    GroupAdminDecisions(Assignments assignments) {
-        this.assignments = assignments;
-    }
-
+record GroupAdminDecisions(Assignments assignments) {
     void list(Step step, long ticket, ListGroups request) {
         step.done(
                 ticket,

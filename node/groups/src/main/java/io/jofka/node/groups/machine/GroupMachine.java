@@ -57,8 +57,9 @@ public final class GroupMachine<T> implements ShardMachine<T, GroupRequest<?>, G
         this.offsets = new OffsetDecisions(settings);
         ClassicRebalance generations = new ClassicRebalance(settings);
         MemberDepartures departures = new MemberDepartures(assignments, generations);
-        this.consumers = new ConsumerDecisions(settings, assignments, departures);
-        this.streams = new StreamsDecisions(settings, assignments, departures);
+        MemberHeartbeats heartbeats = new MemberHeartbeats(settings);
+        this.consumers = new ConsumerDecisions(settings, assignments, departures, heartbeats);
+        this.streams = new StreamsDecisions(settings, assignments, departures, new StreamsAnswers(heartbeats));
         this.classic = new ClassicProtocol(
                 settings, new ClassicDecisions(generations), new ClassicMemberDecisions(assignments), departures);
         this.sessions = new SessionExpiry(generations, departures, consumers);

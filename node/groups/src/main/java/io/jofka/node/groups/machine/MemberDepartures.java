@@ -9,15 +9,7 @@ import io.jofka.node.shard.ImmutableBytes;
 import io.jofka.node.shard.PartitionSet;
 
 /** Updates a group after members have left or were removed. */
-final class MemberDepartures {
-    private final Assignments assignments;
-    private final ClassicRebalance generations;
-
-    MemberDepartures(Assignments assignments, ClassicRebalance generations) {
-        this.assignments = assignments;
-        this.generations = generations;
-    }
-
+record MemberDepartures(Assignments assignments, ClassicRebalance generations) {
     /**
      * A member of a group whose work the coordinator assigns leaves. A static one that leaves for a while keeps its
      * assignment.

@@ -6,15 +6,9 @@ import io.jofka.node.groups.message.GroupType;
 import java.util.OptionalInt;
 
 /** How often members whose work the coordinator assigns send heartbeats, and how long they may be silent. */
-final class MemberHeartbeats {
+record MemberHeartbeats(GroupSettings settings) {
     /** Heartbeat interval of quiet groups per member of the shard, within limits. */
     private static final long MEMBER_SHARE_MS = 5;
-
-    private final GroupSettings settings;
-
-    MemberHeartbeats(GroupSettings settings) {
-        this.settings = settings;
-    }
 
     /** What to store for a timeout that a member chose: never the default, which stands for the group's setting. */
     int chosenSessionMs(int chosenMs) {

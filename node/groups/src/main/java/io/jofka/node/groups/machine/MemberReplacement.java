@@ -62,4 +62,13 @@ final class MemberReplacement {
                         Fault.GROUP_MAX_SIZE_REACHED, "The group already has " + settings.maxMembers() + " members")
                 : Optional.empty();
     }
+
+    /** Stores a member that joins, in the place of the one that had its member id or instance id. */
+    static void enter(Step step, Optional<GroupMember> old, Member self) {
+        if (old.isPresent() && !old.get().id().equals(self.member())) {
+            replace(step, step.shard.group(self.group()).orElseThrow(), old.get(), self);
+        } else if (!old.map(GroupMember::self).equals(Optional.of(self))) {
+            step.write(self);
+        }
+    }
 }

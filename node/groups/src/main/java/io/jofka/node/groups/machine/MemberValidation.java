@@ -7,6 +7,7 @@ import io.jofka.node.groups.message.GroupRecord.Current;
 import io.jofka.node.groups.message.GroupRecord.StreamsGroup;
 import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
+import io.jofka.node.groups.message.GroupSettings;
 import io.jofka.node.groups.message.GroupState;
 import io.jofka.node.groups.message.GroupType;
 import io.jofka.node.shard.PartitionSet;
@@ -124,6 +125,16 @@ final class MemberValidation {
                         Fault.FENCED_INSTANCE_ID,
                         "Instance '" + instance.get() + "' now belongs to member '"
                                 + known.get().id() + "'")
+                : Optional.empty();
+    }
+
+    static Optional<GroupRefusal> sessionTimeout(GroupSettings settings, int timeoutMs) {
+        int min = settings.minSessionTimeoutMs();
+        int max = settings.maxSessionTimeoutMs();
+        return timeoutMs < min || timeoutMs > max
+                ? refusal(
+                        Fault.INVALID_SESSION_TIMEOUT,
+                        "The session timeout must be between " + min + " and " + max + " ms")
                 : Optional.empty();
     }
 

@@ -38,10 +38,7 @@ final class OffsetDecisions {
     }
 
     void commit(Step step, long ticket, CommitInTransaction request) {
-        Optional<GroupRefusal> refusal = pending.refusal(request);
-        if (refusal.isPresent()) {
-            refusal.get().answer(step, ticket);
-        } else {
+        if (!step.refuses(ticket, pending.refusal(request))) {
             commit(step, ticket, request.commit(), Optional.of(request));
         }
     }
@@ -56,9 +53,7 @@ final class OffsetDecisions {
             return;
         }
         Optional<Group> group = step.shard.group(request.group());
-        Optional<GroupRefusal> refusal = MemberValidation.commits(group, request, transaction.isPresent());
-        if (refusal.isPresent()) {
-            refusal.get().answer(step, ticket);
+        if (step.refuses(ticket, MemberValidation.commits(group, request, transaction.isPresent()))) {
             return;
         }
         Optional<GroupMember> sender = group.flatMap(found -> found.member(request.member()));
@@ -147,9 +142,7 @@ final class OffsetDecisions {
 
     void fetch(Step step, long ticket, FetchOffsets request) {
         Optional<Group> group = step.shard.group(request.group());
-        Optional<GroupRefusal> refusal = MemberValidation.fetches(group, request);
-        if (refusal.isPresent()) {
-            refusal.get().answer(step, ticket);
+        if (step.refuses(ticket, MemberValidation.fetches(group, request))) {
             return;
         }
         PartitionSet unstable =

@@ -6,17 +6,7 @@ import io.jofka.node.groups.message.GroupState;
 import java.util.List;
 
 /** Removes members whose session or rebalance timeout has expired, and ends waits. */
-final class SessionExpiry {
-    private final ClassicRebalance generations;
-    private final MemberDepartures departures;
-    private final ConsumerDecisions consumers;
-
-    SessionExpiry(ClassicRebalance generations, MemberDepartures departures, ConsumerDecisions consumers) {
-        this.generations = generations;
-        this.departures = departures;
-        this.consumers = consumers;
-    }
-
+record SessionExpiry(ClassicRebalance generations, MemberDepartures departures, ConsumerDecisions consumers) {
     /** Restarts all timeouts, since a new coordinator has not heard from any member yet. */
     void greet(Step step, Group group) {
         GroupState state = group.state();

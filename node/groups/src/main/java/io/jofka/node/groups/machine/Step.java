@@ -10,6 +10,7 @@ import io.jofka.node.groups.message.GroupTopics;
 import io.jofka.node.shard.ClockReading;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -62,5 +63,11 @@ final class Step {
 
     void refuse(long ticket, Fault fault, String detail) {
         given.add(new Given(ticket, new Outcome.Refused<>(fault, detail)));
+    }
+
+    /** Answers with the refusal, if there is one, and returns whether it did. */
+    boolean refuses(long ticket, Optional<GroupRefusal> refusal) {
+        refusal.ifPresent(reason -> reason.answer(this, ticket));
+        return refusal.isPresent();
     }
 }

@@ -20,13 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Answers members of streams groups: their tasks, what is wrong with the group, and who has which tasks. */
-final class StreamsAnswers {
-    private final MemberHeartbeats heartbeats;
-
-    StreamsAnswers(MemberHeartbeats heartbeats) {
-        this.heartbeats = heartbeats;
-    }
-
+record StreamsAnswers(MemberHeartbeats heartbeats) {
     /** Restarts the member's session and tells it what is new. */
     void answer(Step step, long ticket, Group group, GroupMember member, StreamsHeartbeat request) {
         member.presence.sessionEndsMs = step.nowMs + heartbeats.sessionMs(step, member);

@@ -23,32 +23,30 @@ import io.jofka.node.groups.streams.Topology;
 import io.jofka.node.shard.PartitionSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /** Handles the streams protocol (KIP-1071): instances of Kafka Streams join, get their tasks and leave by heartbeats. */
-final class StreamsDecisions {
-    private final GroupSettings settings;
-    private final Assignments assignments;
-    private final MemberDepartures departures;
-    private final StreamsAnswers answers;
-
-    StreamsDecisions(GroupSettings settings, Assignments assignments, MemberDepartures departures) {
-        this.settings = settings;
-        this.assignments = assignments;
-        this.departures = departures;
-        this.answers = new StreamsAnswers(new MemberHeartbeats(settings));
-    }
+record StreamsDecisions(
+        GroupSettings settings, Assignments assignments, MemberDepartures departures, StreamsAnswers answers) {
 
     void heartbeat(Step step, long ticket, StreamsHeartbeat request) {
-        Optional<GroupRefusal> refusal = problem(request);
-        if (refusal.isPresent()) {
-            refusal.get().answer(step, ticket);
+        if (step.refuses(ticket, problem(request))) {
             return;
         }
+        if (request.epoch() == ConsumerHeartbeat.JOIN) {
+            join(step, ticket, request);
+            return;
+        }
+        Optional<Group> found = step.shard.group(request.group());
+        if (step.refuses(
+                ticket, MemberValidation.heartbeats(found, GroupType.STREAMS, request.member(), request.instance()))) {
+            return;
+        }
+        Group group = found.orElseThrow();
+        GroupMember member = group.member(request.member()).orElseThrow();
         switch (request.epoch()) {
-            case ConsumerHeartbeat.JOIN -> join(step, ticket, request);
-            case ConsumerHeartbeat.LEAVE, ConsumerHeartbeat.LEAVE_FOR_A_WHILE -> leave(step, ticket, request);
-            default -> live(step, ticket, request);
+            case ConsumerHeartbeat.LEAVE, ConsumerHeartbeat.LEAVE_FOR_A_WHILE ->
+                leave(step, ticket, request, group, member);
+            default -> live(step, ticket, request, group, member);
         }
     }
 
@@ -87,8 +85,7 @@ final class StreamsDecisions {
                     Fault.INVALID_PARAMETER,
                     "The topology differs from that of the other members. Stop them before you start a new version");
         }
-        if (refusal.isPresent()) {
-            refusal.get().answer(step, ticket);
+        if (step.refuses(ticket, refusal)) {
             return;
         }
         boolean changed = alone && !known.equals(Optional.of(topology));
@@ -99,7 +96,7 @@ final class StreamsDecisions {
         }
         Optional<Member> before = goesOn.map(GroupMember::self);
         Member self = self(before, request);
-        enter(step, request, goesOn, self);
+        MemberReplacement.enter(step, goesOn, self);
         Group group = step.shard.group(request.group()).orElseThrow();
         if (alone) {
             group.stoppedBy = null;
@@ -128,14 +125,6 @@ final class StreamsDecisions {
                 .equals(request.streams().map(StreamsClient::process));
     }
 
-    private static void enter(Step step, StreamsHeartbeat request, Optional<GroupMember> old, Member self) {
-        if (old.isPresent() && !old.get().id().equals(request.member())) {
-            MemberReplacement.replace(step, step.shard.group(request.group()).orElseThrow(), old.get(), self);
-        } else if (!old.map(GroupMember::self).equals(Optional.of(self))) {
-            step.write(self);
-        }
-    }
-
     private Optional<GroupRefusal> mayJoin(Group group, Optional<GroupMember> old, StreamsHeartbeat request) {
         boolean other = group.head().orElse(null) instanceof ClassicGroup
                 || group.head().orElse(null) instanceof ConsumerGroup;
@@ -154,28 +143,17 @@ final class StreamsDecisions {
         return old.isEmpty() ? MemberReplacement.tooMany(group, settings) : Optional.empty();
     }
 
-    private void live(Step step, long ticket, StreamsHeartbeat request) {
-        Optional<Group> found = step.shard.group(request.group());
-        Optional<GroupMember> known = found.flatMap(group -> group.member(request.member()));
-        Optional<GroupRefusal> refusal =
-                MemberValidation.heartbeats(found, GroupType.STREAMS, request.member(), request.instance());
-        if (refusal.isPresent()) {
-            refusal.get().answer(step, ticket);
-            return;
-        }
-        Group group = found.orElseThrow();
-        GroupMember member = known.orElseThrow();
+    private void live(Step step, long ticket, StreamsHeartbeat request, Group group, GroupMember member) {
         Topology topology = group.topology().orElse(Topology.NONE);
         Current current = member.current();
         Optional<PartitionSet> owned = request.owned()
                 .flatMap(tasks ->
                         TaskNames.read(topology, tasks, current.assigned().plus(current.revoking())));
-        refusal = request.owned().isPresent() && owned.isEmpty()
+        Optional<GroupRefusal> refusal = request.owned().isPresent() && owned.isEmpty()
                 ? MemberValidation.refusal(Fault.INVALID_PARAMETER, "The topology has no such tasks")
                 // after a lost answer, a member repeats its tasks, unless it has none
                 : MemberValidation.fenced(current, request.epoch(), owned.or(() -> Optional.of(PartitionSet.NONE)));
-        if (refusal.isPresent()) {
-            refusal.get().answer(step, ticket);
+        if (step.refuses(ticket, refusal)) {
             return;
         }
         Member self = self(Optional.of(member.self()), request);
@@ -209,19 +187,11 @@ final class StreamsDecisions {
         return !warming.where(task -> complete.contains(Task.active(task))).isEmpty();
     }
 
-    private void leave(Step step, long ticket, StreamsHeartbeat request) {
-        Optional<Group> found = step.shard.group(request.group());
-        Optional<GroupMember> known = found.flatMap(group -> group.member(request.member()));
-        Optional<GroupRefusal> refusal =
-                MemberValidation.heartbeats(found, GroupType.STREAMS, request.member(), request.instance());
-        if (refusal.isPresent()) {
-            refusal.get().answer(step, ticket);
-            return;
-        }
+    private void leave(Step step, long ticket, StreamsHeartbeat request, Group group, GroupMember member) {
         if (request.shutdown()) {
-            found.orElseThrow().stoppedBy = request.member();
+            group.stoppedBy = request.member();
         }
-        departures.leave(step, found.orElseThrow(), known.orElseThrow(), request.epoch());
+        departures.leave(step, group, member, request.epoch());
         step.done(
                 ticket,
                 new StreamsBeat(
@@ -254,16 +224,12 @@ final class StreamsDecisions {
                 request.rack().or(() -> known.flatMap(Member::rack)),
                 joins ? request.client() : known.map(Member::client).orElse(request.client()),
                 settings.consumerSessionTimeoutMs(),
-                orElse(request.rebalanceTimeoutMs(), known.map(Member::rebalanceTimeoutMs)),
+                request.rebalanceTimeoutMs().orElseGet(() -> known.orElseThrow().rebalanceTimeoutMs()),
                 "",
                 List.of(),
                 "",
                 List.of(),
                 streams);
-    }
-
-    private static int orElse(OptionalInt given, Optional<Integer> known) {
-        return given.isPresent() ? given.getAsInt() : known.orElseThrow();
     }
 
     void describe(Step step, long ticket, DescribeStreams request) {

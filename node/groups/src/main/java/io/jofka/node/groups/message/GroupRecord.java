@@ -138,32 +138,6 @@ public sealed interface GroupRecord {
             List<Protocol> protocols,
             Optional<StreamsClient> streams)
             implements GroupRecord {
-        public Member(
-                String group,
-                String member,
-                Optional<String> instance,
-                Optional<String> rack,
-                Client client,
-                int sessionTimeoutMs,
-                int rebalanceTimeoutMs,
-                String assignor,
-                List<String> topics,
-                String pattern,
-                List<Protocol> protocols) {
-            this(
-                    group,
-                    member,
-                    instance,
-                    rack,
-                    client,
-                    sessionTimeoutMs,
-                    rebalanceTimeoutMs,
-                    assignor,
-                    topics,
-                    pattern,
-                    protocols,
-                    Optional.empty());
-        }
 
         @Override
         public GroupKey key() {

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Sends requests of the REST edge to group coordinators and waits while a coordinator moves. Thread-safe; blocks. */
-public final class GroupCalls {
+public record GroupCalls(ConsumerGroups groups) {
     /** Maximum number of characters in the name of a group that REST creates. */
     public static final int MAX_NAME = 249;
 
@@ -26,12 +26,6 @@ public final class GroupCalls {
     public static final int PATIENCE_MS = 10_000;
 
     private static final int SLACK_MS = 5_000;
-
-    private final ConsumerGroups groups;
-
-    public GroupCalls(ConsumerGroups groups) {
-        this.groups = groups;
-    }
 
     /** The groups of all coordinators. */
     public List<Listed> list(ListGroups request) {

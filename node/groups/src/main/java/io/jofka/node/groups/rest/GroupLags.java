@@ -2,11 +2,8 @@ package io.jofka.node.groups.rest;
 
 import io.jofka.api.model.GroupLag;
 import io.jofka.api.model.PartitionLag;
-import io.jofka.node.broker.ReplicaDescriptions;
 import io.jofka.node.broker.ReplicaDescriptions.Led;
-import io.jofka.node.common.Clock;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.groups.message.GroupAnswer.MemberDescription;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
 import io.jofka.node.metadata.TopicImage;
@@ -29,28 +26,12 @@ import org.jspecify.annotations.Nullable;
  * Computes the lag of groups: in records, from the offsets of all partitions, requested in parallel; in seconds, from
  * the age of the first unprocessed record. Thread-safe; blocks.
  */
-final class GroupLags {
+record GroupLags(Platform platform, GroupCalls groups, GroupOffsets offsets) {
     /**
      * Maximum number of partitions whose lag in seconds is looked up per response, because each costs a read.
      * Partitions with the highest lag in records come first.
      */
     private static final int MAX_AGES = 1_000;
-
-    private final GroupCalls groups;
-    private final GroupOffsets offsets;
-    private final MetadataImages images;
-    private final ReplicaDescriptions replicas;
-    private final RecordTimes times;
-    private final Clock clock;
-
-    GroupLags(Platform platform, GroupCalls groups, GroupOffsets offsets) {
-        this.groups = groups;
-        this.offsets = offsets;
-        this.images = platform.images();
-        this.replicas = platform.partitions().replicas();
-        this.times = new RecordTimes(platform.partitions().fetch());
-        this.clock = platform.clock();
-    }
 
     /** Intermediate result for one partition; -1 means unknown. */
     private record Row(
@@ -87,14 +68,15 @@ final class GroupLags {
 
     private List<Row> rows(
             PartitionSet partitions, Map<TopicPartition, Long> committed, Map<TopicPartition, String> members) {
-        List<Optional<Led>> led = replicas.led(partitions.toList());
+        List<Optional<Led>> led = platform.partitions().replicas().led(partitions.toList());
         List<Row> rows = new ArrayList<>();
         for (int i = 0; i < led.size(); i++) {
             TopicPartition partition = partitions.toList().get(i);
             long end = led.get(i)
                     .map(description -> description.offsets().highWatermark())
                     .orElse(-1L);
-            images.current()
+            platform.images()
+                    .current()
                     .topic(partition.topicId())
                     .map(TopicImage::name)
                     .filter(GroupViews::isVisible)
@@ -112,7 +94,8 @@ final class GroupLags {
                 .sorted(Comparator.comparingLong(Row::records).reversed())
                 .limit(MAX_AGES)
                 .toList();
-        long nowMs = clock.wallMs();
+        RecordTimes times = new RecordTimes(platform.partitions().fetch());
+        long nowMs = platform.clock().wallMs();
         Map<TopicPartition, Long> ages = new HashMap<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<CompletableFuture<OptionalLong>> pending = behind.stream()

@@ -20,23 +20,13 @@ import io.jofka.node.rest.Paging;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.PartitionNames;
 import io.jofka.node.rest.ProblemException;
-import io.jofka.node.server.Platform;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /** Reads and deletes committed offsets of groups. Thread-safe; blocks. */
-final class GroupOffsets {
-    private final GroupCalls groups;
-    private final GroupViews views;
-    private final MetadataImages images;
-
-    GroupOffsets(Platform platform, GroupCalls groups) {
-        this.groups = groups;
-        this.views = new GroupViews(platform.images());
-        this.images = platform.images();
-    }
+record GroupOffsets(GroupCalls groups, GroupViews views, MetadataImages images) {
 
     /** Throws a problem if the group does not exist. */
     List<CommittedOffset> stored(String group) {

@@ -32,8 +32,9 @@ public final class GroupOffsetsResource {
     private final OffsetResets resets;
 
     public GroupOffsetsResource(Platform platform, GroupCalls groups) {
-        this.offsets = new GroupOffsets(platform, groups);
-        this.resets = new OffsetResets(platform, groups);
+        this.offsets = new GroupOffsets(groups, new GroupViews(platform.images()), platform.images());
+        this.resets = new OffsetResets(
+                groups, platform.images(), platform.partitions().offsets());
     }
 
     @GET

@@ -30,12 +30,7 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /** Converts groups to their API representation. Thread-safe. */
-public final class GroupViews {
-    private final MetadataImages images;
-
-    GroupViews(MetadataImages images) {
-        this.images = images;
-    }
+public record GroupViews(MetadataImages images) {
 
     private static @Nullable String nullIfEmpty(String text) {
         return text.isEmpty() ? null : text;

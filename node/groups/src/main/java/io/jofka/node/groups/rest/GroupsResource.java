@@ -56,7 +56,7 @@ public final class GroupsResource {
     public GroupsResource(Platform platform, GroupCalls groups) {
         this.groups = groups;
         this.views = new GroupViews(platform.images());
-        this.offsets = new GroupOffsets(platform, groups);
+        this.offsets = new GroupOffsets(groups, views, platform.images());
         this.lags = new GroupLags(platform, groups, offsets);
         this.figures = platform.stats();
     }

@@ -22,7 +22,6 @@ import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
-import io.jofka.node.server.Platform;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -34,16 +33,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Plans and applies resets of committed offsets. Thread-safe; blocks. */
-final class OffsetResets {
-    private final GroupCalls groups;
-    private final MetadataImages images;
-    private final OffsetService offsets;
-
-    OffsetResets(Platform platform, GroupCalls groups) {
-        this.groups = groups;
-        this.images = platform.images();
-        this.offsets = platform.partitions().offsets();
-    }
+record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offsets) {
 
     /** A partition, its committed offset (-1 if there is none), and the new offset. */
     private record Move(String topic, TopicPartition partition, long from, long to) {}

@@ -91,7 +91,8 @@ final class GroupBytesTest {
                         "",
                         List.of("t"),
                         "",
-                        List.of(new Protocol("p", ImmutableBytes.copyOf(new byte[] {9})))),
+                        List.of(new Protocol("p", ImmutableBytes.copyOf(new byte[] {9}))),
+                        Optional.empty()),
                 "01020267026d:010102690002630268142800020274000202700209");
         stored.put(
                 new Current("g", "m", 7, 6, SOME, PartitionSet.NONE, ImmutableBytes.EMPTY),

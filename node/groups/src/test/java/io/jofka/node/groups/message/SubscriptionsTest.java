@@ -138,7 +138,8 @@ final class SubscriptionsTest {
                 "",
                 List.of(),
                 "(?!log).*",
-                List.of()));
+                List.of(),
+                Optional.empty()));
         coordinator.move();
         coordinator.change(coordinator.topics.with("log-b", 2));
         assertThat(

@@ -20,8 +20,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Writes the markers of decided transactions to the leaders of their partitions, tells the coordinators of their groups,
  * and repeats that until all know the outcome or this node no longer coordinates the transaction. Thread-safe; never blocks.
+ *
+ * @param partitions writes markers to the leader of any partition
  */
-final class MarkerWriter {
+record MarkerWriter(
+        TransactionMarkers partitions,
+        ConsumerGroups groups,
+        MetadataImages images,
+        TransactionMetrics metrics,
+        MarkerWriter.Pause pause) {
     private static final int FIRST_PAUSE_MS = 20;
     private static final int LONGEST_PAUSE_MS = 1_000;
     private static final int TIMEOUT_MS = 5_000;
@@ -30,12 +37,6 @@ final class MarkerWriter {
      * yet.
      */
     private static final int ATTEMPTS_WITHOUT_PARTITION = 8;
-
-    private final TransactionMarkers partitions;
-    private final ConsumerGroups groups;
-    private final MetadataImages images;
-    private final TransactionMetrics metrics;
-    private final Pause pause;
 
     /** Runs something on another thread after a pause. */
     @FunctionalInterface
@@ -48,20 +49,6 @@ final class MarkerWriter {
                             : CompletableFuture.delayedExecutor(ms, TimeUnit.MILLISECONDS, threads))
                     .execute(next);
         }
-    }
-
-    /** @param partitions writes markers to the leader of any partition */
-    MarkerWriter(
-            TransactionMarkers partitions,
-            ConsumerGroups groups,
-            MetadataImages images,
-            TransactionMetrics metrics,
-            Pause pause) {
-        this.partitions = partitions;
-        this.groups = groups;
-        this.images = images;
-        this.metrics = metrics;
-        this.pause = pause;
     }
 
     /** One transaction, until the last partition and group know its outcome. */

@@ -30,7 +30,7 @@ import java.util.function.Function;
  * Calls between the coordinators of transactions and the leaders of partitions on different nodes: a version, a kind, the
  * fields. Newer versions of Jofka may append fields, which older ones ignore. Thread-safe.
  */
-final class TransactionCalls {
+record TransactionCalls(Network net) {
     /** Asks a transaction's coordinator about a partition, or writes a marker to the leader of a partition. */
     private static final Network.Call CALL = new Network.Call("TRANSACTION", Network.Lane.CONTROL);
 
@@ -45,12 +45,6 @@ final class TransactionCalls {
     private static final int LONGEST_MS = 60_000;
     private static final int GRACE_MS = 500;
     private static final int FIND_MS = 10_000;
-
-    private final Network net;
-
-    TransactionCalls(Network net) {
-        this.net = net;
-    }
 
     /** Asks the coordinator of a transaction whether it includes a group. */
     @FunctionalInterface
@@ -179,12 +173,27 @@ final class TransactionCalls {
     }
 
     private CompletableFuture<Answer> admit(int coordinator, byte[] request) {
-        Function<String, Answer> unavailable = detail -> new Answer.Refused(Fault.COORDINATOR_NOT_AVAILABLE, detail);
-        return net.call(coordinator, CALL, request, ADMIT_MS)
+        return call(
+                coordinator,
+                coordinator(coordinator),
+                request,
+                ADMIT_MS,
+                TransactionCalls::answer,
+                detail -> new Answer.Refused(Fault.COORDINATOR_NOT_AVAILABLE, detail));
+    }
+
+    /** @param failed makes the result if no readable answer arrives, from a text that begins with {@code name} */
+    private <O> CompletableFuture<O> call(
+            int node,
+            String name,
+            byte[] request,
+            int timeoutMs,
+            Function<byte[], O> reader,
+            Function<String, O> failed) {
+        return net.call(node, CALL, request, timeoutMs)
                 .handle((bytes, failure) -> failure == null
-                        ? read(coordinator(coordinator), bytes, TransactionCalls::answer, unavailable)
-                        : unavailable.apply(CallFailure.of(coordinator(coordinator), failure)
-                                .detail()));
+                        ? read(name, bytes, reader, failed)
+                        : failed.apply(CallFailure.of(name, failure).detail()));
     }
 
     private static Answer answer(byte[] bytes) {
@@ -225,11 +234,7 @@ final class TransactionCalls {
                 .number(timeoutMs)
                 .toArray();
         Function<String, ProduceOutcome> unknown = detail -> new ProduceOutcome.Unknown(Fault.OUTCOME_UNKNOWN, detail);
-        String node = "The leader, node " + leader + ",";
-        return net.call(leader, CALL, request, timeoutMs)
-                .handle((bytes, failure) -> failure == null
-                        ? read(node, bytes, TransactionCalls::marked, unknown)
-                        : unknown.apply(CallFailure.of(node, failure).detail()));
+        return call(leader, "The leader, node " + leader + ",", request, timeoutMs, TransactionCalls::marked, unknown);
     }
 
     private static ProduceOutcome marked(byte[] bytes) {
@@ -279,11 +284,7 @@ final class TransactionCalls {
                 .toArray();
         Function<String, Outcome<Found>> unavailable =
                 detail -> new Outcome.Refused<>(Fault.COORDINATOR_NOT_AVAILABLE, detail);
-        String node = "Node " + coordinator;
-        return net.call(coordinator, CALL, bytes, timeoutMs)
-                .handle((answer, failure) -> failure == null
-                        ? read(node, answer, TransactionCalls::found, unavailable)
-                        : unavailable.apply(CallFailure.of(node, failure).detail()));
+        return call(coordinator, "Node " + coordinator, bytes, timeoutMs, TransactionCalls::found, unavailable);
     }
 
     private static Outcome<Found> found(byte[] answer) {

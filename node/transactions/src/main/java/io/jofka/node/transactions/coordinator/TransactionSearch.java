@@ -21,25 +21,12 @@ import java.util.concurrent.CompletableFuture;
  * Asks the coordinators on all nodes which transactions they know. The answer is complete or a refusal: a transaction
  * that is not in it is unknown to the whole cluster. Thread-safe; never blocks.
  */
-final class TransactionSearch {
+record TransactionSearch(
+        int self, InternalTopic topic, MetadataImages images, TransactionCalls calls, TransactionSearch.Here here) {
     /** Asks the coordinator of a shard on this node. */
     @FunctionalInterface
     interface Here {
         CompletableFuture<Outcome<Found>> ask(TopicPartition shard, FindOpen request, int timeoutMs);
-    }
-
-    private final int self;
-    private final InternalTopic topic;
-    private final MetadataImages images;
-    private final TransactionCalls calls;
-    private final Here here;
-
-    TransactionSearch(int self, InternalTopic topic, MetadataImages images, TransactionCalls calls, Here here) {
-        this.self = self;
-        this.topic = topic;
-        this.images = images;
-        this.calls = calls;
-        this.here = here;
     }
 
     /** Finds those that belong to a transaction which is open or being ended. */

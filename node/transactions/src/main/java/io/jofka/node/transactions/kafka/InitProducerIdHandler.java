@@ -22,15 +22,7 @@ import org.apache.kafka.common.protocol.Errors;
  * InitProducerId (KIP-98, KIP-360). A transactional id keeps its producer id, and its epoch rises. Idempotent producers
  * always get a new id with epoch 0, as in Kafka, regardless of any earlier id.
  */
-final class InitProducerIdHandler {
-    private final ProducerIds ids;
-    private final TransactionalProducers transactions;
-
-    InitProducerIdHandler(ProducerIds ids, TransactionalProducers transactions) {
-        this.ids = ids;
-        this.transactions = transactions;
-    }
-
+record InitProducerIdHandler(ProducerIds ids, TransactionalProducers transactions) {
     HandlerReply handle(InitProducerIdRequestData request, RequestContext call) {
         if (request.transactionalId() != null) {
             call.require(ResourceType.TRANSACTIONAL_ID, request.transactionalId());

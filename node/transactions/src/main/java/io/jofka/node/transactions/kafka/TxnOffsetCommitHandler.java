@@ -5,9 +5,9 @@ import io.jofka.node.access.ResourceType;
 import io.jofka.node.broker.TransactionAdmission.Answer;
 import io.jofka.node.broker.TransactionAdmission.Producer;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.groups.kafka.GroupService;
+import io.jofka.node.groups.kafka.RequestedOffsets;
 import io.jofka.node.groups.message.GroupAnswer.Committed;
 import io.jofka.node.groups.message.GroupRequest.CommitInTransaction;
 import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
@@ -15,14 +15,9 @@ import io.jofka.node.groups.message.GroupRequest.NewOffset;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.kafka.handler.KafkaErrors;
-import io.jofka.node.kafka.handler.RequestedPartitions;
-import io.jofka.node.kafka.handler.TopicAccess;
-import io.jofka.node.kafka.handler.TopicIds;
 import io.jofka.node.kafka.handler.TransactionErrors;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.transactions.coordinator.TransactionalProducers;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -39,7 +34,7 @@ import org.apache.kafka.common.protocol.Errors;
  * TxnOffsetCommit: offsets that are committed if the transaction is. The coordinator of the transaction first confirms
  * that it includes the group. Topics by name or, from version 6, by id.
  */
-final class TxnOffsetCommitHandler {
+record TxnOffsetCommitHandler(GroupService service, TransactionalProducers transactions, MetadataImages images) {
     /** From here on, the request adds the group to the transaction (KIP-890). */
     private static final short FIRST_VERSION_THAT_ADDS = 5;
     /** Before, clients do not retry while a coordinator loads. */
@@ -47,63 +42,33 @@ final class TxnOffsetCommitHandler {
 
     private static final short FIRST_VERSION_BY_ID = 6;
 
-    private final GroupService service;
-    private final TransactionalProducers transactions;
-    private final MetadataImages images;
-
-    TxnOffsetCommitHandler(GroupService service, TransactionalProducers transactions, MetadataImages images) {
-        this.service = service;
-        this.transactions = transactions;
-        this.images = images;
-    }
-
     HandlerReply handle(TxnOffsetCommitRequestData request, RequestContext call) {
         call.require(ResourceType.TRANSACTIONAL_ID, request.transactionalId());
         call.require(ResourceType.GROUP, request.groupId());
         ClusterImage image = images.current();
         boolean byId = call.version() >= FIRST_VERSION_BY_ID;
         TxnOffsetCommitResponseData response = new TxnOffsetCommitResponseData();
-        List<NewOffset> offsets = new ArrayList<>();
-        List<TxnOffsetCommitResponsePartition> asked = new ArrayList<>();
+        RequestedOffsets offsets = new RequestedOffsets();
         for (TxnOffsetCommitRequestTopic topic : request.topics()) {
             TxnOffsetCommitResponseTopic answers =
                     new TxnOffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId());
             if (!topic.partitions().isEmpty()) {
                 response.topics().add(answers);
             }
-            Optional<TopicImage> known = byId ? image.topic(TopicIds.of(topic.topicId())) : image.topic(topic.name());
-            boolean permitted = TopicAccess.permits(call, known, topic.name());
+            RequestedOffsets.OfTopic ofTopic = offsets.topic(image, call, byId, topic.name(), topic.topicId());
             for (TxnOffsetCommitRequestPartition partition : topic.partitions()) {
                 TxnOffsetCommitResponsePartition answer =
                         new TxnOffsetCommitResponsePartition().setPartitionIndex(partition.partitionIndex());
                 answers.partitions().add(answer);
-                Optional<TopicPartition> where = RequestedPartitions.find(known, partition.partitionIndex());
-                if (!permitted) {
-                    answer.setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
-                } else if (where.isEmpty()) {
-                    answer.setErrorCode(
-                            (byId && known.isEmpty() ? Errors.UNKNOWN_TOPIC_ID : Errors.UNKNOWN_TOPIC_OR_PARTITION)
-                                    .code());
-                } else {
-                    offsets.add(offset(where.get(), partition));
-                    asked.add(answer);
-                }
+                ofTopic.add(
+                        partition.partitionIndex(),
+                        partition.committedOffset(),
+                        partition.committedLeaderEpoch(),
+                        partition.committedMetadata(),
+                        answer::setErrorCode);
             }
         }
-        return new HandlerReply.Later(commit(request, call, offsets).thenApply(outcome -> {
-            for (int i = 0; i < asked.size(); i++) {
-                Optional<Fault> fault = switch (outcome) {
-                    case Outcome.Ok<Committed>(Committed committed) ->
-                        committed.results().get(i);
-                    case Outcome.Refused<Committed> refused -> Optional.of(refused.fault());
-                };
-                asked.get(i)
-                        .setErrorCode(fault.map(one -> error(one, call))
-                                .orElse(Errors.NONE)
-                                .code());
-            }
-            return new HandlerReply.Now(response);
-        }));
+        return offsets.reply(commit(request, call, offsets.accepted()), fault -> error(fault, call), response);
     }
 
     private CompletableFuture<Outcome<Committed>> commit(
@@ -112,7 +77,7 @@ final class TxnOffsetCommitHandler {
                 request.groupId(),
                 request.memberId(),
                 request.generationIdOrMemberEpoch(),
-                GroupService.text(request.groupInstanceId()),
+                Optional.ofNullable(request.groupInstanceId()),
                 offsets,
                 false);
         Producer producer = new Producer(
@@ -130,16 +95,6 @@ final class TxnOffsetCommitHandler {
             case Answer.Refused(Fault fault, String detail) ->
                 CompletableFuture.completedFuture(new Outcome.Refused<>(fault, detail));
         });
-    }
-
-    private static NewOffset offset(TopicPartition where, TxnOffsetCommitRequestPartition partition) {
-        String metadata = partition.committedMetadata();
-        int epoch = partition.committedLeaderEpoch();
-        return new NewOffset(
-                where,
-                partition.committedOffset(),
-                epoch == -1 ? OptionalInt.empty() : OptionalInt.of(epoch),
-                metadata == null ? "" : metadata);
     }
 
     /** Before version 6, producers abort the transaction after ILLEGAL_GENERATION; other codes of a rebalance end them. */

@@ -1,5 +1,7 @@
 package io.jofka.node.transactions.machine;
 
+import static io.jofka.node.transactions.machine.TransactionRecordCodec.producer;
+
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.shard.BytesIn;
@@ -39,11 +41,11 @@ public final class TransactionCodec {
                         .text(init.transactionalId())
                         .number(init.timeoutMs())
                         .flag(init.producer().isPresent());
-                init.producer().ifPresent(producer -> write(out, producer));
+                init.producer().ifPresent(producer -> producer(out, producer));
                 yield out;
             }
             case End end ->
-                write(out.raw(END).text(end.transactionalId()), end.producer())
+                producer(out.raw(END).text(end.transactionalId()), end.producer())
                         .flag(end.commit())
                         .flag(end.raisesEpoch())
                         .flag(end.mayBeEmpty());
@@ -52,10 +54,6 @@ public final class TransactionCodec {
             case TransactionRequest<?> other ->
                 throw new IllegalArgumentException("only for the node itself: " + other);
         };
-    }
-
-    private static BytesOut write(BytesOut out, ProducerEpoch producer) {
-        return out.number(producer.id()).number(producer.epoch());
     }
 
     public static TransactionRequest<?> request(BytesIn in) {
@@ -68,10 +66,6 @@ public final class TransactionCodec {
             case DESCRIBE -> new Describe(in.text());
             default -> throw new UnreadableData("the transaction request has the unknown kind " + kind);
         };
-    }
-
-    private static ProducerEpoch producer(BytesIn in) {
-        return new ProducerEpoch(in.number(), (short) in.integer());
     }
 
     public static BytesOut write(BytesOut out, TransactionFilter filter) {
@@ -91,7 +85,7 @@ public final class TransactionCodec {
         switch (outcome) {
             case Outcome.Refused<?>(Fault fault, String detail, String _) ->
                 out.text(fault.name()).text(detail);
-            case Outcome.Ok<?>(Owner(ProducerEpoch producer)) -> write(out, producer);
+            case Outcome.Ok<?>(Owner(ProducerEpoch producer)) -> producer(out, producer);
             case Outcome.Ok<?>(Description found) ->
                 write(out, found.head()).partitions(found.partitions()).texts(List.copyOf(found.groups()));
             case Outcome.Ok<?>(Listing(List<Head> heads)) -> out.list(heads, TransactionCodec::write);
@@ -108,12 +102,9 @@ public final class TransactionCodec {
     }
 
     private static Head head(BytesIn in) {
-        return TransactionRecordCodec.record(in.bytes().content(), in.bytes().content()) instanceof Head head
-                ? head
-                : unreadable();
-    }
-
-    private static Head unreadable() {
+        if (TransactionRecordCodec.record(in.bytes().content(), in.bytes().content()) instanceof Head head) {
+            return head;
+        }
         throw new UnreadableData("the answer describes no transactional id");
     }
 

@@ -31,7 +31,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /** Decides requests by the state of their transactional id; docs/internals/transactions.md has the table. */
-final class TransactionDecisions {
+record TransactionDecisions(TransactionSettings settings) {
     /** The longest string of the Kafka protocol. */
     private static final int MAX_ID_BYTES = Short.MAX_VALUE;
 
@@ -42,12 +42,6 @@ final class TransactionDecisions {
         LAST_OWNER,
         FENCED,
         STRANGER
-    }
-
-    private final TransactionSettings settings;
-
-    TransactionDecisions(TransactionSettings settings) {
-        this.settings = settings;
     }
 
     private static Caller caller(Head head, ProducerEpoch producer) {

@@ -64,11 +64,11 @@ public final class TransactionRecordCodec {
         return out.toArray();
     }
 
-    private static BytesOut producer(BytesOut out, ProducerEpoch producer) {
+    static BytesOut producer(BytesOut out, ProducerEpoch producer) {
         return out.number(producer.id()).number(producer.epoch());
     }
 
-    private static ProducerEpoch producer(BytesIn in) {
+    static ProducerEpoch producer(BytesIn in) {
         return new ProducerEpoch(in.number(), (short) in.integer());
     }
 

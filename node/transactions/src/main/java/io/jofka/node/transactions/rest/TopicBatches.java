@@ -2,7 +2,6 @@ package io.jofka.node.transactions.rest;
 
 import io.jofka.api.model.TransactionOffsets;
 import io.jofka.node.broker.ProduceOutcome.Appended;
-import io.jofka.node.common.TopicPartition;
 import io.jofka.node.records.produce.BatchCollector;
 import io.jofka.node.records.produce.PartitionBatchBuilder;
 import io.jofka.node.records.produce.ProduceResults;
@@ -23,11 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** The records of a request for several topics, and the offsets that it commits with them. Not thread-safe. */
 final class TopicBatches {
     /** The records of one partition. */
-    record Part(TopicTarget target, int partition, ByteBuffer batch) {
-        TopicPartition id() {
-            return new TopicPartition(target.topic().id(), partition);
-        }
-    }
+    record Part(TopicTarget target, int partition, ByteBuffer batch) {}
 
     private record Topic(TopicTarget target, BatchCollector records) {}
 

@@ -20,15 +20,7 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /** Converts transactions to their API representation. Thread-safe. */
-final class TransactionViews {
-    private final ClusterTransactions transactions;
-    private final MetadataImages images;
-
-    TransactionViews(ClusterTransactions transactions, MetadataImages images) {
-        this.transactions = transactions;
-        this.images = images;
-    }
-
+record TransactionViews(ClusterTransactions transactions, MetadataImages images) {
     /** Without partitions and groups. */
     Transaction summary(Head head) {
         return transaction(head, null, null);

@@ -16,13 +16,7 @@ import java.util.concurrent.TimeUnit;
  * thread. That must not be the thread that answers the client, because an interrupt closes the connection it writes to.
  * Thread-safe; blocks.
  */
-final class InterruptibleFetch {
-    private final FetchService log;
-
-    InterruptibleFetch(FetchService log) {
-        this.log = log;
-    }
-
+record InterruptibleFetch(FetchService log) {
     /**
      * Returns when there are records to read, {@code other} completes, the time is up or the calling thread is
      * interrupted.

@@ -34,25 +34,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** Requests to the group coordinator on behalf of a member. Thread-safe; blocks. */
-final class MemberCalls {
+record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions starts, Clock clock) {
     private static final Client NO_CLIENT = new Client("", "");
     /** Maximum time to wait until this node knows a topic that the coordinator already knows. */
     private static final int TOPICS_WAIT_MS = 200;
 
     private static final int PENDING_RETRIES = 4;
     private static final long PENDING_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
-
-    private final GroupCalls groups;
-    private final MetadataImages images;
-    private final StartPositions starts;
-    private final Clock clock;
-
-    MemberCalls(GroupCalls groups, MetadataImages images, StartPositions starts, Clock clock) {
-        this.groups = groups;
-        this.images = images;
-        this.starts = starts;
-        this.clock = clock;
-    }
 
     /** Joins or rejoins the group. The returned session has no positions. */
     MemberSession join(MemberId memberId, Subscription subscription, Client client) {

@@ -9,15 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Commits offsets that a member names explicitly. Thread-safe. */
-final class MemberCommits {
-    private final MemberCalls calls;
-    private final MetadataImages images;
-
-    MemberCommits(MemberCalls calls, MetadataImages images) {
-        this.calls = calls;
-        this.images = images;
-    }
-
+record MemberCommits(MemberCalls calls, MetadataImages images) {
     /** Throws a problem that locates each offset that was not committed; the others are committed. */
     void commit(MemberSession session, List<OffsetAt> offsets) {
         List<NewOffset> requested = new ArrayList<>(offsets.size());

@@ -8,36 +8,14 @@ import io.jofka.node.records.read.OffsetAt;
 import io.jofka.node.records.read.ReadOptions;
 import io.jofka.node.records.read.RecordFormat;
 import io.jofka.node.records.read.TopicPage;
-import io.jofka.node.rest.data.exchange.DataLimits;
-import io.jofka.node.rest.data.exchange.ResponseSender;
+import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.shard.PartitionSet;
 import java.util.List;
 
 /** Serves {@code POST .../poll}: commit, heartbeat and one page of records. Thread-safe. */
-final class MemberPoll {
-    private final MemberCalls calls;
-    private final MemberCommits commits;
-    private final MemberReader reader;
-    private final MemberWriter writer;
-    private final DataLimits limits;
-    private final ResponseSender answers;
-
-    MemberPoll(
-            MemberCalls calls,
-            MemberCommits commits,
-            MemberReader reader,
-            MemberWriter writer,
-            DataLimits limits,
-            ResponseSender answers) {
-        this.calls = calls;
-        this.commits = commits;
-        this.reader = reader;
-        this.writer = writer;
-        this.limits = limits;
-        this.answers = answers;
-    }
-
+record MemberPoll(
+        DataContext context, MemberCalls calls, MemberCommits commits, MemberReader reader, MemberWriter writer) {
     /**
      * A checked request.
      *
@@ -58,13 +36,14 @@ final class MemberPoll {
         ReadOptions options = session.partitions().equals(before)
                 ? poll.options()
                 : poll.options().withWait(0);
-        JsonPageResponse answer = new JsonPageResponse(answers, response, poll.format(), limits.maxJsonDepth(), true);
+        JsonPageResponse answer = new JsonPageResponse(
+                context.answers(), response, poll.format(), context.limits().maxJsonDepth(), true);
         MemberReader.Page page = reader.read(session, withoutPosition, options, answer);
         JsonOut out = answer.members().raw(',');
         writer.members(out, session);
         out.ascii(",\"atEnd\":").ascii(Boolean.toString(page.atEnd()));
         TopicPage.lags(out, page.lags(), true);
-        TopicPage.unavailable(answers, request, out, page.unavailable(), true);
+        TopicPage.unavailable(context.answers(), request, out, page.unavailable(), true);
         answer.end();
     }
 }

@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
  * Reads the next records from the partitions of a member. While there are none, it waits for new records and for a new
  * assignment at the same time, and applies the new assignment. Thread-safe; blocks.
  */
-final class MemberReader {
+record MemberReader(MultiPartitionReader reader, MemberCalls calls, InterruptibleFetch newRecords, Clock clock) {
     /**
      * Maximum time that the coordinator holds a heartbeat. During this time, it considers the member alive even if its
      * client has disconnected.
@@ -36,18 +36,6 @@ final class MemberReader {
      * member may be in progress.
      */
     private static final int PAUSE_MS = 500;
-
-    private final MultiPartitionReader reader;
-    private final MemberCalls calls;
-    private final InterruptibleFetch newRecords;
-    private final Clock clock;
-
-    MemberReader(MultiPartitionReader reader, MemberCalls calls, InterruptibleFetch newRecords, Clock clock) {
-        this.reader = reader;
-        this.calls = calls;
-        this.newRecords = newRecords;
-        this.clock = clock;
-    }
 
     /** The result of a read, without the records. */
     record Page(int records, boolean atEnd, List<Lag> lags, List<Unavailable> unavailable) {}

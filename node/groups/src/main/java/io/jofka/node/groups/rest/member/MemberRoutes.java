@@ -36,10 +36,11 @@ import io.jofka.node.rest.data.exchange.MediaTypes;
 import io.jofka.node.rest.data.exchange.RequestBody;
 import io.jofka.node.rest.data.exchange.ResponseSender;
 import io.jofka.node.rest.data.json.JsonOut;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Handles requests to a group member's addresses. Each method answers the request or throws a problem. Thread-safe. */
@@ -49,7 +50,9 @@ public final class MemberRoutes {
     private static final String CURSOR_NEEDED =
             "Send the cursor of the last response. A PUT of the member returns the first one.";
     private static final HeaderName LAST_EVENT_ID = HeaderNames.create("Last-Event-ID");
-    private static final Set<String> TAIL_PARAMETERS = tailParameters();
+    private static final Set<String> TAIL_PARAMETERS = Stream.concat(
+                    RecordFormat.PARAMETERS.stream(), Stream.of("cursor", "isolation"))
+            .collect(Collectors.toUnmodifiableSet());
 
     private final MetadataImages images;
     private final GroupCalls groups;
@@ -76,14 +79,8 @@ public final class MemberRoutes {
         this.writer = new MemberWriter(images);
         MemberReader reader = new MemberReader(
                 MultiPartitionReader.of(context, log), calls, new InterruptibleFetch(log), context.clock());
-        this.polls = new MemberPoll(calls, commits, reader, writer, limits, answers);
-        this.tails = new MemberTail(calls, reader, writer, limits, context.streams(), context.clock(), answers);
-    }
-
-    private static Set<String> tailParameters() {
-        Set<String> names = new HashSet<>(RecordFormat.PARAMETERS);
-        names.addAll(Set.of("cursor", "isolation"));
-        return Set.copyOf(names);
+        this.polls = new MemberPoll(context, calls, commits, reader, writer);
+        this.tails = new MemberTail(context, calls, reader, writer);
     }
 
     public void join(ServerRequest request, ServerResponse response, MemberId memberId) {

@@ -18,15 +18,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Changes the positions of a member. Thread-safe. */
-final class MemberSeeks {
-    private final MetadataImages images;
-    private final OffsetService offsets;
-
-    MemberSeeks(MetadataImages images, OffsetService offsets) {
-        this.images = images;
-        this.offsets = offsets;
-    }
-
+record MemberSeeks(MetadataImages images, OffsetService offsets) {
     /** @param topics where to seek; empty for all partitions of the member */
     void seek(MemberSession session, OffsetSpec target, List<TopicPartitions> topics) {
         Collection<TopicPartition> partitions = partitions(session, topics).stream()

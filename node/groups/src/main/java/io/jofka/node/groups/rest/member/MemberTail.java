@@ -2,7 +2,6 @@ package io.jofka.node.groups.rest.member;
 
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
-import io.jofka.node.common.Clock;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.records.read.EventWriter;
 import io.jofka.node.records.read.LiveTail;
@@ -11,12 +10,10 @@ import io.jofka.node.records.read.ReadOptions;
 import io.jofka.node.records.read.RecordFormat;
 import io.jofka.node.rest.HeadRequest;
 import io.jofka.node.rest.ProblemException;
-import io.jofka.node.rest.data.exchange.DataLimits;
-import io.jofka.node.rest.data.exchange.ResponseSender;
+import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.stream.GuardedStream;
 import io.jofka.node.rest.stream.SseEncoder;
-import io.jofka.node.rest.stream.StreamGuard;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -25,34 +22,9 @@ import java.util.concurrent.TimeUnit;
  * Serves {@code GET .../records}: the records that a member would poll, as server-sent events. The open stream is the
  * member's heartbeat. It commits only the positions of the cursor with which it was opened. Thread-safe.
  */
-final class MemberTail {
+record MemberTail(DataContext context, MemberCalls calls, MemberReader reader, MemberWriter writer) {
     /** Interval at which a stream with a constant flow of records checks its assignment. */
     private static final long BEAT_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-    private final MemberCalls calls;
-    private final MemberReader reader;
-    private final MemberWriter writer;
-    private final DataLimits limits;
-    private final StreamGuard streams;
-    private final Clock clock;
-    private final ResponseSender answers;
-
-    MemberTail(
-            MemberCalls calls,
-            MemberReader reader,
-            MemberWriter writer,
-            DataLimits limits,
-            StreamGuard streams,
-            Clock clock,
-            ResponseSender answers) {
-        this.calls = calls;
-        this.reader = reader;
-        this.writer = writer;
-        this.limits = limits;
-        this.streams = streams;
-        this.clock = clock;
-        this.answers = answers;
-    }
 
     void serve(
             ServerRequest request,
@@ -68,14 +40,15 @@ final class MemberTail {
         calls.commit(session);
         List<Unavailable> withoutPosition = calls.settle(session);
         SseEncoder.headers(response);
-        try (GuardedStream stream = streams.open(request, response)) {
-            EventWriter events = new EventWriter(stream, session::cursor, format, limits.maxJsonDepth(), true);
+        try (GuardedStream stream = context.streams().open(request, response)) {
+            EventWriter events = new EventWriter(
+                    stream, session::cursor, format, context.limits().maxJsonDepth(), true);
             events.open();
             try {
                 follow(request, session, withoutPosition, options, events, stream);
             } catch (ProblemException refusal) {
-                if (!streams.isClosed()) {
-                    answers.slot(request, events.event("problem"), refusal.problem());
+                if (!context.streams().isClosed()) {
+                    context.answers().slot(request, events.event("problem"), refusal.problem());
                     events.close();
                     events.flush();
                 }
@@ -90,16 +63,16 @@ final class MemberTail {
             ReadOptions options,
             EventWriter events,
             GuardedStream stream) {
-        int waitMs = (int) limits.heartbeat().toMillis();
-        long lastBeatNanos = clock.nanos();
+        int waitMs = (int) context.limits().heartbeat().toMillis();
+        long lastBeatNanos = context.clock().nanos();
         List<Unavailable> withoutPosition = first;
         Set<TopicPartition> reported = Set.of();
         assignment(session, events);
-        while (!streams.isClosed() && !Thread.currentThread().isInterrupted()) {
+        while (!context.streams().isClosed() && !Thread.currentThread().isInterrupted()) {
             var before = session.assigned();
-            if (clock.nanos() - lastBeatNanos > BEAT_NANOS) {
+            if (context.clock().nanos() - lastBeatNanos > BEAT_NANOS) {
                 withoutPosition = calls.settle(session);
-                lastBeatNanos = clock.nanos();
+                lastBeatNanos = context.clock().nanos();
             }
             events.positions(session.partitions().size());
             MemberReader.Page page = reader.read(session, withoutPosition, LiveTail.page(options, waitMs), events);
@@ -107,11 +80,11 @@ final class MemberTail {
                 assignment(session, events);
             }
             page.lags().forEach(events::gap);
-            reported = LiveTail.unavailable(answers, request, page.unavailable(), reported, events, true);
+            reported = LiveTail.unavailable(context.answers(), request, page.unavailable(), reported, events, true);
             if (!events.endPage(page.records(), page.records())) {
                 events.heartbeat();
             }
-            if (stream.slowestNanos() > limits.slowReader().toNanos()) {
+            if (stream.slowestNanos() > context.limits().slowReader().toNanos()) {
                 events.lagged("\"reason\":\"slow\"");
                 events.flush();
                 return;

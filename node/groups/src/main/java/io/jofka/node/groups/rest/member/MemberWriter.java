@@ -9,13 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Writes the state of a member to responses. Thread-safe. */
-final class MemberWriter {
-    private final MetadataImages images;
-
-    MemberWriter(MetadataImages images) {
-        this.images = images;
-    }
-
+record MemberWriter(MetadataImages images) {
     /** Writes {@code memberEpoch}, {@code assignment}, {@code revoked} unless it is empty, and {@code cursor}. */
     void members(JsonOut out, MemberSession session) {
         out.ascii("\"memberEpoch\":").number(session.epoch());

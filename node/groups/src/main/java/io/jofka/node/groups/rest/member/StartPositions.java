@@ -22,15 +22,7 @@ import java.util.Optional;
  * Finds the start position of partitions in which a member has none: the committed offset, or else the member's reset
  * policy.
  */
-final class StartPositions {
-    private final MetadataImages images;
-    private final OffsetService offsets;
-
-    StartPositions(MetadataImages images, OffsetService offsets) {
-        this.images = images;
-        this.offsets = offsets;
-    }
-
+record StartPositions(MetadataImages images, OffsetService offsets) {
     /** Returns the partitions that currently have no start position. The member's next request tries again. */
     List<Unavailable> find(
             MemberSession session, Iterable<TopicPartition> partitions, List<CommittedOffset> committed) {
