@@ -1,6 +1,7 @@
 package io.jofka.node.groups.machine;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Invariant;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupKey;
@@ -39,6 +40,11 @@ final class Step {
 
     /** Applies the record immediately; it is durable once it is committed. */
     void write(GroupRecord decided) {
+        if (decided instanceof GroupRecord.Head next) {
+            int epoch = shard.group(next.group()).map(Group::epoch).orElse(0);
+            // a difference, because an epoch may overflow
+            Invariant.check(next.epoch() - epoch >= 0, "the group epoch went back from %s: %s", epoch, next);
+        }
         shard.replay(decided);
         records.add(decided);
         if (!(decided.key() instanceof GroupKey.OfOffset) && !(decided.key() instanceof GroupKey.OfPending)) {

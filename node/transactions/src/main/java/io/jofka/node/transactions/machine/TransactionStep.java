@@ -1,5 +1,6 @@
 package io.jofka.node.transactions.machine;
 
+import io.jofka.node.common.Invariant;
 import io.jofka.node.shard.ClockReading;
 import io.jofka.node.transactions.machine.TransactionAction.Cause;
 import io.jofka.node.transactions.machine.TransactionRecord.Head;
@@ -24,8 +25,33 @@ final class TransactionStep {
 
     /** Applies the record immediately; it is durable once it is committed. */
     void write(TransactionalId to, TransactionRecord decided) {
+        if (decided instanceof Head next) {
+            to.head().ifPresent(head -> checkFollows(head, next));
+        }
         to.replay(decided);
         records.add(decided);
+    }
+
+    /** Holds for decisions, whatever was stored; not for a replay, which misses what compaction has removed. */
+    private static void checkFollows(Head head, Head next) {
+        TransactionState state = head.state();
+        boolean same = next.number() == head.number();
+        Invariant.check(
+                same || (next.number() == head.number() + 1 && !state.isOpen()),
+                "a transaction began out of turn: %s after %s",
+                next,
+                head);
+        if (state.isPreparing()) {
+            boolean keepsOutcome =
+                    state.isCommit() ? next.state().isCommit() : next.state().isAbort();
+            Invariant.check(
+                    keepsOutcome && next.marker().equals(head.marker()),
+                    "a decided transaction changed its outcome or marker: %s after %s",
+                    next,
+                    head);
+        } else if (state == TransactionState.ONGOING) {
+            Invariant.check(next.state().isOpen(), "a transaction ended without markers: %s after %s", next, head);
+        }
     }
 
     ProducerEpoch newProducer() {
@@ -39,6 +65,7 @@ final class TransactionStep {
 
     /** Has the markers of a decided transaction written. */
     void writeMarkers(TransactionalId of, Head decided, Cause cause) {
+        Invariant.check(decided.state().isPreparing(), "markers need a decided transaction: %s", decided);
         actions.add(new TransactionAction.WriteMarkers(
                 of.id,
                 decided.number(),
