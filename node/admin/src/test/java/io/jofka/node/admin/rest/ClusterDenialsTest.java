@@ -12,6 +12,7 @@ import io.jofka.node.access.Permission;
 import io.jofka.node.access.Resource;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.access.Verdict;
+import io.jofka.node.rest.JsonBroadcast;
 import io.jofka.node.security.AccessDenial;
 import io.jofka.node.security.DenialLog;
 import io.jofka.node.sim.LocalNet;
@@ -37,6 +38,8 @@ final class ClusterDenialsTest {
 
     @Test
     void theListHasTheDenialsOfAllNodesThatAnswer() {
+        // initializes JSON-B, which can take longer than a node waits for another
+        var _ = JsonBroadcast.bytes(List.of());
         DenialLog first = new DenialLog(clock, (_, _) -> {});
         DenialLog second = new DenialLog(clock, (_, _) -> {});
         ClusterDenials here = node(1, first);
