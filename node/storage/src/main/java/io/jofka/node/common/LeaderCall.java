@@ -3,6 +3,8 @@ package io.jofka.node.common;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -19,6 +21,21 @@ public final class LeaderCall<O> {
 
         /** Runs {@code retry} a little later, on another thread. */
         void pause(O last, Runnable retry);
+
+        /** Pacing whose time limit does not depend on the last outcome. */
+        static <O> Pacing<O> of(BooleanSupplier timeLeft, BiConsumer<O, Runnable> wait) {
+            return new Pacing<>() {
+                @Override
+                public boolean hasTime(O last) {
+                    return timeLeft.getAsBoolean();
+                }
+
+                @Override
+                public void pause(O last, Runnable retry) {
+                    wait.accept(last, retry);
+                }
+            };
+        }
     }
 
     private final Supplier<CompletableFuture<O>> attempt;

@@ -1,6 +1,7 @@
 package io.jofka.node.common;
 
 import io.jofka.api.fault.Fault;
+import java.util.function.Function;
 
 /** The result of a request, or of one item of it: a value, or the reason why there is none. */
 public sealed interface Outcome<T> {
@@ -15,6 +16,19 @@ public sealed interface Outcome<T> {
         public Refused(Fault fault, String detail) {
             this(fault, detail, "");
         }
+    }
+
+    /** Converts the value; a refusal stays the same. */
+    default <R> Outcome<R> map(Function<T, R> convert) {
+        return flatMap(value -> new Ok<>(convert.apply(value)));
+    }
+
+    /** Continues with the value; a refusal stays the same. */
+    default <R> Outcome<R> flatMap(Function<T, Outcome<R>> next) {
+        return switch (this) {
+            case Ok<T>(T value) -> next.apply(value);
+            case Refused<T>(Fault fault, String detail, String pointer) -> new Refused<>(fault, detail, pointer);
+        };
     }
 
     static <T> Outcome<T> refused(Fault fault, String detail) {

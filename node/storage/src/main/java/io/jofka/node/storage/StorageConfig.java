@@ -1,5 +1,7 @@
 package io.jofka.node.storage;
 
+import static io.jofka.node.common.Bounds.within;
+
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 
@@ -67,11 +69,5 @@ public record StorageConfig(
     /** No threads or timers: everything runs in the caller's thread. */
     public static StorageConfig simulated() {
         return new StorageConfig(64, 1L << 20, 0, 0, 30_000, 1 << 10, 1 << 20, 64L << 20);
-    }
-
-    private static void within(String name, long value, long least, long most) {
-        if (value < least || value > most) {
-            throw new IllegalArgumentException(name + " must be between " + least + " and " + most + ", not " + value);
-        }
     }
 }

@@ -10,13 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /** The {@link ReplicaFiles} of the open logs in a {@link LogDirectory}. */
-public final class DirectoryReplicaFiles implements ReplicaFiles {
-    private final LogDirectory directory;
-
-    public DirectoryReplicaFiles(LogDirectory directory) {
-        this.directory = directory;
-    }
-
+public record DirectoryReplicaFiles(LogDirectory directory) implements ReplicaFiles {
     private Optional<SegmentLog> open(TopicPartition partition) {
         return directory
                 .integrity(partition)

@@ -5,13 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Closes a log and keeps or deletes its files. */
-final class LogCloser {
-    private final LogInternals log;
-
-    LogCloser(LogInternals log) {
-        this.log = log;
-    }
-
+record LogCloser(LogInternals log) {
     /** Flushes the log and writes the index of the active segment, so that the log can be opened without reading it. */
     void close() {
         synchronized (log.forceLock()) {

@@ -3,7 +3,6 @@ package io.jofka.node.storage.log;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.jofka.node.common.Disk;
 import io.jofka.node.common.DiskFullException;
-import io.jofka.node.common.EventSink;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.storage.Log;
@@ -40,7 +39,7 @@ public final class LogDirectory implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(LogDirectory.class.getName());
 
     private final LogContext context;
-    private final EventSink events;
+
     private final DirectoryMeta meta;
     private final Closeable lock;
     private final FlushPool pool;
@@ -55,14 +54,10 @@ public final class LogDirectory implements AutoCloseable {
     private final CheckpointWriter checkpoints;
 
     private LogDirectory(
-            LogContext context,
-            EventSink events,
-            DirectoryMeta meta,
-            Closeable lock,
-            FlushPool pool,
-            DirectoryInventory inventory) {
+            LogContext context, DirectoryMeta meta, Closeable lock, FlushPool pool, DirectoryInventory inventory) {
+
         this.context = context;
-        this.events = events;
+
         this.meta = meta;
         this.lock = lock;
         this.pool = pool;
@@ -92,7 +87,7 @@ public final class LogDirectory implements AutoCloseable {
             DirectoryInventory inventory = DirectoryInventory.take(disk, root);
             FlushPool pool = new FlushPool(config.forceThreads(), "log");
             LogContext context = new LogContext(node, root, disk, config, pool::later);
-            LogDirectory directory = new LogDirectory(context, node.events(), meta, lock, pool, inventory);
+            LogDirectory directory = new LogDirectory(context, meta, lock, pool, inventory);
             directory.start(node.metrics());
             return directory;
         } catch (IOException failure) {
@@ -353,14 +348,15 @@ public final class LogDirectory implements AutoCloseable {
                     ? "A log is damaged and rejects appends until it is repaired"
                     : "The torn tail of a log was truncated after a crash";
             LOG.log(System.Logger.Level.WARNING, sentence + ": " + log.partition() + ", " + report);
-            events.publish(
-                    report.damagedAt() >= 0 ? "log.damaged" : "log.tail-cut",
-                    sentence,
-                    Map.of(
-                            "partition", log.partition().toString(),
-                            "cutBytes", report.cutBytes(),
-                            "damagedAt", report.damagedAt(),
-                            "detail", report.detail()));
+            context.events()
+                    .publish(
+                            report.damagedAt() >= 0 ? "log.damaged" : "log.tail-cut",
+                            sentence,
+                            Map.of(
+                                    "partition", log.partition().toString(),
+                                    "cutBytes", report.cutBytes(),
+                                    "damagedAt", report.damagedAt(),
+                                    "detail", report.detail()));
         }
     }
 

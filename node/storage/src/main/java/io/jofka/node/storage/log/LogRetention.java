@@ -56,7 +56,7 @@ final class LogRetention {
 
     private int due(long nowMs, long highWatermark) {
         Segment[] all = log.segments();
-        long excess = total(all) - config.retentionBytes();
+        long excess = Segment.totalBytes(all) - config.retentionBytes();
         int due = 0;
         while (due < all.length) {
             Segment segment = all[due];
@@ -89,14 +89,6 @@ final class LogRetention {
         } catch (IOException failure) {
             throw DirectoryHealth.unreadable("the modification time of " + segment, failure);
         }
-    }
-
-    private static long total(Segment[] all) {
-        long sum = 0;
-        for (Segment segment : all) {
-            sum += segment.sizeBytes();
-        }
-        return sum;
     }
 
     @GuardedBy("log")

@@ -15,18 +15,11 @@ import org.jspecify.annotations.Nullable;
  * A disk that repeats an operation after it has removed the cause of its failure: it closes cached segment files if the
  * process has no file descriptors left, and creates the folder of an open log again if that has been deleted. As
  * thread-safe as the underlying disk.
+ *
+ * @param spare closes some files; returns false if there are none to close
  */
-final class RetryingDisk implements Disk {
+record RetryingDisk(Disk inner, BooleanSupplier spare) implements Disk {
     private static final System.Logger LOG = System.getLogger(RetryingDisk.class.getName());
-
-    private final Disk inner;
-    private final BooleanSupplier spare;
-
-    /** @param spare closes some files; returns false if there are none to close */
-    RetryingDisk(Disk inner, BooleanSupplier spare) {
-        this.inner = inner;
-        this.spare = spare;
-    }
 
     @FunctionalInterface
     private interface Operation<T> {

@@ -3,6 +3,7 @@ package io.jofka.node.storage.log;
 import io.jofka.node.storage.StorageFailure;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +55,10 @@ final class Segment {
     /** Creates a segment without records. */
     static Segment empty(LogPaths paths, long baseOffset, long nowMs) {
         return new Segment(paths, baseOffset, new SegmentExtent(0, baseOffset, -1), nowMs);
+    }
+
+    static long totalBytes(Segment[] all) {
+        return Arrays.stream(all).mapToLong(Segment::sizeBytes).sum();
     }
 
     long baseOffset() {

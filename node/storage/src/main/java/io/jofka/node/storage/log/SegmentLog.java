@@ -30,7 +30,7 @@ final class SegmentLog implements Log {
     SegmentLog(LogInternals internals, RecoveryReport recovery) {
         this.internals = internals;
         this.recovery = recovery;
-        this.integrity = new SegmentLogIntegrity(this, internals);
+        this.integrity = new SegmentLogIntegrity(this, internals, internals.integrity);
     }
 
     /** Opens a log that was closed cleanly, without reading any files. */
@@ -102,11 +102,7 @@ final class SegmentLog implements Log {
 
     @Override
     public long sizeBytes() {
-        long sum = 0;
-        for (Segment segment : internals.segments()) {
-            sum += segment.sizeBytes();
-        }
-        return sum;
+        return Segment.totalBytes(internals.segments());
     }
 
     @Override

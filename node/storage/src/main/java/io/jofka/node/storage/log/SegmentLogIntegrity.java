@@ -19,23 +19,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** The {@link LogIntegrity} of a {@link SegmentLog}. */
-final class SegmentLogIntegrity implements LogIntegrity {
+record SegmentLogIntegrity(SegmentLog log, LogInternals internals, IntegrityState state) implements LogIntegrity {
     private static final System.Logger LOG = System.getLogger(SegmentLogIntegrity.class.getName());
     private static final int COPY_BYTES = 1 << 20;
-
-    private final SegmentLog log;
-    private final LogInternals internals;
-    private final IntegrityState state;
-
-    SegmentLogIntegrity(SegmentLog log, LogInternals internals) {
-        this.log = log;
-        this.internals = internals;
-        this.state = internals.integrity;
-    }
-
-    SegmentLog log() {
-        return log;
-    }
 
     @Override
     public long highWatermark() {

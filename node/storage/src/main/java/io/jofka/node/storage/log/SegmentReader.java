@@ -6,40 +6,21 @@ import java.nio.ByteBuffer;
 /**
  * The file and index of a segment, for readers that hold no lock of the log. Every method throws {@link RetiredSegment}
  * if the segment was deleted, truncated or replaced in the meantime. Not thread-safe; must be closed.
+ *
+ * @param extent that of the segment when this reader was created
  */
-final class SegmentReader implements AutoCloseable {
-    private final LogInternals log;
-    private final Segment segment;
-    private final SegmentExtent extent;
-    private final OpenFile file;
-
+record SegmentReader(LogInternals log, Segment segment, SegmentExtent extent, OpenFile file) implements AutoCloseable {
     /** The segment must have records: an empty one may have no file. */
     SegmentReader(LogInternals log, Segment segment) {
-        this.log = log;
-        this.segment = segment;
-        this.extent = segment.extent();
+        this(log, segment, segment.extent(), acquire(log, segment));
+    }
+
+    private static OpenFile acquire(LogInternals log, Segment segment) {
         OpenFile opened = log.context.files().acquire(segment);
         if (opened == null) {
             throw new RetiredSegment();
         }
-        this.file = opened;
-    }
-
-    LogInternals log() {
-        return log;
-    }
-
-    Segment segment() {
-        return segment;
-    }
-
-    /** The extent of the segment when this reader was created. */
-    SegmentExtent extent() {
-        return extent;
-    }
-
-    OpenFile file() {
-        return file;
+        return opened;
     }
 
     /**

@@ -7,17 +7,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
-/** Puts a compacted or repaired file in the place of closed segments; {@link SwapRecovery} completes it after a crash. */
-final class SegmentSwap {
-    private final LogInternals log;
-    private final int truncations;
-
-    /** @param truncations their number before the segments were read; after another one, the file is outdated */
-    SegmentSwap(LogInternals log, int truncations) {
-        this.log = log;
-        this.truncations = truncations;
-    }
-
+/**
+ * Puts a compacted or repaired file in the place of closed segments; {@link SwapRecovery} completes it after a crash.
+ *
+ * @param truncations their number before the segments were read; after another one, the file is outdated
+ */
+record SegmentSwap(LogInternals log, int truncations) {
     /** Returns false when the segments of the run are no longer in the log. */
     boolean swap(List<Segment> run, CleanedSegment cleaned, long durableTo, Set<Long> removedMarkers)
             throws IOException {

@@ -93,26 +93,21 @@ final class SparseIndex {
 
     /** The last entry at or below the offset, or -1 for the start of the segment. */
     int floorOffset(long relativeOffset) {
-        int low = 0;
-        int high = count - 1;
-        while (low <= high) {
-            int middle = (low + high) >>> 1;
-            if (offsets[middle] <= relativeOffset) {
-                low = middle + 1;
-            } else {
-                high = middle - 1;
-            }
-        }
-        return high;
+        return floor(count, offsets, relativeOffset);
     }
 
     /** The last entry at or below the position, or -1 for the start of the segment. */
     int floorPosition(long position) {
+        return floor(count, positions, position);
+    }
+
+    /** @param entries must be read before {@code sorted}, so that the array has that many */
+    private static int floor(int entries, int[] sorted, long value) {
         int low = 0;
-        int high = count - 1;
+        int high = entries - 1;
         while (low <= high) {
             int middle = (low + high) >>> 1;
-            if (positions[middle] <= position) {
+            if (sorted[middle] <= value) {
                 low = middle + 1;
             } else {
                 high = middle - 1;

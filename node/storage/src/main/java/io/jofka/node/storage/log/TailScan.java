@@ -174,11 +174,6 @@ final class TailScan implements AutoCloseable {
         return position;
     }
 
-    /** Position after the last valid batch. */
-    int end() {
-        return position + batchSize;
-    }
-
     /** Adds the current batch to the index of the segment. */
     void addTo(SparseIndex index, long maxTimestampBefore, int intervalBytes) {
         long base = batchBaseOffset();

@@ -9,13 +9,7 @@ import java.nio.ByteBuffer;
  * pages as clean: they are readable until the power fails, and the next fsync, even by a new process, succeeds without
  * writing them. Rewriting a page makes it dirty again, so that the next fsync covers it.
  */
-final class UnflushedRewriter {
-    private final LogContext context;
-
-    UnflushedRewriter(LogContext context) {
-        this.context = context;
-    }
-
+record UnflushedRewriter(LogContext context) {
     /**
      * Rewrites the unflushed end of a segment while its log is being opened; the file stays marked as written until it
      * is flushed.
