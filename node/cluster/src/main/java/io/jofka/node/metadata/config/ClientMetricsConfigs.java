@@ -1,9 +1,10 @@
 package io.jofka.node.metadata.config;
 
+import static io.jofka.node.metadata.config.KeyRow.row;
+
 import io.jofka.node.metadata.config.ConfigCheck.Any;
 import io.jofka.node.metadata.config.ConfigCheck.Matchers;
 import io.jofka.node.metadata.config.ConfigCheck.Whole;
-import io.jofka.node.metadata.config.ConfigKey.Effect;
 import io.jofka.node.metadata.config.ConfigKey.ValueType;
 import java.util.List;
 import java.util.Optional;
@@ -13,19 +14,21 @@ public final class ClientMetricsConfigs {
     private static final String NO_EFFECT = "No effect: client metrics are not collected.";
 
     private static final ConfigTable TABLE = new ConfigTable(List.of(
-            key("interval.ms", ValueType.INT, "300000", new Whole(100, 3_600_000)),
-            key(
-                    "match",
-                    ValueType.LIST,
-                    "",
-                    new Matchers(List.of(
-                            "client_instance_id",
-                            "client_id",
-                            "client_software_name",
-                            "client_software_version",
-                            "client_source_address",
-                            "client_source_port"))),
-            key("metrics", ValueType.LIST, "", new Any("a list of prefixes"))));
+            row("interval.ms", ValueType.INT, "300000", new Whole(100, 3_600_000))
+                    .accepted(NO_EFFECT),
+            row(
+                            "match",
+                            ValueType.LIST,
+                            "",
+                            new Matchers(List.of(
+                                    "client_instance_id",
+                                    "client_id",
+                                    "client_software_name",
+                                    "client_software_version",
+                                    "client_source_address",
+                                    "client_source_port")))
+                    .accepted(NO_EFFECT),
+            row("metrics", ValueType.LIST, "", new Any("a list of prefixes")).accepted(NO_EFFECT)));
 
     private ClientMetricsConfigs() {}
 
@@ -40,9 +43,5 @@ public final class ClientMetricsConfigs {
                         .problem(value)
                         .isEmpty();
         return number || TABLE.key(name).isEmpty() ? TABLE.problem(name, value) : Optional.empty();
-    }
-
-    private static ConfigKey key(String name, ValueType type, String value, ConfigCheck check) {
-        return new ConfigKey(name, type, value, check, "", Effect.ACCEPTED, NO_EFFECT);
     }
 }

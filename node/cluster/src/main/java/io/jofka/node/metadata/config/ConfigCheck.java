@@ -13,6 +13,10 @@ public sealed interface ConfigCheck {
     /** Describes the valid values. */
     String range();
 
+    private static Optional<String> require(boolean valid, String range, String value) {
+        return valid ? Optional.empty() : Optional.of("must be " + range + ", not '" + QuotedText.of(value) + "'");
+    }
+
     /** An integer between two bounds, both inclusive. */
     record Whole(long min, long max) implements ConfigCheck {
         @Override
@@ -75,9 +79,7 @@ public sealed interface ConfigCheck {
     record OneOf(List<String> words) implements ConfigCheck {
         @Override
         public Optional<String> problem(String value) {
-            return words.contains(value.strip())
-                    ? Optional.empty()
-                    : Optional.of("must be " + range() + ", not '" + QuotedText.of(value) + "'");
+            return require(words.contains(value.strip()), range(), value);
         }
 
         @Override
@@ -91,9 +93,7 @@ public sealed interface ConfigCheck {
         @Override
         public Optional<String> problem(String value) {
             String word = value.strip();
-            return word.equalsIgnoreCase("true") || word.equalsIgnoreCase("false")
-                    ? Optional.empty()
-                    : Optional.of("must be true or false, not '" + QuotedText.of(value) + "'");
+            return require(word.equalsIgnoreCase("true") || word.equalsIgnoreCase("false"), range(), value);
         }
 
         @Override
@@ -106,9 +106,7 @@ public sealed interface ConfigCheck {
     record ListOf(List<String> words) implements ConfigCheck {
         @Override
         public Optional<String> problem(String value) {
-            return words.containsAll(ConfigLists.split(value))
-                    ? Optional.empty()
-                    : Optional.of("must be " + range() + ", not '" + QuotedText.of(value) + "'");
+            return require(words.containsAll(ConfigLists.split(value)), range(), value);
         }
 
         @Override
@@ -128,9 +126,7 @@ public sealed interface ConfigCheck {
             boolean each = replicas.stream()
                     .allMatch(replica ->
                             replica.isEmpty() || REPLICA.matcher(replica).matches());
-            return all || each
-                    ? Optional.empty()
-                    : Optional.of("must be " + range() + ", not '" + QuotedText.of(value) + "'");
+            return require(all || each, range(), value);
         }
 
         @Override
@@ -151,9 +147,7 @@ public sealed interface ConfigCheck {
     record Matching(Pattern pattern, String range) implements ConfigCheck {
         @Override
         public Optional<String> problem(String value) {
-            return pattern.matcher(value.strip()).matches()
-                    ? Optional.empty()
-                    : Optional.of("must be " + range() + ", not '" + QuotedText.of(value) + "'");
+            return require(pattern.matcher(value.strip()).matches(), range(), value);
         }
     }
 

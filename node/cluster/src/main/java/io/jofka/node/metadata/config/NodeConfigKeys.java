@@ -1,6 +1,10 @@
 package io.jofka.node.metadata.config;
 
-import io.jofka.node.metadata.config.ConfigCheck.Flag;
+import static io.jofka.node.metadata.config.KeyRow.flag;
+import static io.jofka.node.metadata.config.KeyRow.intAtLeast;
+import static io.jofka.node.metadata.config.KeyRow.longAtLeast;
+import static io.jofka.node.metadata.config.KeyRow.row;
+
 import io.jofka.node.metadata.config.ConfigCheck.OneOf;
 import io.jofka.node.metadata.config.ConfigCheck.Whole;
 import io.jofka.node.metadata.config.ConfigKey.Effect;
@@ -47,58 +51,27 @@ public final class NodeConfigKeys {
 
     private static List<ConfigKey> rows() {
         List<ConfigKey> rows = new ArrayList<>();
-        rows.add(new ConfigKey(
-                AUTO_CREATE_TOPICS,
-                ValueType.BOOLEAN,
-                "true",
-                new Flag(),
-                "",
-                Effect.HONOURED,
-                "Whether a metadata request for a missing topic creates it."));
+        rows.add(flag(AUTO_CREATE_TOPICS, "true")
+                .honoured("Whether a metadata request for a missing topic creates it."));
         rows.add(
-                new ConfigKey(
-                        DEFAULT_REPLICATION_FACTOR,
-                        ValueType.INT,
-                        "3",
-                        new Whole(1, Short.MAX_VALUE),
-                        "",
-                        Effect.HONOURED,
-                        "Replicas per partition of a new topic if the request does not specify them. Unless this is set, such a topic also gets min.insync.replicas=2, and a cluster with fewer than three brokers uses 1."));
-        rows.add(new ConfigKey(
-                MOVE_RATE,
-                ValueType.LONG,
-                Long.toString(Long.MAX_VALUE),
-                new Whole(1, Long.MAX_VALUE),
-                "",
-                Effect.HONOURED,
-                "Maximum bytes per second that a node fetches for replicas being moved to it until they are in sync."));
-        rows.add(new ConfigKey(
-                LEAVE_RATE,
-                ValueType.LONG,
-                Long.toString(Long.MAX_VALUE),
-                new Whole(1, Long.MAX_VALUE),
-                "",
-                Effect.HONOURED,
-                "Maximum bytes per second that a leader sends for replicas being moved to other nodes until they are"
-                        + " in sync."));
-        rows.add(new ConfigKey(
-                NUM_PARTITIONS,
-                ValueType.INT,
-                "1",
-                new Whole(1, Integer.MAX_VALUE),
-                "",
-                Effect.HONOURED,
-                "Partitions of a new topic if the request does not specify them."));
-        rows.add(new ConfigKey(
-                SECURITY_MODE,
-                ValueType.STRING,
-                "off",
-                new OneOf(List.of("off", "observe", "enforce")),
-                "",
-                Effect.HONOURED,
-                "Cluster-wide only: what happens with requests that the ACLs deny. observe: they are served and"
-                        + " reported. enforce: they are rejected. A node's jofka.security.mode can be stricter. Only a"
-                        + " super user can change it."));
+                row(DEFAULT_REPLICATION_FACTOR, ValueType.INT, "3", new Whole(1, Short.MAX_VALUE))
+                        .honoured(
+                                "Replicas per partition of a new topic if the request does not specify them. Unless this is set, such a topic also gets min.insync.replicas=2, and a cluster with fewer than three brokers uses 1."));
+        rows.add(
+                longAtLeast(MOVE_RATE, Long.toString(Long.MAX_VALUE), 1)
+                        .honoured(
+                                "Maximum bytes per second that a node fetches for replicas being moved to it until they are in sync."));
+        rows.add(longAtLeast(LEAVE_RATE, Long.toString(Long.MAX_VALUE), 1)
+                .honoured(
+                        "Maximum bytes per second that a leader sends for replicas being moved to other nodes until they are"
+                                + " in sync."));
+        rows.add(intAtLeast(NUM_PARTITIONS, "1", 1)
+                .honoured("Partitions of a new topic if the request does not specify them."));
+        rows.add(row(SECURITY_MODE, ValueType.STRING, "off", new OneOf(List.of("off", "observe", "enforce")))
+                .honoured(
+                        "Cluster-wide only: what happens with requests that the ACLs deny. observe: they are served and"
+                                + " reported. enforce: they are rejected. A node's jofka.security.mode can be stricter. Only a"
+                                + " super user can change it."));
         rows.addAll(withoutEffect());
         rows.addAll(defaultsOf("topic", TopicConfigKeys.table()));
         rows.addAll(defaultsOf("group", GroupConfigs.table()));
@@ -123,22 +96,13 @@ public final class NodeConfigKeys {
     private static List<ConfigKey> withoutEffect() {
         String threads = "No effect: threads are created on demand.";
         return List.of(
-                accepted("background.threads", ValueType.INT, "10", 1, threads),
-                accepted("log.cleaner.threads", ValueType.INT, "1", 0, threads),
-                accepted("num.io.threads", ValueType.INT, "8", 1, threads),
-                accepted("num.network.threads", ValueType.INT, "3", 1, threads),
-                accepted("num.recovery.threads.per.data.dir", ValueType.INT, "2", 1, threads),
-                accepted("num.replica.fetchers", ValueType.INT, "1", 1, threads),
-                accepted(
-                        "replica.alter.log.dirs.io.max.bytes.per.second",
-                        ValueType.LONG,
-                        Long.toString(Long.MAX_VALUE),
-                        1,
-                        "No effect: a node has only one log directory."));
-    }
-
-    private static ConfigKey accepted(String name, ValueType type, String value, long min, String doc) {
-        long max = type == ValueType.INT ? Integer.MAX_VALUE : Long.MAX_VALUE;
-        return new ConfigKey(name, type, value, new Whole(min, max), "", Effect.ACCEPTED, doc);
+                intAtLeast("background.threads", "10", 1).accepted(threads),
+                intAtLeast("log.cleaner.threads", "1", 0).accepted(threads),
+                intAtLeast("num.io.threads", "8", 1).accepted(threads),
+                intAtLeast("num.network.threads", "3", 1).accepted(threads),
+                intAtLeast("num.recovery.threads.per.data.dir", "2", 1).accepted(threads),
+                intAtLeast("num.replica.fetchers", "1", 1).accepted(threads),
+                longAtLeast("replica.alter.log.dirs.io.max.bytes.per.second", Long.toString(Long.MAX_VALUE), 1)
+                        .accepted("No effect: a node has only one log directory."));
     }
 }

@@ -1,10 +1,11 @@
 package io.jofka.node.metadata.config;
 
+import static io.jofka.node.metadata.config.KeyRow.row;
+
 import io.jofka.node.metadata.config.ConfigCheck.Any;
 import io.jofka.node.metadata.config.ConfigCheck.Flag;
 import io.jofka.node.metadata.config.ConfigCheck.Real;
 import io.jofka.node.metadata.config.ConfigCheck.Whole;
-import io.jofka.node.metadata.config.ConfigKey.Effect;
 import io.jofka.node.metadata.config.ConfigKey.ValueType;
 import java.util.List;
 import java.util.Optional;
@@ -68,11 +69,11 @@ public final class OtherBrokerKeys {
     }
 
     private static ConfigKey withoutEffect(String name, ValueType type, ConfigCheck check) {
-        return new ConfigKey(name, type, "", check, "", Effect.ACCEPTED, "No effect.");
+        return row(name, type, "", check).accepted("No effect.");
     }
 
     private static ConfigKey overriding(String name, ValueType type, int min) {
         Whole range = new Whole(min, type == ValueType.INT ? Integer.MAX_VALUE : Long.MAX_VALUE);
-        return new ConfigKey(name, type, "", range, "", Effect.HONOURED, "Overrides the setting of the start.");
+        return row(name, type, "", range).honoured("Overrides the setting of the start.");
     }
 }

@@ -1,8 +1,9 @@
 package io.jofka.node.metadata.config;
 
-import io.jofka.node.metadata.config.ConfigCheck.Flag;
+import static io.jofka.node.metadata.config.KeyRow.flag;
+import static io.jofka.node.metadata.config.KeyRow.row;
+
 import io.jofka.node.metadata.config.ConfigCheck.Whole;
-import io.jofka.node.metadata.config.ConfigKey.Effect;
 import io.jofka.node.metadata.config.ConfigKey.ValueType;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,15 +11,10 @@ import java.util.Optional;
 
 /** Kafka's broker settings that a node reads only at its start, and for which it has no name of its own. */
 public final class StartKeys {
-    public static final ConfigKey DELETE_TOPICS = new ConfigKey(
-            "delete.topic.enable",
-            ValueType.BOOLEAN,
-            "true",
-            new Flag(),
-            "",
-            Effect.HONOURED,
-            "Whether topics can be deleted, by any interface. With false, a node refuses the requests that it receives"
-                    + " and, as the active controller, those of all nodes. Set it on every node.");
+    public static final ConfigKey DELETE_TOPICS = flag("delete.topic.enable", "true")
+            .honoured(
+                    "Whether topics can be deleted, by any interface. With false, a node refuses the requests that it receives"
+                            + " and, as the active controller, those of all nodes. Set it on every node.");
 
     public static final ConfigKey INITIAL_DELAY = number(
             "group.initial.rebalance.delay.ms",
@@ -103,6 +99,6 @@ public final class StartKeys {
     }
 
     private static ConfigKey number(String name, int value, Whole range, String doc) {
-        return new ConfigKey(name, ValueType.INT, Integer.toString(value), range, "", Effect.HONOURED, doc);
+        return row(name, ValueType.INT, Integer.toString(value), range).honoured(doc);
     }
 }

@@ -1,13 +1,16 @@
 package io.jofka.node.metadata.config;
 
-import io.jofka.node.metadata.config.ConfigCheck.Flag;
+import static io.jofka.node.metadata.config.KeyRow.flag;
+import static io.jofka.node.metadata.config.KeyRow.intAtLeast;
+import static io.jofka.node.metadata.config.KeyRow.longAtLeast;
+import static io.jofka.node.metadata.config.KeyRow.row;
+
 import io.jofka.node.metadata.config.ConfigCheck.ListOf;
 import io.jofka.node.metadata.config.ConfigCheck.OneOf;
 import io.jofka.node.metadata.config.ConfigCheck.Real;
 import io.jofka.node.metadata.config.ConfigCheck.ReplicaList;
 import io.jofka.node.metadata.config.ConfigCheck.Whole;
 import io.jofka.node.metadata.config.ConfigCheck.WholeOrMinusOne;
-import io.jofka.node.metadata.config.ConfigKey.Effect;
 import io.jofka.node.metadata.config.ConfigKey.ValueType;
 import java.util.List;
 import java.util.Map;
@@ -25,257 +28,129 @@ public final class TopicConfigKeys {
             "No effect: tiered storage is not supported; all segments stay on the disks of the nodes.";
 
     private static final ConfigTable TABLE = new ConfigTable(List.of(
-            honoured(
-                    "cleanup.policy",
-                    ValueType.LIST,
-                    "delete",
-                    new ListOf(List.of("compact", "delete")),
-                    "log.cleanup.policy",
-                    "How old segments are cleaned up: 'delete' deletes them by age and size, 'compact' keeps the latest"
-                            + " record of each key. Both can be set; an empty list keeps everything."),
-            honoured(
-                    "compression.type",
-                    ValueType.STRING,
-                    "producer",
-                    new OneOf(List.of("uncompressed", "zstd", "lz4", "snappy", "gzip", "producer")),
-                    "compression.type",
-                    "Compression codec of stored batches; 'producer' keeps the codec of the producer."),
-            honoured(
-                    "compression.gzip.level",
-                    ValueType.INT,
-                    "-1",
-                    new WholeOrMinusOne(1, 9),
-                    "compression.gzip.level",
-                    "Compression level if compression.type is gzip; -1 for the codec's default."),
-            honoured(
-                    "compression.lz4.level",
-                    ValueType.INT,
-                    "9",
-                    new Whole(1, 17),
-                    "compression.lz4.level",
-                    "Compression level if compression.type is lz4."),
-            honoured(
-                    "compression.zstd.level",
-                    ValueType.INT,
-                    "3",
-                    new Whole(-131072, 22),
-                    "compression.zstd.level",
-                    "Compression level if compression.type is zstd."),
-            honoured(
-                    "delete.retention.ms",
-                    ValueType.LONG,
-                    "86400000",
-                    ANY_TIME,
-                    "log.cleaner.delete.retention.ms",
-                    "Time for which a compacted topic keeps tombstones."),
-            honoured(
-                    "durability",
-                    ValueType.STRING,
-                    "forced",
-                    new OneOf(List.of("forced", "replicated")),
-                    "log.durability",
-                    "When a write with acks=all is acknowledged: 'forced' after every in-sync replica has flushed it"
-                            + " to disk, 'replicated' after it is in the page cache of each (Kafka's level)."),
-            accepted(
-                    "errors.deadletterqueue.group.enable",
-                    ValueType.BOOLEAN,
-                    "false",
-                    new Flag(),
-                    "",
-                    "No effect: share groups, which write undeliverable records to the topic, are not supported."),
-            accepted(
-                    "file.delete.delay.ms",
-                    ValueType.LONG,
-                    "60000",
-                    ANY_TIME,
-                    "log.segment.delete.delay.ms",
-                    "No effect: the files of a deleted segment are removed immediately; reads in progress continue."),
-            accepted(
-                    "flush.messages",
-                    ValueType.LONG,
-                    NEVER,
-                    new Whole(1, Long.MAX_VALUE),
-                    "log.flush.interval.messages",
-                    "No effect: durability determines when data is flushed."),
-            accepted(
-                    "flush.ms",
-                    ValueType.LONG,
-                    NEVER,
-                    ANY_TIME,
-                    "log.flush.interval.ms",
-                    "No effect: durability determines when data is flushed."),
-            accepted(
-                    "follower.replication.throttled.replicas",
-                    ValueType.LIST,
-                    "",
-                    new ReplicaList(),
-                    "",
-                    "No effect: the throttle applies to all replicas that are being moved."),
-            honoured(
-                    "index.interval.bytes",
-                    ValueType.INT,
-                    "4096",
-                    new Whole(0, Integer.MAX_VALUE),
-                    "log.index.interval.bytes",
-                    "Bytes between two entries of the offset index."),
-            accepted(
-                    "leader.replication.throttled.replicas",
-                    ValueType.LIST,
-                    "",
-                    new ReplicaList(),
-                    "",
-                    "No effect: the throttle applies to all replicas that are being moved."),
-            accepted("local.retention.bytes", ValueType.LONG, "-2", LOCAL, "log.local.retention.bytes", NO_TIERS),
-            accepted("local.retention.ms", ValueType.LONG, "-2", LOCAL, "log.local.retention.ms", NO_TIERS),
-            honoured(
-                    "max.compaction.lag.ms",
-                    ValueType.LONG,
-                    NEVER,
-                    new Whole(1, Long.MAX_VALUE),
-                    "log.cleaner.max.compaction.lag.ms",
-                    "Maximum time before a record of a compacted topic is compacted."),
-            accepted(
-                    "max.decompressed.message.bytes",
-                    ValueType.INT,
-                    "2147483639",
-                    new Whole(1, 2147483639),
-                    "max.decompressed.message.bytes",
-                    "No effect: all topics have the same limit on the decompressed size of a batch."),
-            honoured(
-                    "max.message.bytes",
-                    ValueType.INT,
-                    "1048588",
-                    new Whole(0, Integer.MAX_VALUE),
-                    "message.max.bytes",
-                    "Maximum size of a record batch in bytes, after compression."),
-            accepted(
-                    "message.downconversion.enable",
-                    ValueType.BOOLEAN,
-                    "true",
-                    new Flag(),
-                    "log.message.downconversion.enable",
-                    "No effect: old record formats are not supported."),
-            honoured(
-                    "message.timestamp.after.max.ms",
-                    ValueType.LONG,
-                    "3600000",
-                    ANY_TIME,
-                    "log.message.timestamp.after.max.ms",
-                    "How far in the future the create time of a record may be."),
-            honoured(
-                    "message.timestamp.before.max.ms",
-                    ValueType.LONG,
-                    NEVER,
-                    ANY_TIME,
-                    "log.message.timestamp.before.max.ms",
-                    "How far in the past the create time of a record may be."),
-            honoured(
-                    "message.timestamp.type",
-                    ValueType.STRING,
-                    "CreateTime",
-                    new OneOf(List.of("CreateTime", "LogAppendTime")),
-                    "log.message.timestamp.type",
-                    "Whether the timestamp of a record is set by the producer or is the time of the append."),
-            honoured(
-                    "min.cleanable.dirty.ratio",
-                    ValueType.DOUBLE,
-                    "0.5",
-                    new Real(0, 1),
-                    "log.cleaner.min.cleanable.ratio",
-                    "Minimum ratio of uncompacted bytes at which a log is compacted."),
-            honoured(
-                    "min.compaction.lag.ms",
-                    ValueType.LONG,
-                    "0",
-                    ANY_TIME,
-                    "log.cleaner.min.compaction.lag.ms",
-                    "Minimum time before a record is compacted."),
-            honoured(
-                    "min.insync.replicas",
-                    ValueType.INT,
-                    "1",
-                    new Whole(1, Integer.MAX_VALUE),
-                    "min.insync.replicas",
-                    "Minimum number of in-sync replicas, including the leader, for a write with acks=all."),
-            accepted(
-                    "preallocate",
-                    ValueType.BOOLEAN,
-                    "false",
-                    new Flag(),
-                    "log.preallocate",
-                    "No effect: segments grow as they are written."),
-            accepted(
-                    "remote.copy.lag.bytes",
-                    ValueType.LONG,
-                    "-1",
-                    new Whole(-1, Long.MAX_VALUE),
-                    "log.remote.copy.lag.bytes",
-                    NO_TIERS),
-            accepted(
-                    "remote.copy.lag.ms",
-                    ValueType.LONG,
-                    "0",
-                    new Whole(-1, Long.MAX_VALUE),
-                    "log.remote.copy.lag.ms",
-                    NO_TIERS),
-            accepted("remote.log.copy.disable", ValueType.BOOLEAN, "false", new Flag(), "", NO_TIERS),
-            accepted("remote.log.delete.on.disable", ValueType.BOOLEAN, "false", new Flag(), "", NO_TIERS),
-            accepted(
-                    "remote.storage.enable",
-                    ValueType.BOOLEAN,
-                    "false",
-                    new Flag(),
-                    "",
-                    NO_TIERS + " Kafka clients cannot turn it on."),
-            honoured(
-                    "retention.bytes",
-                    ValueType.LONG,
-                    "-1",
-                    ANY_NUMBER,
-                    "log.retention.bytes",
-                    "Size of a partition in bytes above which its oldest segments are deleted; negative for no limit."),
-            honoured(
-                    "retention.ms",
-                    ValueType.LONG,
-                    "604800000",
-                    new Whole(-1, Long.MAX_VALUE),
-                    "log.retention.ms",
-                    "Age after which segments are deleted; -1 for no limit."),
-            honoured(
-                    "segment.bytes",
-                    ValueType.INT,
-                    "1073741824",
-                    new Whole(1 << 20, Integer.MAX_VALUE),
-                    "log.segment.bytes",
-                    "Size in bytes at which a new segment is started."),
-            accepted(
-                    "segment.index.bytes",
-                    ValueType.INT,
-                    "10485760",
-                    new Whole(4, Integer.MAX_VALUE),
-                    "log.index.size.max.bytes",
-                    "No effect: indexes are not preallocated and grow with their segment."),
-            accepted(
-                    "segment.jitter.ms",
-                    ValueType.LONG,
-                    "0",
-                    ANY_TIME,
-                    "log.roll.jitter.ms",
-                    "No effect: segments roll when they are written to, not all at the same time."),
-            honoured(
-                    "segment.ms",
-                    ValueType.LONG,
-                    "604800000",
-                    new Whole(1, Long.MAX_VALUE),
-                    "log.roll.ms",
-                    "Age at which a new segment is started, even if the current one is not full."),
-            accepted(
-                    "unclean.leader.election.enable",
-                    ValueType.BOOLEAN,
-                    "false",
-                    new Flag(),
-                    "unclean.leader.election.enable",
-                    "No effect: a replica that may lack records becomes leader only on explicit request.")));
+            row("cleanup.policy", ValueType.LIST, "delete", new ListOf(List.of("compact", "delete")))
+                    .defaultFrom("log.cleanup.policy")
+                    .honoured(
+                            "How old segments are cleaned up: 'delete' deletes them by age and size, 'compact' keeps the latest"
+                                    + " record of each key. Both can be set; an empty list keeps everything."),
+            row(
+                            "compression.type",
+                            ValueType.STRING,
+                            "producer",
+                            new OneOf(List.of("uncompressed", "zstd", "lz4", "snappy", "gzip", "producer")))
+                    .defaultFrom("compression.type")
+                    .honoured("Compression codec of stored batches; 'producer' keeps the codec of the producer."),
+            row("compression.gzip.level", ValueType.INT, "-1", new WholeOrMinusOne(1, 9))
+                    .defaultFrom("compression.gzip.level")
+                    .honoured("Compression level if compression.type is gzip; -1 for the codec's default."),
+            row("compression.lz4.level", ValueType.INT, "9", new Whole(1, 17))
+                    .defaultFrom("compression.lz4.level")
+                    .honoured("Compression level if compression.type is lz4."),
+            row("compression.zstd.level", ValueType.INT, "3", new Whole(-131072, 22))
+                    .defaultFrom("compression.zstd.level")
+                    .honoured("Compression level if compression.type is zstd."),
+            row("delete.retention.ms", ValueType.LONG, "86400000", ANY_TIME)
+                    .defaultFrom("log.cleaner.delete.retention.ms")
+                    .honoured("Time for which a compacted topic keeps tombstones."),
+            row("durability", ValueType.STRING, "forced", new OneOf(List.of("forced", "replicated")))
+                    .defaultFrom("log.durability")
+                    .honoured(
+                            "When a write with acks=all is acknowledged: 'forced' after every in-sync replica has flushed it"
+                                    + " to disk, 'replicated' after it is in the page cache of each (Kafka's level)."),
+            flag("errors.deadletterqueue.group.enable", "false")
+                    .accepted(
+                            "No effect: share groups, which write undeliverable records to the topic, are not supported."),
+            row("file.delete.delay.ms", ValueType.LONG, "60000", ANY_TIME)
+                    .defaultFrom("log.segment.delete.delay.ms")
+                    .accepted(
+                            "No effect: the files of a deleted segment are removed immediately; reads in progress continue."),
+            longAtLeast("flush.messages", NEVER, 1)
+                    .defaultFrom("log.flush.interval.messages")
+                    .accepted("No effect: durability determines when data is flushed."),
+            row("flush.ms", ValueType.LONG, NEVER, ANY_TIME)
+                    .defaultFrom("log.flush.interval.ms")
+                    .accepted("No effect: durability determines when data is flushed."),
+            row("follower.replication.throttled.replicas", ValueType.LIST, "", new ReplicaList())
+                    .accepted("No effect: the throttle applies to all replicas that are being moved."),
+            intAtLeast("index.interval.bytes", "4096", 0)
+                    .defaultFrom("log.index.interval.bytes")
+                    .honoured("Bytes between two entries of the offset index."),
+            row("leader.replication.throttled.replicas", ValueType.LIST, "", new ReplicaList())
+                    .accepted("No effect: the throttle applies to all replicas that are being moved."),
+            row("local.retention.bytes", ValueType.LONG, "-2", LOCAL)
+                    .defaultFrom("log.local.retention.bytes")
+                    .accepted(NO_TIERS),
+            row("local.retention.ms", ValueType.LONG, "-2", LOCAL)
+                    .defaultFrom("log.local.retention.ms")
+                    .accepted(NO_TIERS),
+            longAtLeast("max.compaction.lag.ms", NEVER, 1)
+                    .defaultFrom("log.cleaner.max.compaction.lag.ms")
+                    .honoured("Maximum time before a record of a compacted topic is compacted."),
+            row("max.decompressed.message.bytes", ValueType.INT, "2147483639", new Whole(1, 2147483639))
+                    .defaultFrom("max.decompressed.message.bytes")
+                    .accepted("No effect: all topics have the same limit on the decompressed size of a batch."),
+            intAtLeast("max.message.bytes", "1048588", 0)
+                    .defaultFrom("message.max.bytes")
+                    .honoured("Maximum size of a record batch in bytes, after compression."),
+            flag("message.downconversion.enable", "true")
+                    .defaultFrom("log.message.downconversion.enable")
+                    .accepted("No effect: old record formats are not supported."),
+            row("message.timestamp.after.max.ms", ValueType.LONG, "3600000", ANY_TIME)
+                    .defaultFrom("log.message.timestamp.after.max.ms")
+                    .honoured("How far in the future the create time of a record may be."),
+            row("message.timestamp.before.max.ms", ValueType.LONG, NEVER, ANY_TIME)
+                    .defaultFrom("log.message.timestamp.before.max.ms")
+                    .honoured("How far in the past the create time of a record may be."),
+            row(
+                            "message.timestamp.type",
+                            ValueType.STRING,
+                            "CreateTime",
+                            new OneOf(List.of("CreateTime", "LogAppendTime")))
+                    .defaultFrom("log.message.timestamp.type")
+                    .honoured("Whether the timestamp of a record is set by the producer or is the time of the append."),
+            row("min.cleanable.dirty.ratio", ValueType.DOUBLE, "0.5", new Real(0, 1))
+                    .defaultFrom("log.cleaner.min.cleanable.ratio")
+                    .honoured("Minimum ratio of uncompacted bytes at which a log is compacted."),
+            row("min.compaction.lag.ms", ValueType.LONG, "0", ANY_TIME)
+                    .defaultFrom("log.cleaner.min.compaction.lag.ms")
+                    .honoured("Minimum time before a record is compacted."),
+            intAtLeast("min.insync.replicas", "1", 1)
+                    .defaultFrom("min.insync.replicas")
+                    .honoured("Minimum number of in-sync replicas, including the leader, for a write with acks=all."),
+            flag("preallocate", "false")
+                    .defaultFrom("log.preallocate")
+                    .accepted("No effect: segments grow as they are written."),
+            longAtLeast("remote.copy.lag.bytes", "-1", -1)
+                    .defaultFrom("log.remote.copy.lag.bytes")
+                    .accepted(NO_TIERS),
+            longAtLeast("remote.copy.lag.ms", "0", -1)
+                    .defaultFrom("log.remote.copy.lag.ms")
+                    .accepted(NO_TIERS),
+            flag("remote.log.copy.disable", "false").accepted(NO_TIERS),
+            flag("remote.log.delete.on.disable", "false").accepted(NO_TIERS),
+            flag("remote.storage.enable", "false").accepted(NO_TIERS + " Kafka clients cannot turn it on."),
+            row("retention.bytes", ValueType.LONG, "-1", ANY_NUMBER)
+                    .defaultFrom("log.retention.bytes")
+                    .honoured(
+                            "Size of a partition in bytes above which its oldest segments are deleted; negative for no limit."),
+            longAtLeast("retention.ms", "604800000", -1)
+                    .defaultFrom("log.retention.ms")
+                    .honoured("Age after which segments are deleted; -1 for no limit."),
+            intAtLeast("segment.bytes", "1073741824", 1 << 20)
+                    .defaultFrom("log.segment.bytes")
+                    .honoured("Size in bytes at which a new segment is started."),
+            intAtLeast("segment.index.bytes", "10485760", 4)
+                    .defaultFrom("log.index.size.max.bytes")
+                    .accepted("No effect: indexes are not preallocated and grow with their segment."),
+            row("segment.jitter.ms", ValueType.LONG, "0", ANY_TIME)
+                    .defaultFrom("log.roll.jitter.ms")
+                    .accepted("No effect: segments roll when they are written to, not all at the same time."),
+            longAtLeast("segment.ms", "604800000", 1)
+                    .defaultFrom("log.roll.ms")
+                    .honoured("Age at which a new segment is started, even if the current one is not full."),
+            flag("unclean.leader.election.enable", "false")
+                    .defaultFrom("unclean.leader.election.enable")
+                    .accepted("No effect: a replica that may lack records becomes leader only on explicit request.")));
 
     private TopicConfigKeys() {}
 
@@ -291,15 +166,5 @@ public final class TopicConfigKeys {
             return Optional.of("min.compaction.lag.ms must not be above max.compaction.lag.ms");
         }
         return Optional.empty();
-    }
-
-    private static ConfigKey honoured(
-            String name, ValueType type, String value, ConfigCheck check, String nodeKey, String doc) {
-        return new ConfigKey(name, type, value, check, nodeKey, Effect.HONOURED, doc);
-    }
-
-    private static ConfigKey accepted(
-            String name, ValueType type, String value, ConfigCheck check, String nodeKey, String doc) {
-        return new ConfigKey(name, type, value, check, nodeKey, Effect.ACCEPTED, doc);
     }
 }

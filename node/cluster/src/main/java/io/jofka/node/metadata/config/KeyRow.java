@@ -1,0 +1,38 @@
+package io.jofka.node.metadata.config;
+
+import io.jofka.node.metadata.config.ConfigCheck.Flag;
+import io.jofka.node.metadata.config.ConfigCheck.Whole;
+import io.jofka.node.metadata.config.ConfigKey.Effect;
+import io.jofka.node.metadata.config.ConfigKey.ValueType;
+
+/** The beginning of a row in a table of keys. {@link #honoured} or {@link #accepted} completes it. */
+record KeyRow(String name, ValueType type, String defaultValue, ConfigCheck check, String nodeKey) {
+    static KeyRow row(String name, ValueType type, String defaultValue, ConfigCheck check) {
+        return new KeyRow(name, type, defaultValue, check, "");
+    }
+
+    static KeyRow flag(String name, String defaultValue) {
+        return row(name, ValueType.BOOLEAN, defaultValue, new Flag());
+    }
+
+    static KeyRow intAtLeast(String name, String defaultValue, int min) {
+        return row(name, ValueType.INT, defaultValue, new Whole(min, Integer.MAX_VALUE));
+    }
+
+    static KeyRow longAtLeast(String name, String defaultValue, long min) {
+        return row(name, ValueType.LONG, defaultValue, new Whole(min, Long.MAX_VALUE));
+    }
+
+    /** Names the key of the node that supplies the default. */
+    KeyRow defaultFrom(String key) {
+        return new KeyRow(name, type, defaultValue, check, key);
+    }
+
+    ConfigKey honoured(String doc) {
+        return new ConfigKey(name, type, defaultValue, check, nodeKey, Effect.HONOURED, doc);
+    }
+
+    ConfigKey accepted(String doc) {
+        return new ConfigKey(name, type, defaultValue, check, nodeKey, Effect.ACCEPTED, doc);
+    }
+}
