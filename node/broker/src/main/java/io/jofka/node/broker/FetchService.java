@@ -42,6 +42,15 @@ public interface FetchService {
 
     /** Result for one position. */
     sealed interface FetchOutcome {
+        /** Releases the slices of outcomes that are not passed on. */
+        static void close(List<FetchOutcome> outcomes) {
+            for (FetchOutcome outcome : outcomes) {
+                if (outcome instanceof Data data) {
+                    data.slice().close();
+                }
+            }
+        }
+
         /** {@code slice} may be empty. */
         record Data(LogSlice slice, PartitionOffsets offsets, List<AbortedTransaction> aborted)
                 implements FetchOutcome {}

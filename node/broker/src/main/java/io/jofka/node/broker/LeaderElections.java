@@ -17,23 +17,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BinaryOperator;
 
 /**
  * Elections that a client requests. Before an unclean election all online replicas report their log ends, and the one
  * with the most complete log is proposed to the controller: by the leader epoch of its last record, then by its end, as
  * voters of Raft compare logs (Raft 5.4.1). Thread-safe; never blocks.
  */
-public final class LeaderElections {
-    private final ClusterAdmin cluster;
-    private final MetadataImages images;
-    private final ReplicaDescriptions replicas;
-
-    public LeaderElections(ClusterAdmin cluster, MetadataImages images, ReplicaDescriptions replicas) {
-        this.cluster = cluster;
-        this.images = images;
-        this.replicas = replicas;
-    }
-
+public record LeaderElections(ClusterAdmin cluster, MetadataImages images, ReplicaDescriptions replicas) {
     /**
      * The elected leader or, on a dry run, the one that would be elected.
      *
@@ -99,30 +90,21 @@ public final class LeaderElections {
         Comparator<Candidate> byLog = Comparator.<Candidate>comparingInt(
                         c -> c.end().map(LogEnd::lastEpoch).orElse(-1))
                 .thenComparingLong(c -> c.end().map(LogEnd::endOffset).orElse(-1L));
-        int best = -1;
-        Optional<Candidate> most = Optional.empty();
-        for (Candidate candidate : candidates) {
-            boolean more = most.map(m -> byLog.compare(candidate, m) > 0).orElse(true);
-            if (candidate.end().isPresent() && more) {
-                most = Optional.of(candidate);
-                best = candidate.node();
-            }
-        }
-        return best;
+        return candidates.stream()
+                .filter(candidate -> candidate.end().isPresent())
+                .reduce(BinaryOperator.maxBy(byLog))
+                .map(Candidate::node)
+                .orElse(-1);
     }
 
     private static Answer<Elected> elected(List<Prepared> prepared, Answer<Integer> answer) {
         List<Outcome<Elected>> outcomes = new ArrayList<>(prepared.size());
         for (int i = 0; i < prepared.size(); i++) {
             Prepared one = prepared.get(i);
-            outcomes.add(
-                    switch (answer.outcomes().get(i)) {
-                        case Outcome.Ok<Integer>(Integer leader) ->
-                            new Outcome.Ok<>(new Elected(
-                                    leader, one.leaderless() && !one.clean().contains(leader), one.candidates()));
-                        case Outcome.Refused<Integer>(var fault, String detail, String pointer) ->
-                            new Outcome.Refused<>(fault, detail, pointer);
-                    });
+            outcomes.add(answer.outcomes()
+                    .get(i)
+                    .map(leader ->
+                            new Elected(leader, one.leaderless() && !one.clean().contains(leader), one.candidates())));
         }
         return new Answer<>(answer.index(), outcomes);
     }

@@ -19,14 +19,8 @@ import java.util.function.Consumer;
 /**
  * Reads the committed records of a partition one by one, for callers that rebuild state from them. Thread-safe; blocks.
  */
-public final class RecordReplay {
+public record RecordReplay(FetchService log) {
     private static final int PAGE_BYTES = 1 << 20;
-
-    private final FetchService log;
-
-    public RecordReplay(FetchService log) {
-        this.log = log;
-    }
 
     /** How far a partition was read. */
     public sealed interface Read {

@@ -1,7 +1,8 @@
 package io.jofka.node.coordinator;
 
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
+import static io.jofka.node.common.Meters.counter;
+
+import io.jofka.node.common.Meters;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.util.concurrent.atomic.LongAdder;
@@ -12,10 +13,10 @@ public final class CoordinatorMetrics {
     /** From becoming the leader of a shard until its requests are served. */
     final Timer loads;
 
-    final LongAdder requests = new LongAdder();
-    final LongAdder appends = new LongAdder();
-    final LongAdder records = new LongAdder();
-    final LongAdder resignations = new LongAdder();
+    final LongAdder requests;
+    final LongAdder appends;
+    final LongAdder records;
+    final LongAdder resignations;
     private final MeterRegistry registry;
 
     /** @param prefix of the names of the metrics */
@@ -24,25 +25,17 @@ public final class CoordinatorMetrics {
         this.loads = Timer.builder(prefix + ".load")
                 .description("Time from becoming leader of a shard until its requests are served")
                 .register(registry);
-        counter(prefix + ".requests", "Requests processed by the coordinators on this node", requests);
-        counter(prefix + ".appends", "Appends to " + topic + ", each with all waiting records", appends);
-        counter(prefix + ".records", "Records in these appends", records);
-        counter(
+        this.requests = counter(registry, prefix + ".requests", "Requests processed by the coordinators on this node");
+        this.appends =
+                counter(registry, prefix + ".appends", "Appends to " + topic + ", each with all waiting records");
+        this.records = counter(registry, prefix + ".records", "Records in these appends");
+        this.resignations = counter(
+                registry,
                 prefix + ".resignations",
-                "Coordinators that stopped because of a new leader or a failed append",
-                resignations);
-    }
-
-    private void counter(String name, String description, LongAdder adder) {
-        FunctionCounter.builder(name, adder, LongAdder::doubleValue)
-                .description(description)
-                .register(registry);
+                "Coordinators that stopped because of a new leader or a failed append");
     }
 
     public <T> void gauge(String name, String description, T of, ToDoubleFunction<T> value) {
-        Gauge.builder(name, of, value)
-                .description(description)
-                .strongReference(true)
-                .register(registry);
+        Meters.gauge(registry, name, description, of, value);
     }
 }

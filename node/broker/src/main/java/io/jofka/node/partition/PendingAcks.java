@@ -34,10 +34,6 @@ final class PendingAcks<T> {
         return (inOrder == null || inOrder.isEmpty()) && (retries == null || retries.isEmpty());
     }
 
-    int size() {
-        return (inOrder == null ? 0 : inOrder.size()) + (retries == null ? 0 : retries.size());
-    }
-
     /** Answers all appends below the high watermark; if not {@code enough}, too few replicas are in sync by now. */
     void passed(long highWatermark, boolean enough, List<LeaderEffect<T>> effects) {
         ArrayDeque<Entry<T>> first = inOrder;

@@ -4,6 +4,7 @@ import io.jofka.node.common.TopicPartition;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -46,7 +47,7 @@ public final class PartitionSet implements Iterable<TopicPartition> {
     }
 
     public boolean contains(TopicPartition partition) {
-        return search(partition) >= 0;
+        return Collections.binarySearch(sorted, partition, ORDER) >= 0;
     }
 
     public boolean containsAll(PartitionSet others) {
@@ -119,23 +120,5 @@ public final class PartitionSet implements Iterable<TopicPartition> {
     @Override
     public String toString() {
         return sorted.toString();
-    }
-
-    private int search(TopicPartition partition) {
-        int low = 0;
-        int high = sorted.size() - 1;
-        while (low <= high) {
-            int middle = (low + high) >>> 1;
-            int order = ORDER.compare(sorted.get(middle), partition);
-            if (order == 0) {
-                return middle;
-            }
-            if (order < 0) {
-                low = middle + 1;
-            } else {
-                high = middle - 1;
-            }
-        }
-        return -1;
     }
 }

@@ -12,16 +12,8 @@ import org.pcollections.TreePMap;
  * Values by resource pattern. Finds the patterns that match a resource in a few lookups, however many there are.
  * Persistent: a change copies only the path to one entry.
  */
-final class PatternMap<V> {
+record PatternMap<V>(HashPMap<Resource, V> literals, TreePMap<Resource, V> prefixes) {
     private static final PatternMap<?> EMPTY = new PatternMap<>(HashTreePMap.empty(), TreePMap.empty());
-
-    private final HashPMap<Resource, V> literals;
-    private final TreePMap<Resource, V> prefixes;
-
-    private PatternMap(HashPMap<Resource, V> literals, TreePMap<Resource, V> prefixes) {
-        this.literals = literals;
-        this.prefixes = prefixes;
-    }
 
     @SuppressWarnings("unchecked") // has no values
     static <V> PatternMap<V> empty() {

@@ -1,6 +1,7 @@
 package io.jofka.node.access;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What a quota limits, with Kafka's name for it. All are rates per node. */
 public enum QuotaKey {
@@ -31,11 +32,6 @@ public enum QuotaKey {
     }
 
     public static Optional<QuotaKey> named(String text) {
-        for (QuotaKey key : values()) {
-            if (key.text.equals(text)) {
-                return Optional.of(key);
-            }
-        }
-        return Optional.empty();
+        return Stream.of(values()).filter(key -> key.text.equals(text)).findFirst();
     }
 }

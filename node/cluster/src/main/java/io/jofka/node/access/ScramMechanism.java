@@ -3,6 +3,7 @@ package io.jofka.node.access;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
@@ -38,21 +39,13 @@ public enum ScramMechanism {
     }
 
     public static Optional<ScramMechanism> of(int code) {
-        for (ScramMechanism mechanism : values()) {
-            if (mechanism.code == code) {
-                return Optional.of(mechanism);
-            }
-        }
-        return Optional.empty();
+        return Stream.of(values()).filter(mechanism -> mechanism.code == code).findFirst();
     }
 
     public static Optional<ScramMechanism> named(String text) {
-        for (ScramMechanism mechanism : values()) {
-            if (mechanism.text.equals(text)) {
-                return Optional.of(mechanism);
-            }
-        }
-        return Optional.empty();
+        return Stream.of(values())
+                .filter(mechanism -> mechanism.text.equals(text))
+                .findFirst();
     }
 
     public byte[] hash(byte[] data) {

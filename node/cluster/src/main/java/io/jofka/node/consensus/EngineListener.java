@@ -15,15 +15,7 @@ import org.apache.kafka.snapshot.SnapshotReader;
  * Forwards the engine's callbacks to {@link MetadataLog.Listener} and completes pending appends. Confined to the
  * engine's thread.
  */
-final class EngineListener implements RaftClient.Listener<byte[]> {
-    private final MetadataLog.Listener listener;
-    private final PendingCommits waiting;
-
-    EngineListener(MetadataLog.Listener listener, PendingCommits waiting) {
-        this.listener = listener;
-        this.waiting = waiting;
-    }
-
+record EngineListener(MetadataLog.Listener listener, PendingCommits waiting) implements RaftClient.Listener<byte[]> {
     @Override
     public void handleCommit(BatchReader<byte[]> reader) {
         try (reader) {

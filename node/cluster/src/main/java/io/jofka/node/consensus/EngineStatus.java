@@ -15,6 +15,7 @@ import org.apache.kafka.raft.LeaderAndEpoch;
 import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftResponse;
 import org.apache.kafka.server.common.OffsetAndEpoch;
+import org.apache.kafka.snapshot.RawSnapshotReader;
 
 /** Reads the state of the quorum from a running engine. Only the leader knows the log end offsets of the voters. */
 final class EngineStatus {
@@ -65,10 +66,7 @@ final class EngineStatus {
         }
         long size = replica.log()
                 .readSnapshot(latest.get())
-                .map(reader -> {
-                    long bytes = reader.sizeInBytes();
-                    return bytes;
-                })
+                .map(RawSnapshotReader::sizeInBytes)
                 .orElse(0L);
         return Optional.of(new QuorumView.Checkpoint(
                 latest.get().offset() - 1, latest.get().epoch(), size));

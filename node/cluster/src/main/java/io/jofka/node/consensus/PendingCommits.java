@@ -1,6 +1,6 @@
 package io.jofka.node.consensus;
 
-import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -45,17 +45,13 @@ final class PendingCommits {
 
     /** Fails all pending appends of terms before {@code term}. */
     void lost(int term, String why) {
-        TreeMap<Long, Append> lost = new TreeMap<>();
+        List<Append> lost;
         synchronized (this) {
-            Iterator<Map.Entry<Long, Append>> entries = byIndex.entrySet().iterator();
-            while (entries.hasNext()) {
-                Map.Entry<Long, Append> entry = entries.next();
-                if (entry.getValue().term < term) {
-                    lost.put(entry.getKey(), entry.getValue());
-                    entries.remove();
-                }
-            }
+            lost = byIndex.values().stream()
+                    .filter(append -> append.term < term)
+                    .toList();
+            byIndex.values().removeIf(append -> append.term < term);
         }
-        lost.values().forEach(append -> append.done.completeExceptionally(new MetadataLog.OutcomeUnknown(why)));
+        lost.forEach(append -> append.done.completeExceptionally(new MetadataLog.OutcomeUnknown(why)));
     }
 }

@@ -9,16 +9,8 @@ import java.util.concurrent.ExecutionException;
  * Checks whether another voter can take over from a controller that is shutting down: one that is running and not
  * shutting down itself. A voter that does not respond in time counts as one.
  */
-final class SuccessorCheck {
+record SuccessorCheck(List<Integer> others, Network net) {
     private static final int ASK_MS = 500;
-
-    private final List<Integer> others;
-    private final Network net;
-
-    SuccessorCheck(List<Integer> others, Network net) {
-        this.others = others;
-        this.net = net;
-    }
 
     /** Whether there is a possible successor. Blocks for up to 500 ms. */
     boolean exist() {

@@ -1,5 +1,7 @@
 package io.jofka.node.metadata;
 
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import java.util.List;
 
 /**
@@ -11,5 +13,10 @@ import java.util.List;
 public record Decision<A>(List<MetadataRecord> records, A answer, boolean unfinished) {
     public Decision(List<MetadataRecord> records, A answer) {
         this(records, answer, false);
+    }
+
+    /** The command changes nothing. */
+    public static <V> Decision<Outcome<V>> refused(Fault fault, String detail) {
+        return new Decision<>(List.of(), Outcome.refused(fault, detail));
     }
 }

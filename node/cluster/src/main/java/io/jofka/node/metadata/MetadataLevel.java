@@ -57,6 +57,6 @@ public final class MetadataLevel {
     }
 
     private static Decision<Outcome<Integer>> refused(String reason) {
-        return new Decision<>(List.of(), Outcome.refused(Fault.FEATURE_OFF, reason));
+        return Decision.refused(Fault.FEATURE_OFF, reason);
     }
 }

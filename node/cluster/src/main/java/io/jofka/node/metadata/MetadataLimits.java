@@ -1,5 +1,7 @@
 package io.jofka.node.metadata;
 
+import static io.jofka.node.common.Bounds.within;
+
 /**
  * Limits of the metadata machine.
  *
@@ -22,21 +24,15 @@ public record MetadataLimits(
     private static final int MIB = 1 << 20;
 
     public MetadataLimits {
-        within("maxPartitionsPerTopic", maxPartitionsPerTopic, 100_000);
-        within("maxPartitions", maxPartitions, 200_000);
-        within("maxReplicationFactor", maxReplicationFactor, 127);
-        within("maxConfigValueLength", maxConfigValueLength, 65_536);
-        within("maxCommandBytes", maxCommandBytes, 7 * MIB);
-        within("maxChanges", maxChanges, 20_000);
+        within("maxPartitionsPerTopic", maxPartitionsPerTopic, 1, 100_000);
+        within("maxPartitions", maxPartitions, 1, 200_000);
+        within("maxReplicationFactor", maxReplicationFactor, 1, 127);
+        within("maxConfigValueLength", maxConfigValueLength, 1, 65_536);
+        within("maxCommandBytes", maxCommandBytes, 1, 7 * MIB);
+        within("maxChanges", maxChanges, 1, 20_000);
     }
 
     public static MetadataLimits defaults() {
         return new MetadataLimits(10_000, 200_000, 16, 32_767, 7 * MIB, 20_000);
-    }
-
-    private static void within(String name, int value, int max) {
-        if (value < 1 || value > max) {
-            throw new IllegalArgumentException(name + " must be between 1 and " + max + ", not " + value);
-        }
     }
 }

@@ -43,20 +43,7 @@ public sealed interface MetadataRecord {
             OptionalInt leader,
             Optional<List<Integer>> adding,
             Optional<List<Integer>> removing)
-            implements MetadataRecord {
-        /** The same leader in a new epoch, because its node has restarted. */
-        static PartitionChange sameLeaderNewEpoch(UUID topicId, PartitionImage partition) {
-            return new PartitionChange(
-                    topicId,
-                    partition.partition(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    OptionalInt.of(partition.leader()),
-                    Optional.empty(),
-                    Optional.empty());
-        }
-    }
+            implements MetadataRecord {}
 
     /** Registers a node with its endpoints; replaces its previous registration. */
     record NodeRegistered(NodeImage node) implements MetadataRecord {}

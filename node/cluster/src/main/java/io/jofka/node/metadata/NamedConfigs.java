@@ -5,6 +5,7 @@ import io.jofka.node.metadata.config.ConfigTable;
 import io.jofka.node.metadata.config.GroupConfigs;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Resources with a configuration besides topics and nodes. They need not exist: a name with settings is enough. Their
@@ -34,12 +35,7 @@ public enum NamedConfigs {
 
     /** The type of resource that a key belongs to; empty for nodes. */
     public static Optional<NamedConfigs> of(String key) {
-        for (NamedConfigs kind : values()) {
-            if (key.startsWith(kind.prefix)) {
-                return Optional.of(kind);
-            }
-        }
-        return Optional.empty();
+        return Stream.of(values()).filter(kind -> key.startsWith(kind.prefix)).findFirst();
     }
 
     /** The resource name in a key of this type. */

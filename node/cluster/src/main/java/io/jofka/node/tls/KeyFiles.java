@@ -18,8 +18,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 
 /**
  * Reads and checks the files of a node's keys: {@code tls.crt}, {@code tls.key} and {@code ca.crt} as in a Kubernetes TLS
@@ -58,13 +58,7 @@ public final class KeyFiles {
 
     /** A context for clients that trusts only the authorities in a file. */
     public static SSLContext trusting(String file, byte[] content) throws BadKeys {
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {ReloadableKeys.trustManager(Pem.certificates(file, content))}, null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime has no TLS", e);
-        }
+        return ReloadableKeys.context(null, ReloadableKeys.trustManager(Pem.certificates(file, content)));
     }
 
     private static NodeKeys checked(Map<String, byte[]> files, Instant now) throws BadKeys {
@@ -133,11 +127,7 @@ public final class KeyFiles {
     }
 
     private static List<X509Certificate> x509(Certificate[] chain) {
-        List<X509Certificate> all = new ArrayList<>();
-        for (Certificate each : chain) {
-            all.add((X509Certificate) each);
-        }
-        return all;
+        return Stream.of(chain).map(X509Certificate.class::cast).toList();
     }
 
     private static void check(NodeKeys keys, String certificateFile, String keyFile, Instant now) throws BadKeys {

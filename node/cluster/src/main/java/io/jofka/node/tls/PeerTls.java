@@ -1,12 +1,9 @@
 package io.jofka.node.tls;
 
 import io.jofka.node.tls.ServerContext.ClientCertificate;
-import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
 /**
@@ -35,15 +32,10 @@ public final class PeerTls {
             }
             requireTrusted(used);
         });
-        try {
-            context = SSLContext.getInstance("TLS");
-            context.init(new KeyManager[] {new CurrentKeys(keys)}, new TrustManager[] {trust}, null);
-            context.getServerSessionContext().setSessionTimeout(ReloadableKeys.SESSION_SECONDS);
-            context.getClientSessionContext().setSessionTimeout(ReloadableKeys.SESSION_SECONDS);
-            server = new ServerContext(context, () -> ClientCertificate.REQUIRED, !required);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime has no TLS", e);
-        }
+        context = ReloadableKeys.context(new CurrentKeys(keys), trust);
+        context.getServerSessionContext().setSessionTimeout(ReloadableKeys.SESSION_SECONDS);
+        context.getClientSessionContext().setSessionTimeout(ReloadableKeys.SESSION_SECONDS);
+        server = new ServerContext(context, () -> ClientCertificate.REQUIRED, !required);
     }
 
     /** Other nodes check the certificate as that of a server and of a client. */

@@ -16,6 +16,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keys of all listeners of a node. {@link #replace} changes them for new connections; open ones stay as they are.
@@ -47,14 +48,9 @@ public final class ReloadableKeys {
     public ReloadableKeys(NodeKeys first) throws BadKeys {
         current = generation(1, first);
         previous = current;
-        try {
-            context = SSLContext.getInstance("TLS");
-            context.init(new KeyManager[] {new CurrentKeys(this)}, new TrustManager[] {new CurrentTrust(this)}, null);
-            context.getServerSessionContext().setSessionTimeout(SESSION_SECONDS);
-            server = new ServerContext(context, this::clientCertificate, false);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime has no TLS", e);
-        }
+        context = context(new CurrentKeys(this), new CurrentTrust(this));
+        context.getServerSessionContext().setSessionTimeout(SESSION_SECONDS);
+        server = new ServerContext(context, this::clientCertificate, false);
     }
 
     private ClientCertificate clientCertificate() {
@@ -110,9 +106,14 @@ public final class ReloadableKeys {
 
     /** For calls of the node to itself, at any of its addresses: trusts exactly its own certificate. */
     public SSLContext ownClient() {
+        return context(null, new OwnTrust(this));
+    }
+
+    /** @param keys null for a client without a certificate */
+    static SSLContext context(@Nullable KeyManager keys, TrustManager trust) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {new OwnTrust(this)}, null);
+            context.init(keys == null ? null : new KeyManager[] {keys}, new TrustManager[] {trust}, null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java runtime has no TLS", e);

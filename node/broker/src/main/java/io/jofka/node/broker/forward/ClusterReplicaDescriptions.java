@@ -20,22 +20,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /** Describes the replicas of any partition, and the log directories of any node. Thread-safe. */
-final class ClusterReplicaDescriptions implements ReplicaDescriptions {
+record ClusterReplicaDescriptions(int self, ReplicaDescriptions local, LeaderLookup leaders, Network net)
+        implements ReplicaDescriptions {
     private static final int TIMEOUT_MS = 3_000;
     /** Short, since a node that is alive answers this immediately. */
     private static final int DIRECTORIES_MS = 500;
-
-    private final int self;
-    private final ReplicaDescriptions local;
-    private final LeaderLookup leaders;
-    private final Network net;
-
-    ClusterReplicaDescriptions(int self, ReplicaDescriptions local, LeaderLookup leaders, Network net) {
-        this.self = self;
-        this.local = local;
-        this.leaders = leaders;
-        this.net = net;
-    }
 
     @Override
     public Optional<Replica> replica(TopicPartition partition) {

@@ -1,6 +1,5 @@
 package io.jofka.node.broker.forward;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.FetchService.FetchOutcome;
@@ -31,6 +30,7 @@ import io.jofka.node.broker.forward.proto.SegmentFile;
 import io.jofka.node.broker.forward.proto.Timestamped;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.Outcome;
+import io.jofka.node.common.PeerRequests;
 import io.jofka.node.common.ProtoIds;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.common.proto.PartitionId;
@@ -42,29 +42,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 
-/** Answers calls that other nodes forward to this leader. Thread-safe. */
-final class ForwardedCallHandler {
+/**
+ * Answers calls that other nodes forward to this leader. Thread-safe.
+ *
+ * @param replicas describes the replicas of this node only, without calls to others
+ */
+record ForwardedCallHandler(
+        int self, ProduceService produce, FetchService fetch, OffsetService offsets, ReplicaDescriptions replicas) {
     private static final int MAX_WAIT_MS = 60_000;
     private static final int MAX_POSITIONS = 10_000;
     /** Maximum bytes of one fetch, well below the 64 MiB that a call can carry. */
     private static final int MAX_BYTES = 16 << 20;
 
-    private final int self;
-    private final ProduceService produce;
-    private final FetchService fetch;
-    private final OffsetService offsets;
-    private final ReplicaDescriptions replicas;
-
-    /** @param replicas describes the replicas of this node only, without calls to others */
-    ForwardedCallHandler(
-            int self, ProduceService produce, FetchService fetch, OffsetService offsets, ReplicaDescriptions replicas) {
-        this.self = self;
-        this.produce = produce;
-        this.fetch = fetch;
-        this.offsets = offsets;
-        this.replicas = replicas;
-    }
+    private static final String UNREADABLE = "the request cannot be read";
 
     void serve(Network net) {
         net.serve(Network.Call.PRODUCE, (from, bytes) -> produce(bytes, Optional.empty()));
@@ -82,23 +74,19 @@ final class ForwardedCallHandler {
     }
 
     private CompletableFuture<byte[]> produce(byte[] bytes, Optional<Transaction> transaction) {
-        try {
-            ForwardedProduceRequest request = ForwardedProduceRequest.parseFrom(bytes);
-            ProduceOptions options = new ProduceOptions(
-                    acks(request.getAcks()),
-                    Math.clamp(request.getTimeoutMs(), 1, MAX_WAIT_MS),
-                    request.getTrusted(),
-                    transaction,
-                    request.getStartsAtZero() ? FirstSequence.ZERO : FirstSequence.ANY_IF_FORGOTTEN,
-                    Optional.empty());
-            return produce.produce(
-                            partition(request.getPartition()),
-                            ByteBuffer.wrap(request.getBatches().toByteArray()),
-                            options)
-                    .thenApply(outcome -> ForwardCodec.of(outcome).toByteArray());
-        } catch (InvalidProtocolBufferException e) {
-            throw new Network.Rejected("the request cannot be read");
-        }
+        ForwardedProduceRequest request = PeerRequests.parse(ForwardedProduceRequest.parser(), bytes, UNREADABLE);
+        ProduceOptions options = new ProduceOptions(
+                acks(request.getAcks()),
+                Math.clamp(request.getTimeoutMs(), 1, MAX_WAIT_MS),
+                request.getTrusted(),
+                transaction,
+                request.getStartsAtZero() ? FirstSequence.ZERO : FirstSequence.ANY_IF_FORGOTTEN,
+                Optional.empty());
+        return produce.produce(
+                        partition(request.getPartition()),
+                        ByteBuffer.wrap(request.getBatches().toByteArray()),
+                        options)
+                .thenApply(outcome -> ForwardCodec.of(outcome).toByteArray());
     }
 
     private static Acks acks(AckLevel level) {
@@ -118,12 +106,7 @@ final class ForwardedCallHandler {
     }
 
     private byte[] fetch(byte[] bytes) {
-        ForwardedFetchRequest request;
-        try {
-            request = ForwardedFetchRequest.parseFrom(bytes);
-        } catch (InvalidProtocolBufferException e) {
-            throw new Network.Rejected("the request cannot be read");
-        }
+        ForwardedFetchRequest request = PeerRequests.parse(ForwardedFetchRequest.parser(), bytes, UNREADABLE);
         if (request.getPositionsCount() > MAX_POSITIONS) {
             throw new Network.Rejected(request.getPositionsCount() + " positions; at most " + MAX_POSITIONS);
         }
@@ -145,22 +128,13 @@ final class ForwardedCallHandler {
         try {
             outcomes.forEach(outcome -> answer.addResults(ForwardCodec.of(outcome)));
         } finally {
-            for (FetchOutcome outcome : outcomes) {
-                if (outcome instanceof FetchOutcome.Data data) {
-                    data.slice().close();
-                }
-            }
+            FetchOutcome.close(outcomes);
         }
         return answer.build().toByteArray();
     }
 
     private CompletableFuture<byte[]> lookup(byte[] bytes) {
-        LookupRequest request;
-        try {
-            request = LookupRequest.parseFrom(bytes);
-        } catch (InvalidProtocolBufferException e) {
-            throw new Network.Rejected("the request cannot be read");
-        }
+        LookupRequest request = PeerRequests.parse(LookupRequest.parser(), bytes, UNREADABLE);
         TopicPartition partition = partition(request.getPartition());
         if (request.getQuestionCase() == LookupRequest.QuestionCase.DELETE_BEFORE) {
             return offsets.deleteRecords(partition, request.getDeleteBefore())
@@ -213,14 +187,10 @@ final class ForwardedCallHandler {
         };
     }
 
-    private interface Setter<T> {
-        LookupResponse.Builder set(LookupResponse.Builder builder, T value);
-    }
-
-    private static <T> byte[] answer(Outcome<T> result, Setter<T> setter) {
+    private static <T> byte[] answer(Outcome<T> result, BiConsumer<LookupResponse.Builder, T> setter) {
         LookupResponse.Builder answer = LookupResponse.newBuilder();
         switch (result) {
-            case Outcome.Ok<T>(T value) -> setter.set(answer, value);
+            case Outcome.Ok<T>(T value) -> setter.accept(answer, value);
             case Outcome.Refused<T>(Fault fault, String detail, String _) ->
                 answer.setRefused(ForwardCodec.refusal(fault, detail));
         }

@@ -11,6 +11,7 @@ import io.jofka.node.common.Network;
 import io.jofka.node.common.ProtoIds;
 import io.jofka.node.common.Timeouts;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,23 +26,12 @@ import java.util.concurrent.TimeoutException;
  * briefly, so that a caller of several leaders gets the first record soon, and no request waits long for a caller that
  * is gone. Thread-safe.
  */
-final class ForwardingFetch implements FetchService {
+record ForwardingFetch(FetchService local, LeaderLookup leaders, Network net, Executor threads)
+        implements FetchService {
     private static final int ROUND_MS = 250;
     private static final int GRACE_MS = 2_000;
     /** How long a position without a leader is retried before the caller gets an error. */
     private static final int PATIENCE_MS = 5_000;
-
-    private final FetchService local;
-    private final LeaderLookup leaders;
-    private final Network net;
-    private final Executor threads;
-
-    ForwardingFetch(FetchService local, LeaderLookup leaders, Network net, Executor threads) {
-        this.local = local;
-        this.leaders = leaders;
-        this.net = net;
-        this.threads = threads;
-    }
 
     /** A request to one leader; {@code indexes} are the indexes of its positions in the caller's request. */
     private record LeaderRequest(int leader, List<Integer> indexes, CompletableFuture<List<FetchOutcome>> answer) {}
@@ -54,7 +44,7 @@ final class ForwardingFetch implements FetchService {
             if (!mayChange(request, outcomes) && !isBeyond(request, outcomes)) {
                 return outcomes;
             }
-            close(outcomes);
+            FetchOutcome.close(outcomes);
         }
         return rounds(request);
     }
@@ -81,7 +71,7 @@ final class ForwardingFetch implements FetchService {
             if (moving && bytes(outcomes) > 0) {
                 return outcomes;
             }
-            close(outcomes);
+            FetchOutcome.close(outcomes);
             if (moving && !leaders.pause(patienceNanos)) {
                 return round(request, 0);
             }
@@ -96,8 +86,8 @@ final class ForwardingFetch implements FetchService {
             byLeader.computeIfAbsent(leaders.of(request.positions().get(i).partition()), _ -> new ArrayList<>())
                     .add(i);
         }
-        List<FetchOutcome> outcomes = new ArrayList<>(request.positions().size());
-        request.positions().forEach(p -> outcomes.add(missing("The leader did not answer in time.")));
+        List<FetchOutcome> outcomes =
+                new ArrayList<>(all(request.positions().size(), "The leader did not answer in time."));
         List<LeaderRequest> all = new ArrayList<>(byLeader.size());
         byLeader.forEach((leader, indexes) ->
                 all.add(new LeaderRequest(leader, indexes, send(leader, part(request, indexes, waitMs)))));
@@ -137,10 +127,10 @@ final class ForwardingFetch implements FetchService {
             return Timeouts.get(pending, waitMs + 2L * GRACE_MS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            var _ = pending.thenAccept(ForwardingFetch::close);
+            var _ = pending.thenAccept(FetchOutcome::close);
             return all(count, "The request was interrupted.");
         } catch (TimeoutException e) {
-            var _ = pending.thenAccept(ForwardingFetch::close);
+            var _ = pending.thenAccept(FetchOutcome::close);
             return all(count, "The leader, node " + leader + ", did not answer in time.");
         } catch (ExecutionException e) {
             return all(count, "The leader, node " + leader + ", cannot be reached: " + LeaderLookup.reason(e));
@@ -148,15 +138,8 @@ final class ForwardingFetch implements FetchService {
     }
 
     private static List<FetchOutcome> all(int count, String detail) {
-        List<FetchOutcome> outcomes = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            outcomes.add(missing(detail));
-        }
-        return outcomes;
-    }
-
-    private static FetchOutcome missing(String detail) {
-        return new FetchOutcome.Refused(Fault.LEADER_NOT_AVAILABLE, detail, PartitionOffsets.UNKNOWN);
+        return Collections.nCopies(
+                count, new FetchOutcome.Refused(Fault.LEADER_NOT_AVAILABLE, detail, PartitionOffsets.UNKNOWN));
     }
 
     private static byte[] encode(FetchRequest request) {
@@ -224,13 +207,5 @@ final class ForwardingFetch implements FetchService {
                 .mapToLong(outcome ->
                         outcome instanceof FetchOutcome.Data data ? data.slice().sizeBytes() : 0)
                 .sum();
-    }
-
-    private static void close(List<FetchOutcome> outcomes) {
-        for (FetchOutcome outcome : outcomes) {
-            if (outcome instanceof FetchOutcome.Data data) {
-                data.slice().close();
-            }
-        }
     }
 }

@@ -26,21 +26,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Looks up offsets and deletes records in any partition of the cluster. Thread-safe. */
-final class ForwardingLookups implements OffsetService {
+record ForwardingLookups(OffsetService local, LeaderLookup leaders, Network net, Executor threads)
+        implements OffsetService {
     private static final int TIMEOUT_MS = 10_000;
     private static final int PATIENCE_MS = 5_000;
-
-    private final OffsetService local;
-    private final LeaderLookup leaders;
-    private final Network net;
-    private final Executor threads;
-
-    ForwardingLookups(OffsetService local, LeaderLookup leaders, Network net, Executor threads) {
-        this.local = local;
-        this.leaders = leaders;
-        this.net = net;
-        this.threads = threads;
-    }
 
     @Override
     public Outcome<PartitionOffsets> offsets(TopicPartition partition, int currentLeaderEpoch) {
@@ -139,17 +128,9 @@ final class ForwardingLookups implements OffsetService {
                             leaders.isSelf(leader) ? localCall.get() : send(leader, request, value));
                 },
                 new SafeRetries<>(ForwardingLookups::proof, true, result -> result),
-                new LeaderCall.Pacing<>() {
-                    @Override
-                    public boolean hasTime(Outcome<T> last) {
-                        return leaders.hasTime(patienceNanos);
-                    }
-
-                    @Override
-                    public void pause(Outcome<T> last, Runnable retry) {
-                        leaders.pause(patienceNanos, retry, threads);
-                    }
-                });
+                LeaderCall.Pacing.of(
+                        () -> leaders.hasTime(patienceNanos),
+                        (_, retry) -> leaders.pause(patienceNanos, retry, threads)));
     }
 
     private static Proof proof(Outcome<?> result) {

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Finds the leader of a partition in this node's image, and waits while leaders change. Thread-safe. */
-final class LeaderLookup {
+record LeaderLookup(int self, MetadataImages images, Clock clock) {
     /** Faults after which nothing was done, and a retry may succeed with a newer image or a little later. */
     private static final Set<Fault> TRANSIENT = EnumSet.of(
             Fault.NOT_LEADER,
@@ -30,16 +30,6 @@ final class LeaderLookup {
 
     static final int PAUSE_MS = 20;
     private static final int CHECK_MS = 100;
-
-    private final int self;
-    private final MetadataImages images;
-    private final Clock clock;
-
-    LeaderLookup(int self, MetadataImages images, Clock clock) {
-        this.self = self;
-        this.images = images;
-        this.clock = clock;
-    }
 
     /** The leader's node id. Without a leader or partition this node's own id: its services then report the error. */
     int of(TopicPartition partition) {

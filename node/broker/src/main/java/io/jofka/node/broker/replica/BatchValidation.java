@@ -23,18 +23,12 @@ import java.util.Optional;
  * many senders; stateless. Like Kafka's LogValidator, it visits every record of batches that this node did not build,
  * so that no later read, through any API, meets a record that does not parse.
  */
-final class BatchValidation {
+record BatchValidation(InflationLimits limits) {
     sealed interface Validated {
         /** {@code batches} is the given buffer or, if rewritten, a new one. */
         record Good(ByteBuffer batches, List<BatchHeader> headers) implements Validated {}
 
         record Bad(ProduceOutcome.Refused refusal) implements Validated {}
-    }
-
-    private final InflationLimits limits;
-
-    BatchValidation(InflationLimits limits) {
-        this.limits = limits;
     }
 
     Validated validate(ByteBuffer batches, ProduceOptions options, PartitionSettings settings, long nowMs) {

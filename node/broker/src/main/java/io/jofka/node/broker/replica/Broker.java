@@ -15,6 +15,7 @@ import io.jofka.node.broker.TransactionAdmission;
 import io.jofka.node.broker.TransactionMarkers;
 import io.jofka.node.broker.replica.PartitionLookup.Found;
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.Meters;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.TopicPartition;
@@ -134,13 +135,13 @@ public final class Broker {
     }
 
     private void registerGauges(MeterRegistry registry) {
-        BrokerMetrics.gauge(
+        Meters.gauge(
                 registry,
                 "jofka.broker.partitions",
                 "Partitions that this node leads",
                 leaders,
                 l -> l.all().size());
-        BrokerMetrics.gauge(
+        Meters.gauge(
                 registry,
                 "jofka.broker.partitions.offline",
                 "Partitions that this node leads but that are offline",

@@ -14,13 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /** Adapts a {@link LogDirectory} to the broker. Thread-safe. The caller opens and closes the directory. */
-public final class DirectoryStore implements LogStore {
-    private final LogDirectory directory;
-
-    public DirectoryStore(LogDirectory directory) {
-        this.directory = directory;
-    }
-
+public record DirectoryStore(LogDirectory directory) implements LogStore {
     @Override
     public Set<TopicPartition> stored() {
         return directory.list();

@@ -10,22 +10,8 @@ import java.util.Map;
  * Gives up the leadership of partitions that reject records because this node's disk is full, if the other in-sync
  * replicas can take the records. One thread calls {@link #look}.
  */
-final class FullDiskHandover {
-    private final int self;
-    private final LogStore store;
-    private final PartitionLookup partitions;
-    private final MetadataImages images;
-    private final BrokerContext context;
-
-    FullDiskHandover(
-            int self, LogStore store, PartitionLookup partitions, MetadataImages images, BrokerContext context) {
-        this.self = self;
-        this.store = store;
-        this.partitions = partitions;
-        this.images = images;
-        this.context = context;
-    }
-
+record FullDiskHandover(
+        int self, LogStore store, PartitionLookup partitions, MetadataImages images, BrokerContext context) {
     void look() {
         for (TopicPartition id : context.takeRejecting()) {
             // only from a node without room to nodes with room, so that leadership does not go back and forth

@@ -12,18 +12,8 @@ import java.util.concurrent.TimeUnit;
  * cannot shrink, and at least one of them does not fetch. Another node may lead by now, so callers should not wait for
  * this one. Thread-safe.
  */
-final class IsolationCheck {
+record IsolationCheck(int self, MetadataImages images, Clock clock) {
     private static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(2);
-
-    private final int self;
-    private final MetadataImages images;
-    private final Clock clock;
-
-    IsolationCheck(int self, MetadataImages images, Clock clock) {
-        this.self = self;
-        this.images = images;
-        this.clock = clock;
-    }
 
     boolean isIsolated(LeaderReplica leader) {
         if (images.contact() != MetadataImages.ControllerContact.LOST) {

@@ -8,7 +8,6 @@ import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceService.ProduceOptions;
 import io.jofka.node.broker.ProduceService.Transaction;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.partition.FirstSequence;
 import io.jofka.node.partition.LeaderEvent;
 import io.jofka.node.partition.LeaderMachine;
@@ -16,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -114,57 +114,6 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
         }
     }
 
-    /** A newer image of the partition, which this node still leads. */
-    static final class Reassign extends LeaderCommand {
-        final PartitionImage image;
-
-        Reassign(PartitionImage image) {
-            this.image = image;
-        }
-    }
-
-    static final class Configure extends LeaderCommand {
-        final PartitionSettings settings;
-
-        Configure(PartitionSettings settings) {
-            this.settings = settings;
-        }
-    }
-
-    /** Flushes the log and stores the producer state, if anything has changed since the last checkpoint. */
-    static final class Checkpoint extends LeaderCommand {}
-
-    static final class Expire extends LeaderCommand {
-        final long nowMs;
-        final long expiryMs;
-
-        Expire(long nowMs, long expiryMs) {
-            this.nowMs = nowMs;
-            this.expiryMs = expiryMs;
-        }
-    }
-
-    static final class ForceEnded extends LeaderCommand {
-        final long offset;
-        final @Nullable Throwable failure;
-
-        ForceEnded(long offset, @Nullable Throwable failure) {
-            this.offset = offset;
-            this.failure = failure;
-        }
-    }
-
-    /** Takes the partition offline; the files stay. */
-    static final class Fail extends LeaderCommand {
-        final Fault fault;
-        final String detail;
-
-        Fail(Fault fault, String detail) {
-            this.fault = fault;
-            this.detail = detail;
-        }
-    }
-
     /**
      * Stops serving with the given reason; {@code delete} deletes the files. Completes when the log is closed or
      * deleted.
@@ -182,8 +131,14 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
         }
     }
 
-    /** Retention or compaction has ended on the housekeeper's thread; the log start may have moved. */
-    static final class MaintenanceEnded extends LeaderCommand {}
+    /** A call of the owner that needs no answer. */
+    static final class Run extends LeaderCommand {
+        final Consumer<LeaderExecutor> action;
+
+        Run(Consumer<LeaderExecutor> action) {
+            this.action = action;
+        }
+    }
 
     /** Reads the owner's state. */
     static final class Ask<R> extends LeaderCommand {

@@ -111,7 +111,7 @@ final class LeaderExecutor {
             case Append a -> append(a);
             case DeleteRecords d -> {
                 flush();
-                if (refusing() == null) {
+                if (leader.offline() == null) {
                     step(new LeaderEvent.StartAsked<>(d, d.beforeOffset, d.deadlineNanos));
                 } else {
                     refuse(d);
@@ -123,38 +123,7 @@ final class LeaderExecutor {
                     step(s.event);
                 }
             }
-            case LeaderCommand.Reassign r -> {
-                flush();
-                if (!finished && !failed) {
-                    reassign(r.image);
-                }
-            }
-            case LeaderCommand.Configure c -> {
-                flush();
-                if (!finished && !failed) {
-                    log.configure(c.settings.log());
-                    step(new LeaderEvent.RulesChanged<>(c.settings.rules()));
-                }
-            }
-            case LeaderCommand.ForceEnded f -> forceEnded(f);
-            case LeaderCommand.Checkpoint c -> {
-                flush();
-                if (refusing() == null) {
-                    checkpoint();
-                }
-            }
-            case LeaderCommand.Expire x -> {
-                flush();
-                machine.producers().expire(x.nowMs, x.expiryMs);
-            }
-            case LeaderCommand.MaintenanceEnded m -> {
-                flush();
-                if (!finished) {
-                    step(new LeaderEvent.StartMoved<>(Math.min(log.logStartOffset(), machine.highWatermark())));
-                }
-                finishIfIdle();
-            }
-            case LeaderCommand.Fail f -> fail(f.fault, f.detail);
+            case LeaderCommand.Run r -> r.action.accept(this);
             case LeaderCommand.Finish f -> finish(f);
             case LeaderCommand.Ask<?> a -> a.answer(this);
         }
@@ -168,7 +137,12 @@ final class LeaderExecutor {
                 Set.copyOf(image.adding()));
     }
 
-    private void reassign(PartitionImage image) {
+    /** @param image a newer image of the partition, which this node still leads */
+    void reassign(PartitionImage image) {
+        flush();
+        if (finished || failed) {
+            return;
+        }
         if (image.leaderEpoch() > machine.epoch()) {
             log.assignEpoch(image.leaderEpoch());
             step(new LeaderEvent.EpochRaised<>(image.leaderEpoch()));
@@ -176,8 +150,34 @@ final class LeaderExecutor {
         step(new LeaderEvent.IsrCommitted<>(committed(image)));
     }
 
-    private LeaderReplica.@Nullable Offline refusing() {
-        return leader.offline();
+    void configure(PartitionSettings settings) {
+        flush();
+        if (!finished && !failed) {
+            log.configure(settings.log());
+            step(new LeaderEvent.RulesChanged<>(settings.rules()));
+        }
+    }
+
+    /** Flushes the log and stores the producer state, if anything has changed since the last checkpoint. */
+    void checkpointIfServing() {
+        flush();
+        if (leader.offline() == null) {
+            checkpoint();
+        }
+    }
+
+    void expireProducers(long nowMs, long expiryMs) {
+        flush();
+        machine.producers().expire(nowMs, expiryMs);
+    }
+
+    /** Retention or compaction has ended on the housekeeper's thread; the log start may have moved. */
+    void maintenanceEnded() {
+        flush();
+        if (!finished) {
+            step(new LeaderEvent.StartMoved<>(Math.min(log.logStartOffset(), machine.highWatermark())));
+        }
+        finishIfIdle();
     }
 
     /** Ends a command that failed; a log must be closed even if the appends before it failed. */
@@ -191,7 +191,7 @@ final class LeaderExecutor {
 
     /** Rejects a command; has no effect if it was already answered. */
     private void refuse(LeaderCommand command) {
-        LeaderReplica.Offline why = refusing();
+        LeaderReplica.Offline why = leader.offline();
         Fault fault = why == null ? Fault.INTERNAL : why.fault();
         String detail = why == null ? "The partition stopped." : why.detail();
         if (command instanceof Append a) {
@@ -204,7 +204,7 @@ final class LeaderExecutor {
     }
 
     private void append(Append append) {
-        if (refusing() != null) {
+        if (leader.offline() != null) {
             refuse(append);
             return;
         }
@@ -356,10 +356,10 @@ final class LeaderExecutor {
                 machine.epoch());
     }
 
-    private void forceEnded(LeaderCommand.ForceEnded ended) {
+    void forceEnded(long offset, @Nullable Throwable failure) {
         forcing = false;
         flush();
-        Throwable failure = ended.failure;
+
         if (failed || finished) {
             finishIfIdle();
             return;
@@ -370,7 +370,7 @@ final class LeaderExecutor {
             context.bug(leader.partition(), failure);
             fail(Fault.INTERNAL, "A flush failed with an internal error: " + failure);
         } else {
-            step(new LeaderEvent.Forced<>(ended.offset));
+            step(new LeaderEvent.Forced<>(offset));
             storePendingSnapshot();
         }
         finishIfIdle();
@@ -413,7 +413,7 @@ final class LeaderExecutor {
             var _ = finish.future.whenComplete((v, e) -> before.future.complete(null));
         }
         finishing = finish;
-        boolean serving = refusing() == null;
+        boolean serving = leader.offline() == null;
         if (finish.delete) {
             leader.takeOffline(finish.fault, finish.detail);
             step(new LeaderEvent.Stopped<>(finish.fault, finish.detail));
@@ -460,7 +460,7 @@ final class LeaderExecutor {
      * Takes the partition offline. Appends acknowledged in this drain, planned or waiting get an unknown outcome: their
      * records may be in the log after a restart.
      */
-    private void fail(Fault fault, String detail) {
+    void fail(Fault fault, String detail) {
         failed = true;
         buffers.clear();
         headers.clear();

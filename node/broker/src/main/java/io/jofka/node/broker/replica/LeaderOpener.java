@@ -27,30 +27,15 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Creates a leader from a log on disk: rebuilds its state from snapshot and log. Thread-safe. */
-final class LeaderOpener {
+record LeaderOpener(int self, LeaderReplica.Context context, Repair repair) {
     /** More than there can be between the high watermark and the end of a log. */
     private static final int MAX_ENDED = 10_000;
-
-    private final int self;
-    private final LeaderReplica.Context context;
-
-    private final Repair repair;
 
     /** Repairs a log that is being opened. */
     @FunctionalInterface
     interface Repair {
         /** Returns whether the log is free of known damage afterwards. May block. */
         boolean run(TopicPartition partition, Log log);
-    }
-
-    LeaderOpener(int self, LeaderReplica.Context context, Repair repair) {
-        this.repair = repair;
-        this.self = self;
-        this.context = context;
-    }
-
-    int self() {
-        return self;
     }
 
     long nowNanos() {

@@ -309,6 +309,10 @@ public final class LeaderReplica {
         commands.submitAlways(new LeaderCommand.Step(event));
     }
 
+    private void run(Consumer<LeaderExecutor> action) {
+        commands.submitAlways(new LeaderCommand.Run(action));
+    }
+
     /** Removes followers that lag. After a restart, nodes that start at the same time first get a chance to show a longer log. */
     void reviewFollowers(long nowNanos, long lagNanos) {
         if (log.integrity().isEndConfirmed() || nowNanos - startNanos >= lagNanos / 2) {
@@ -318,7 +322,7 @@ public final class LeaderReplica {
 
     /** Applies a newer leader epoch or newer in-sync replicas while this node remains the leader. */
     void reassign(PartitionImage image) {
-        commands.submitAlways(new LeaderCommand.Reassign(image));
+        run(executor -> executor.reassign(image));
         if (endUncompared) {
             reviewElectable(image);
         }
@@ -326,21 +330,31 @@ public final class LeaderReplica {
 
     void configure(PartitionSettings newSettings) {
         settings = newSettings;
-        commands.submitAlways(new LeaderCommand.Configure(newSettings));
+        run(executor -> executor.configure(newSettings));
     }
 
     /** Flushes the log and stores the producer state. */
     void checkpoint() {
-        commands.submitAlways(new LeaderCommand.Checkpoint());
+        run(LeaderExecutor::checkpointIfServing);
     }
 
     /** Forgets idle producers. */
     void expireProducers(long nowMs, long expiryMs) {
-        commands.submitAlways(new LeaderCommand.Expire(nowMs, expiryMs));
+        run(executor -> executor.expireProducers(nowMs, expiryMs));
     }
 
     void fail(Fault fault, String detail) {
-        commands.submitAlways(new LeaderCommand.Fail(fault, detail));
+        run(executor -> executor.fail(fault, detail));
+    }
+
+    /** Returns what the reader is told. Takes the partition offline, unless the cause is a passing shortage. */
+    Offline readFailed(StorageFailure failure, Context context) {
+        if (failure.scope() == StorageFailure.Scope.FULL) {
+            return new Offline(Fault.OVERLOADED, String.valueOf(failure.getMessage()));
+        }
+        context.storageFailed(partition, failure);
+        fail(Fault.STORAGE_OFFLINE, "A read of the partition failed: " + failure.getMessage());
+        return new Offline(Fault.STORAGE_OFFLINE, "A read of the partition failed.");
     }
 
     /**
@@ -379,7 +393,7 @@ public final class LeaderReplica {
             work.accept(log);
         } finally {
             maintenance.set(MAINTENANCE_NONE);
-            commands.submitAlways(new LeaderCommand.MaintenanceEnded());
+            run(LeaderExecutor::maintenanceEnded);
         }
         return true;
     }
@@ -393,7 +407,7 @@ public final class LeaderReplica {
     void forceEnded(@Nullable Long offset, @Nullable Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        commands.submitAlways(new LeaderCommand.ForceEnded(offset == null ? -1 : offset, cause));
+        run(executor -> executor.forceEnded(offset == null ? -1 : offset, cause));
     }
 
     /** Called by the owner to make new offsets visible to readers. */

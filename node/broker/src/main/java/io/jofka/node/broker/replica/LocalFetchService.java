@@ -179,14 +179,8 @@ final class LocalFetchService implements FetchService {
             reading.outcome = new FetchOutcome.Refused(why.fault(), why.detail(), offsets);
             return true;
         } catch (StorageFailure e) {
-            LeaderReplica.Offline why = leader.offline();
-            if (why == null && e.scope() == StorageFailure.Scope.FULL) {
-                why = new LeaderReplica.Offline(Fault.OVERLOADED, String.valueOf(e.getMessage()));
-            } else if (why == null) {
-                context.storageFailed(leader.partition(), e);
-                leader.fail(Fault.STORAGE_OFFLINE, "A read of the partition failed: " + e.getMessage());
-                why = new LeaderReplica.Offline(Fault.STORAGE_OFFLINE, "A read of the partition failed.");
-            }
+            LeaderReplica.Offline offline = leader.offline();
+            LeaderReplica.Offline why = offline == null ? leader.readFailed(e, context) : offline;
             reading.outcome = new FetchOutcome.Refused(why.fault(), why.detail(), offsets);
             return true;
         }

@@ -22,17 +22,9 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Looks up offsets in the partitions that this node leads. Thread-safe. */
-final class LocalOffsetService implements OffsetService {
+record LocalOffsetService(PartitionLookup partitions, LeaderReplica.Context context) implements OffsetService {
     private static final TimestampedOffset NONE = new TimestampedOffset(-1, -1, -1);
     private static final long FLUSH_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
-
-    private final PartitionLookup partitions;
-    private final LeaderReplica.Context context;
-
-    LocalOffsetService(PartitionLookup partitions, LeaderReplica.Context context) {
-        this.partitions = partitions;
-        this.context = context;
-    }
 
     @Override
     public Outcome<PartitionOffsets> offsets(TopicPartition partition, int currentLeaderEpoch) {
@@ -167,12 +159,8 @@ final class LocalOffsetService implements OffsetService {
             DamageRefusal refusal = DamageRefusal.of(e, offsets.highWatermark());
             return new Outcome.Refused<>(refusal.fault(), refusal.detail());
         } catch (StorageFailure e) {
-            if (e.scope() == StorageFailure.Scope.FULL) {
-                return new Outcome.Refused<>(Fault.OVERLOADED, String.valueOf(e.getMessage()));
-            }
-            context.storageFailed(leader.partition(), e);
-            leader.fail(Fault.STORAGE_OFFLINE, "A read of the partition failed: " + e.getMessage());
-            return new Outcome.Refused<>(Fault.STORAGE_OFFLINE, "A read of the partition failed.");
+            LeaderReplica.Offline refusal = leader.readFailed(e, context);
+            return new Outcome.Refused<>(refusal.fault(), refusal.detail());
         }
     }
 }

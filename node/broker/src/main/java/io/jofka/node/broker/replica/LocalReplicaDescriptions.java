@@ -18,27 +18,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /** Describes the partitions on this node. Thread-safe. */
-final class LocalReplicaDescriptions implements ReplicaDescriptions {
+record LocalReplicaDescriptions(
+        PartitionLookup partitions, LeaderReplicas leaders, FollowerReplicas followers, LogStore store, Clock clock)
+        implements ReplicaDescriptions {
     private static final int ASK_TIMEOUT_MS = 5_000;
-
-    private final PartitionLookup partitions;
-    private final LeaderReplicas leaders;
-    private final FollowerReplicas followers;
-    private final LogStore store;
-    private final Clock clock;
-
-    LocalReplicaDescriptions(
-            PartitionLookup partitions,
-            LeaderReplicas leaders,
-            FollowerReplicas followers,
-            LogStore store,
-            Clock clock) {
-        this.clock = clock;
-        this.partitions = partitions;
-        this.leaders = leaders;
-        this.followers = followers;
-        this.store = store;
-    }
 
     @Override
     public Optional<Replica> replica(TopicPartition partition) {

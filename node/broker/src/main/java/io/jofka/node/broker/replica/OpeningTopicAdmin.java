@@ -8,15 +8,7 @@ import java.util.concurrent.CompletableFuture;
  * Topic administration that answers only when the partitions that this node gained are open, so that a new topic can be
  * used immediately. Thread-safe.
  */
-public final class OpeningTopicAdmin implements TopicAdmin {
-    private final TopicAdmin topics;
-    private final Broker broker;
-
-    public OpeningTopicAdmin(TopicAdmin topics, Broker broker) {
-        this.topics = topics;
-        this.broker = broker;
-    }
-
+public record OpeningTopicAdmin(TopicAdmin topics, Broker broker) implements TopicAdmin {
     private <T> CompletableFuture<Answer<T>> opened(CompletableFuture<Answer<T>> answer) {
         return answer.thenCompose(given -> broker.opened().handle((opened, failure) -> given));
     }

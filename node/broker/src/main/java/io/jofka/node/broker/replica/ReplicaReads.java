@@ -16,15 +16,7 @@ import java.util.concurrent.TimeUnit;
  * Serves callers that compare the replicas of a partition: a replica on this node returns its own records, even if it
  * follows. All other reads go to leaders. Thread-safe.
  */
-final class ReplicaReads implements FetchService {
-    private final FetchService led;
-    private final FollowerReplicas followers;
-
-    ReplicaReads(FetchService led, FollowerReplicas followers) {
-        this.led = led;
-        this.followers = followers;
-    }
-
+record ReplicaReads(FetchService led, FollowerReplicas followers) implements FetchService {
     @Override
     public List<FetchOutcome> fetch(FetchRequest request) {
         return led.fetch(request);
@@ -46,7 +38,7 @@ final class ReplicaReads implements FetchService {
         if (!nothing || request.maxWaitMs() == 0) {
             return outcomes;
         }
-        close(outcomes);
+        FetchOutcome.close(outcomes);
         try {
             TimeUnit.MILLISECONDS.sleep(request.maxWaitMs());
         } catch (InterruptedException e) {
@@ -68,7 +60,7 @@ final class ReplicaReads implements FetchService {
             }
             return outcomes;
         } catch (RuntimeException e) {
-            close(outcomes);
+            FetchOutcome.close(outcomes);
             throw e;
         }
     }
@@ -111,13 +103,5 @@ final class ReplicaReads implements FetchService {
             return new FetchOutcome.Refused(
                     Fault.STORAGE_OFFLINE, Optional.ofNullable(e.getMessage()).orElse(""), PartitionOffsets.UNKNOWN);
         }
-    }
-
-    private static void close(List<FetchOutcome> outcomes) {
-        outcomes.forEach(outcome -> {
-            if (outcome instanceof FetchOutcome.Data data) {
-                data.slice().close();
-            }
-        });
     }
 }

@@ -5,6 +5,7 @@ import io.jofka.node.common.Network;
 import io.jofka.node.consensus.MetadataLog;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.StaleEpochs;
+import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;

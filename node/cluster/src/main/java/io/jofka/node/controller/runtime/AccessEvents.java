@@ -11,13 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Publishes events about access: one for each user, principal and client whose users, ACLs or quotas have changed. */
-final class AccessEvents {
-    private final EventSink events;
-
-    AccessEvents(EventSink events) {
-        this.events = events;
-    }
-
+record AccessEvents(EventSink events) {
     void committed(List<MetadataRecord> records, MetadataImage before, MetadataImage after) {
         Set<String> users = new TreeSet<>();
         Map<String, Integer> acls = new TreeMap<>();

@@ -5,6 +5,7 @@ import io.jofka.node.controller.ChangeAuthor;
 import io.jofka.node.controller.ClientChange;
 import io.jofka.node.controller.QuorumAdmin.Handled;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.MetadataCommand;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -8,6 +8,7 @@ import io.jofka.node.common.Network;
 import io.jofka.node.common.SafeRetries;
 import io.jofka.node.common.SafeRetries.Proof;
 import io.jofka.node.common.Scheduler;
+import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.UnreadableMetadata;
 import io.jofka.node.metadata.codec.CommandAnswerCodec;
@@ -221,8 +222,8 @@ public final class CommandSubmitter {
             }
             try {
                 switch (CommandAnswerCodec.parse(submitted.command, bytes)) {
-                    case CommandAnswerCodec.Received.Done<A>(long index, A answer) -> applied(index, answer);
-                    case CommandAnswerCodec.Received.Failed<A>(Fault fault, String detail) -> fail(fault, detail);
+                    case ControllerReply.Done<A>(long index, A answer) -> applied(index, answer);
+                    case ControllerReply.Failed<A>(Fault fault, String detail) -> fail(fault, detail);
                 }
             } catch (UnreadableMetadata e) {
                 fail(Fault.OUTCOME_UNKNOWN, "Invalid response from the controller");

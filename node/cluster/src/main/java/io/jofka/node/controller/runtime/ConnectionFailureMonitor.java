@@ -6,15 +6,7 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Forwards calls and reports nodes that refuse connections. Thread-safe. */
-final class ConnectionFailureMonitor implements Network {
-    private final Network inner;
-    private final IntConsumer refused;
-
-    ConnectionFailureMonitor(Network inner, IntConsumer refused) {
-        this.inner = inner;
-        this.refused = refused;
-    }
-
+record ConnectionFailureMonitor(Network inner, IntConsumer refused) implements Network {
     static boolean isRefused(@Nullable Throwable failure) {
         return failure instanceof Refused || (failure != null && failure.getCause() instanceof Refused);
     }

@@ -6,6 +6,7 @@ import io.jofka.node.consensus.MetadataLog;
 import io.jofka.node.consensus.MetadataLog.Committed;
 import io.jofka.node.controller.FatalFaultListener;
 import io.jofka.node.controller.MetadataHistory;
+import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.ImageReplay;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataImage;

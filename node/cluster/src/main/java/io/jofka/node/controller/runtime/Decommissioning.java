@@ -3,6 +3,7 @@ package io.jofka.node.controller.runtime;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.MetadataCommand.Move;
 import io.jofka.node.metadata.MetadataCommand.MoveReplicas;
 import io.jofka.node.metadata.MetadataCommand.UnregisterNode;

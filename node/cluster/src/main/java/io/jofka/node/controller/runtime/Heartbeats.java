@@ -5,11 +5,13 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.Outcome;
+import io.jofka.node.common.PeerRequests;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.proto.HeartbeatRequest;
 import io.jofka.node.controller.proto.HeartbeatResponse;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.ElectLeaders;
 import io.jofka.node.metadata.MetadataCommand.ElectLeaders.Election;
@@ -194,12 +196,7 @@ final class Heartbeats {
         if (leader < 0) {
             return CompletableFuture.failedFuture(new IllegalStateException("no active controller"));
         }
-        byte[] message = HeartbeatRequest.newBuilder()
-                .setNode(self)
-                .setProbe(true)
-                .build()
-                .toByteArray();
-        return net.call(leader, Network.Call.HEARTBEAT, message, config.sessionMs())
+        return net.call(leader, Network.Call.HEARTBEAT, probeRequest(), config.sessionMs())
                 .thenApply(Heartbeats::controllerIndex);
     }
 
@@ -271,12 +268,7 @@ final class Heartbeats {
     }
 
     private CompletableFuture<byte[]> answer(byte[] bytes) {
-        HeartbeatRequest message;
-        try {
-            message = HeartbeatRequest.parseFrom(bytes);
-        } catch (InvalidProtocolBufferException e) {
-            throw new Network.Rejected("invalid heartbeat");
-        }
+        HeartbeatRequest message = PeerRequests.parse(HeartbeatRequest.parser(), bytes, "invalid heartbeat");
         if (loop.leader() != self) {
             return CompletableFuture.completedFuture(
                     answer(false, images.current().index()));
@@ -346,14 +338,16 @@ final class Heartbeats {
 
     private void probe(ClusterImage image, int node) {
         UUID registered = image.node(node).map(NodeImage::incarnation).orElse(incarnation);
-        byte[] message = HeartbeatRequest.newBuilder()
+        var _ = net.call(node, Network.Call.HEARTBEAT, probeRequest(), PROBE_MS)
+                .whenComplete((_, failure) -> probed(node, registered, failure));
+    }
+
+    private byte[] probeRequest() {
+        return HeartbeatRequest.newBuilder()
                 .setNode(self)
                 .setProbe(true)
                 .build()
                 .toByteArray();
-        var _ = net.call(node, Network.Call.HEARTBEAT, message, PROBE_MS).whenComplete((bytes, failure) -> {
-            probed(node, registered, failure);
-        });
     }
 
     private synchronized void probed(int node, UUID registered, @Nullable Throwable failure) {
@@ -372,9 +366,7 @@ final class Heartbeats {
         if (!fencing.add(command.id())) {
             return;
         }
-        var _ = loop.call(command, false, COMMAND_MS).thenAccept(reply -> {
-            fenced(command, reply);
-        });
+        var _ = loop.call(command, false, COMMAND_MS).thenAccept(reply -> fenced(command, reply));
     }
 
     private synchronized void fenced(FenceNode command, ControllerReply<Outcome<OptionalInt>> reply) {

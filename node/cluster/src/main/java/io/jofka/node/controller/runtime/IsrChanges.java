@@ -3,6 +3,7 @@ package io.jofka.node.controller.runtime;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.MetadataCommand.AlterIsr;
 import io.jofka.node.metadata.MetadataCommand.IsrChange;
 import java.util.ArrayList;

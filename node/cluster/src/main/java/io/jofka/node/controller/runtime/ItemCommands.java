@@ -5,18 +5,23 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.TableAdmin;
 import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.MetadataCommand;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** Submits commands that have an outcome for each of their items. Thread-safe. */
 record ItemCommands(CommandSubmitter submitter, LocalMetadataImages images, MetadataPropagation propagation)
         implements TableAdmin {
+    /** A shorter timeout would expire before a commit can be expected. */
     private static final int MIN_TIMEOUT_MS = 1_000;
+
     private static final int MAX_TIMEOUT_MS = 300_000;
 
     /** @param count number of items, all of which are refused if the command fails */
@@ -35,6 +40,23 @@ record ItemCommands(CommandSubmitter submitter, LocalMetadataImages images, Meta
                                 images.image().index(),
                                 Collections.nCopies(count, new Outcome.Refused<>(fault, detail, "")));
                 });
+    }
+
+    /** @param convert makes the outcome for the caller from an item and the controller's outcome for it */
+    <I, V, T> CompletableFuture<Answer<T>> each(
+            MetadataCommand<List<Outcome<V>>> command,
+            List<I> items,
+            boolean validateOnly,
+            int timeoutMs,
+            BiFunction<I, Outcome<V>, Outcome<T>> convert) {
+        return submit(
+                command,
+                items.size(),
+                validateOnly,
+                timeoutMs,
+                results -> IntStream.range(0, results.size())
+                        .mapToObj(i -> convert.apply(items.get(i), results.get(i)))
+                        .toList());
     }
 
     /** Completes when all nodes that answer have applied the change. */

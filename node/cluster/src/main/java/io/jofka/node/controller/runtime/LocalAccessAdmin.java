@@ -1,9 +1,7 @@
 package io.jofka.node.controller.runtime;
 
-import io.jofka.api.fault.Fault;
 import io.jofka.node.access.AclFilter;
 import io.jofka.node.access.AclRule;
-import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.AccessAdmin;
 import io.jofka.node.controller.TopicAdmin.Answer;
 import io.jofka.node.metadata.MetadataCommand.AddSessionKey;
@@ -27,21 +25,12 @@ record LocalAccessAdmin(ItemCommands commands) implements AccessAdmin {
     @Override
     public CompletableFuture<Answer<List<AclRule>>> deleteAcls(
             List<AclFilter> filters, boolean validateOnly, int timeoutMs) {
-        return commands.everywhere(commands.submit(
-                        new DeleteAcls(filters), filters.size(), validateOnly, timeoutMs, results -> results))
-                .thenApply(answer -> new Answer<>(
-                        answer.index(),
-                        answer.outcomes().stream()
-                                .map(LocalAccessAdmin::deleted)
-                                .toList()));
-    }
-
-    private static Outcome<List<AclRule>> deleted(Outcome<DeletedAcls> outcome) {
-        return switch (outcome) {
-            case Outcome.Ok<DeletedAcls>(DeletedAcls deleted) -> new Outcome.Ok<>(deleted.acls());
-            case Outcome.Refused<DeletedAcls>(Fault fault, String detail, String pointer) ->
-                new Outcome.Refused<>(fault, detail, pointer);
-        };
+        return commands.everywhere(commands.each(
+                new DeleteAcls(filters),
+                filters,
+                validateOnly,
+                timeoutMs,
+                (_, outcome) -> outcome.map(DeletedAcls::acls)));
     }
 
     @Override

@@ -2,22 +2,13 @@ package io.jofka.node.controller.runtime;
 
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.ProducerIdBlocks;
+import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.MetadataCommand.TakeProducerIds;
 import java.util.concurrent.CompletableFuture;
 
 /** Gets blocks of producer ids from the active controller. Thread-safe and stateless. */
-final class LocalProducerIdBlocks implements ProducerIdBlocks {
+record LocalProducerIdBlocks(CommandSubmitter submitter, int nodeId, int size) implements ProducerIdBlocks {
     private static final long TIMEOUT_MS = 10_000;
-
-    private final CommandSubmitter submitter;
-    private final int nodeId;
-    private final int size;
-
-    LocalProducerIdBlocks(CommandSubmitter submitter, int nodeId, int size) {
-        this.submitter = submitter;
-        this.nodeId = nodeId;
-        this.size = size;
-    }
 
     @Override
     public CompletableFuture<Block> nextBlock() {

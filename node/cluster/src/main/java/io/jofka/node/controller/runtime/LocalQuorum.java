@@ -8,15 +8,7 @@ import io.jofka.node.controller.QuorumAdmin.Voter;
 import java.util.List;
 
 /** Describes the quorum as this node's engine sees it. Thread-safe. */
-final class LocalQuorum {
-    private final MetadataLog log;
-    private final Clock clock;
-
-    LocalQuorum(MetadataLog log, Clock clock) {
-        this.log = log;
-        this.clock = clock;
-    }
-
+record LocalQuorum(MetadataLog log, Clock clock) {
     /** Queries the engine, which may block. */
     Quorum current() {
         return of(log.status());

@@ -12,32 +12,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Converts the quorum state of the metadata log to the types used by the APIs. Thread-safe. */
-final class LocalQuorumAdmin implements QuorumAdmin {
-    private final MetadataLog log;
-    private final ControllerLoop loop;
-    private final LocalMetadataImages images;
-    private final H2Images stored;
-    private final LocalQuorum here;
-    private final QuorumClient client;
-    private final ClientChanges changes;
-
-    LocalQuorumAdmin(
-            MetadataLog log,
-            ControllerLoop loop,
-            LocalMetadataImages images,
-            H2Images stored,
-            LocalQuorum here,
-            QuorumClient client,
-            ClientChanges changes) {
-        this.log = log;
-        this.loop = loop;
-        this.images = images;
-        this.stored = stored;
-        this.here = here;
-        this.client = client;
-        this.changes = changes;
-    }
-
+record LocalQuorumAdmin(
+        MetadataLog log,
+        ControllerLoop loop,
+        LocalMetadataImages images,
+        H2Images stored,
+        LocalQuorum here,
+        QuorumClient client,
+        ClientChanges changes)
+        implements QuorumAdmin {
     @Override
     public Status status() {
         QuorumView view = log.status();

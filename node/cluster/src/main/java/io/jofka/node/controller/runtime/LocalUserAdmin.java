@@ -11,16 +11,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Implements {@link UserAdmin} by submitting commands to the active controller. Thread-safe and stateless. */
-final class LocalUserAdmin implements UserAdmin {
+record LocalUserAdmin(ItemCommands commands, RandomSource random) implements UserAdmin {
     private static final int SEED_BYTES = 32;
-
-    private final ItemCommands commands;
-    private final RandomSource random;
-
-    LocalUserAdmin(ItemCommands commands, RandomSource random) {
-        this.commands = commands;
-        this.random = random;
-    }
 
     @Override
     public CompletableFuture<Answer<String>> alter(List<UserChange> changes, int timeoutMs) {

@@ -13,16 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** Publishes an event for each change in the committed records. Runs on the controller's loop. */
-final class MetadataEvents {
-    private final EventSink events;
-    private final PartitionEvents partitions;
-    private final AccessEvents access;
-
-    MetadataEvents(EventSink events) {
-        this.events = events;
-        this.partitions = new PartitionEvents(events);
-        this.access = new AccessEvents(events);
-    }
+record MetadataEvents(EventSink events) {
 
     void leader(int leader, int term) {
         String sentence = leader < 0
@@ -100,8 +91,8 @@ final class MetadataEvents {
                 }
             }
         }
-        partitions.committed(records, before, after);
-        access.committed(records, before, after);
+        new PartitionEvents(events).committed(records, before, after);
+        new AccessEvents(events).committed(records, before, after);
         grown.forEach((id, more) -> after.topic(id)
                 .ifPresent(topic -> events.publish(
                         "topic.grown",

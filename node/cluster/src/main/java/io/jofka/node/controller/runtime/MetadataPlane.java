@@ -19,6 +19,7 @@ import io.jofka.node.controller.QuorumAdmin;
 import io.jofka.node.controller.TableAdmin;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.controller.UserAdmin;
+import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
 import io.jofka.node.metadata.NodeImage;
@@ -58,9 +59,7 @@ public final class MetadataPlane implements AutoCloseable {
     private final LocalProducerIdBlocks producerIds;
     private final CommandSubmitter submitter;
     private final NodeRegistration registration;
-    private final LocalClusterAdmin cluster;
     private final LocalUserAdmin users;
-    private final LocalAccessAdmin access;
     private final ItemCommands commands;
     private final IsrChanges isrChanges;
     private final Heartbeats heartbeats;
@@ -104,12 +103,10 @@ public final class MetadataPlane implements AutoCloseable {
                 faults);
         this.submitter = new CommandSubmitter(nodeId, config.alone(), loop, images, net, clock, MetadataPlane::later);
         this.registration = new NodeRegistration(submitter, images, clock, MetadataPlane::later);
-        this.topics = new LocalTopicAdmin(submitter, images, node.random(), configs);
-        this.cluster = new LocalClusterAdmin(submitter, images);
         MetadataPropagation propagation = new MetadataPropagation(nodeId, images, net, MetadataPlane::later);
         this.commands = new ItemCommands(submitter, images, propagation);
+        this.topics = new LocalTopicAdmin(commands, node.random(), configs.deletionRefusal());
         this.users = new LocalUserAdmin(commands, node.random());
-        this.access = new LocalAccessAdmin(commands);
         this.isrChanges = new IsrChanges(submitter, self);
         this.heartbeats =
                 new Heartbeats(self, loop, images, net, clock, config.heartbeats(), () -> pulse && config.broker());
@@ -254,7 +251,7 @@ public final class MetadataPlane implements AutoCloseable {
     }
 
     public ClusterAdmin cluster() {
-        return cluster;
+        return new LocalClusterAdmin(commands);
     }
 
     public UserAdmin users() {
@@ -266,7 +263,7 @@ public final class MetadataPlane implements AutoCloseable {
     }
 
     public AccessAdmin access() {
-        return access;
+        return new LocalAccessAdmin(commands);
     }
 
     /** Identifies this run of the node: a random id generated at startup and included in the registration. */

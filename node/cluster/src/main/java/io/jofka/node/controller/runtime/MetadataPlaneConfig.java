@@ -1,5 +1,7 @@
 package io.jofka.node.controller.runtime;
 
+import static io.jofka.node.common.Bounds.within;
+
 import io.jofka.node.consensus.RaftConfig;
 import io.jofka.node.metadata.MetadataLimits;
 import java.nio.file.Path;
@@ -67,11 +69,5 @@ public record MetadataPlaneConfig(
                 1_000,
                 30_000,
                 HeartbeatConfig.defaults());
-    }
-
-    private static void within(String name, long value, long min, long max) {
-        if (value < min || value > max) {
-            throw new IllegalArgumentException(name + " must be between " + min + " and " + max + ", not " + value);
-        }
     }
 }

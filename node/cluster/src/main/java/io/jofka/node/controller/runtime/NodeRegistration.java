@@ -7,6 +7,7 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.common.SafeRetries;
 import io.jofka.node.common.SafeRetries.Proof;
 import io.jofka.node.common.Scheduler;
+import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
 import io.jofka.node.metadata.MetadataCommand.RegisterNode;
@@ -20,25 +21,13 @@ import java.util.function.Supplier;
  * Registers an incarnation of a node. Retries while controllers change, which is safe because the commands can be
  * repeated, and also when this node has only now learned of its previous registration. Never blocks.
  */
-final class NodeRegistration {
+record NodeRegistration(CommandSubmitter submitter, LocalMetadataImages images, Clock clock, Scheduler scheduler) {
     /** When a whole cluster starts, the other nodes may start minutes later. */
     private static final long TIMEOUT_MS = 590_000;
     /** Time after which the active controller is looked up again. */
     private static final long ATTEMPT_MS = 5_000;
 
     private static final long PAUSE_MS = 100;
-
-    private final CommandSubmitter submitter;
-    private final LocalMetadataImages images;
-    private final Clock clock;
-    private final Scheduler scheduler;
-
-    NodeRegistration(CommandSubmitter submitter, LocalMetadataImages images, Clock clock, Scheduler scheduler) {
-        this.submitter = submitter;
-        this.images = images;
-        this.clock = clock;
-        this.scheduler = scheduler;
-    }
 
     /** Completes with the index of the registration; fails if no controller accepts it. */
     CompletableFuture<Long> register(NodeImage node) {
@@ -57,7 +46,7 @@ final class NodeRegistration {
         return new LeaderCall<>(
                         () -> submitter.submit(command.get(), false, Math.clamp(leftMs(deadlineNanos), 1, ATTEMPT_MS)),
                         new SafeRetries<>(reply -> proof(reply, refersToImage), true, reply -> reply),
-                        new Pacing(deadlineNanos))
+                        LeaderCall.Pacing.of(() -> clock.nanos() - deadlineNanos < 0, this::pause))
                 .start()
                 .thenCompose(NodeRegistration::index);
     }
@@ -89,22 +78,8 @@ final class NodeRegistration {
         return CompletableFuture.failedFuture(new IllegalStateException("cannot register the node: " + detail));
     }
 
-    private final class Pacing implements LeaderCall.Pacing<ControllerReply<Outcome<OptionalInt>>> {
-        private final long deadlineNanos;
-
-        Pacing(long deadlineNanos) {
-            this.deadlineNanos = deadlineNanos;
-        }
-
-        @Override
-        public boolean hasTime(ControllerReply<Outcome<OptionalInt>> last) {
-            return clock.nanos() - deadlineNanos < 0;
-        }
-
-        @Override
-        public void pause(ControllerReply<Outcome<OptionalInt>> last, Runnable retry) {
-            // after a rejection, the missing registration has been applied here
-            scheduler.run(last instanceof ControllerReply.Done ? 0 : PAUSE_MS, retry);
-        }
+    private void pause(ControllerReply<Outcome<OptionalInt>> last, Runnable retry) {
+        // after a rejection, the missing registration has been applied here
+        scheduler.run(last instanceof ControllerReply.Done ? 0 : PAUSE_MS, retry);
     }
 }

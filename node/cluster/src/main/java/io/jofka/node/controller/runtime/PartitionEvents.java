@@ -14,14 +14,8 @@ import java.util.Optional;
  * Publishes changes of leaders and in-sync replicas: one event per partition for up to 100 changes, otherwise one event
  * with their number.
  */
-final class PartitionEvents {
+record PartitionEvents(EventSink events) {
     private static final int MAX_EACH = 100;
-
-    private final EventSink events;
-
-    PartitionEvents(EventSink events) {
-        this.events = events;
-    }
 
     void committed(List<MetadataRecord> records, MetadataImage before, MetadataImage after) {
         List<PartitionChange> changes = records.stream()

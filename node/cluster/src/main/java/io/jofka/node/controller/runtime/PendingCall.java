@@ -1,6 +1,7 @@
 package io.jofka.node.controller.runtime;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.Decision;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataImage;

@@ -5,6 +5,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.LeaderCall;
 import io.jofka.node.common.Network;
+import io.jofka.node.common.PeerRequests;
 import io.jofka.node.common.SafeRetries;
 import io.jofka.node.common.SafeRetries.Proof;
 import io.jofka.node.consensus.MetadataLog;
@@ -98,7 +99,7 @@ final class QuorumClient {
         return new LeaderCall<>(
                         () -> CompletableFuture.completedFuture(changeVoter(change)),
                         new SafeRetries<>(QuorumClient::proof, true, handled -> handled),
-                        new Pacing(deadlineNanos))
+                        LeaderCall.Pacing.of(() -> clock.nanos() - deadlineNanos < 0, (_, retry) -> afterPause(retry)))
                 .startOn(threads);
     }
 
@@ -124,25 +125,11 @@ final class QuorumClient {
         };
     }
 
-    private final class Pacing implements LeaderCall.Pacing<Handled> {
-        private final long deadlineNanos;
-
-        Pacing(long deadlineNanos) {
-            this.deadlineNanos = deadlineNanos;
-        }
-
-        @Override
-        public boolean hasTime(Handled last) {
-            return clock.nanos() - deadlineNanos < 0;
-        }
-
-        @Override
-        public void pause(Handled last, Runnable retry) {
-            threads.execute(() -> {
-                QuorumClient.pause();
-                retry.run();
-            });
-        }
+    private void afterPause(Runnable retry) {
+        threads.execute(() -> {
+            pause();
+            retry.run();
+        });
     }
 
     /** Repeats the transfer until the deadline, since another node may win the election. */
@@ -210,12 +197,7 @@ final class QuorumClient {
     }
 
     private byte[] answer(byte[] bytes) {
-        QuorumRequest request;
-        try {
-            request = QuorumRequest.parseFrom(bytes);
-        } catch (InvalidProtocolBufferException e) {
-            throw new Network.Rejected("invalid quorum request");
-        }
+        QuorumRequest request = PeerRequests.parse(QuorumRequest.parser(), bytes, "invalid quorum request");
         QuorumResponse answer = switch (request.getQuestionCase()) {
             case DESCRIBE ->
                 QuorumResponse.newBuilder()

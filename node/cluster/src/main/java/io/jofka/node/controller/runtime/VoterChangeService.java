@@ -17,8 +17,10 @@ import java.util.stream.Stream;
 /**
  * Adds and removes voters of the metadata log, on the leader. A change that would leave the quorum without a running
  * majority is rejected before it reaches the Raft engine. Thread-safe.
+ *
+ * @param open whether the configuration allows voter changes
  */
-final class VoterChangeService {
+record VoterChangeService(MetadataLog log, boolean open) {
     /** Maximum number of voters; leaves room to add replacements before the old voters are removed. */
     private static final int MAX_VOTERS = 7;
 
@@ -26,15 +28,6 @@ final class VoterChangeService {
     private static final long MAX_SILENCE_MS = 1_500;
 
     private static final long MAX_LAG_RECORDS = 1_000;
-
-    private final MetadataLog log;
-    private final boolean open;
-
-    /** @param open whether the configuration allows voter changes */
-    VoterChangeService(MetadataLog log, boolean open) {
-        this.log = log;
-        this.open = open;
-    }
 
     /**
      * May block until the change is committed.

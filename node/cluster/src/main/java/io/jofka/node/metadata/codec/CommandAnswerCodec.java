@@ -5,6 +5,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.Outcome.Ok;
 import io.jofka.node.common.ProtoIds;
+import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
 import io.jofka.node.metadata.MetadataCommand.RemovedTopic;
@@ -23,13 +24,6 @@ import java.util.function.Function;
 /** Encodes the controller's answers for transfer between nodes (metadata_commands.proto). */
 public final class CommandAnswerCodec {
     private CommandAnswerCodec() {}
-
-    /** An answer: done at an index, or failed as a whole. */
-    public sealed interface Received<A> {
-        record Done<A>(long index, A answer) implements Received<A> {}
-
-        record Failed<A>(Fault fault, String detail) implements Received<A> {}
-    }
 
     /** @param answer to the command: an {@link Outcome} or a list of them */
     public static byte[] done(long index, Object answer) {
@@ -96,7 +90,7 @@ public final class CommandAnswerCodec {
 
     /** Decodes the answer to this command. Throws {@link UnreadableMetadata} on invalid data. */
     @SuppressWarnings("unchecked") // each case returns the answer type of its command
-    public static <A> Received<A> parse(MetadataCommand<A> command, byte[] bytes) {
+    public static <A> ControllerReply<A> parse(MetadataCommand<A> command, byte[] bytes) {
         SubmitResponse message;
         try {
             message = SubmitResponse.parseFrom(bytes);
@@ -104,7 +98,7 @@ public final class CommandAnswerCodec {
             throw new UnreadableMetadata("An answer of " + bytes.length + " bytes cannot be parsed", e);
         }
         if (message.hasFailed()) {
-            return new Received.Failed<>(
+            return new ControllerReply.Failed<>(
                     fault(message.getFailed()), message.getFailed().getDetail());
         }
         Object answer = switch (command) {
@@ -135,7 +129,7 @@ public final class CommandAnswerCodec {
                 only(message, VerdictMessage::getNumber);
             case MetadataCommand.NameCluster _ -> only(message, VerdictMessage::getText);
         };
-        return new Received.Done<>(message.getIndex(), (A) answer);
+        return new ControllerReply.Done<>(message.getIndex(), (A) answer);
     }
 
     private static <V> List<Outcome<V>> each(SubmitResponse message, int count, Function<VerdictMessage, V> value) {

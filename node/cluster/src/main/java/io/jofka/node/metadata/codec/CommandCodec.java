@@ -55,6 +55,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 
 /** Encodes commands for transfer between nodes (metadata_commands.proto). */
 final class CommandCodec {
@@ -63,32 +64,24 @@ final class CommandCodec {
     static CommandMessage message(MetadataCommand<?> command) {
         CommandMessage.Builder message = CommandMessage.newBuilder();
         switch (command) {
-            case CreateTopics c -> {
-                CreateTopicsMessage.Builder topics = CreateTopicsMessage.newBuilder();
-                c.topics().forEach(topic -> topics.addTopics(message(topic)));
-                message.setCreateTopics(topics);
-            }
-            case DeleteTopics c -> {
-                DeleteTopicsMessage.Builder topics = DeleteTopicsMessage.newBuilder();
-                c.topics().forEach(topic -> topics.addTopics(message(topic)));
-                message.setDeleteTopics(topics);
-            }
+            case CreateTopics c ->
+                message.setCreateTopics(
+                        CreateTopicsMessage.newBuilder().addAllTopics(each(c.topics(), CommandCodec::message)));
+            case DeleteTopics c ->
+                message.setDeleteTopics(
+                        DeleteTopicsMessage.newBuilder().addAllTopics(each(c.topics(), CommandCodec::message)));
             case GrowTopics c -> {
                 GrowTopicsMessage.Builder growths = GrowTopicsMessage.newBuilder();
                 c.growths()
                         .forEach(g -> growths.addGrowths(GrowthMessage.newBuilder()
                                 .setTopic(g.topic())
                                 .setTotalPartitions(g.totalPartitions())
-                                .addAllAssignment(g.assignment().stream()
-                                        .map(CommandCodec::ints)
-                                        .toList())));
+                                .addAllAssignment(each(g.assignment(), CommandCodec::ints))));
                 message.setGrowTopics(growths);
             }
-            case AlterConfigs c -> {
-                AlterConfigsMessage.Builder changes = AlterConfigsMessage.newBuilder();
-                c.changes().forEach(change -> changes.addChanges(message(change)));
-                message.setAlterConfigs(changes);
-            }
+            case AlterConfigs c ->
+                message.setAlterConfigs(
+                        AlterConfigsMessage.newBuilder().addAllChanges(each(c.changes(), CommandCodec::message)));
             case RegisterNode c -> message.setRegisterNode(registration(c));
             case FenceNode c ->
                 message.setFenceNode(NodeStateMessage.newBuilder()
@@ -105,8 +98,7 @@ final class CommandCodec {
                         .setUnclean(c.kind() == ElectLeaders.Election.UNCLEAN)
                         .setDesignated(c.kind() == ElectLeaders.Election.DESIGNATED)
                         .addAllChosen(c.chosen())
-                        .addAllPartitions(
-                                c.partitions().stream().map(ProtoIds::key).toList()));
+                        .addAllPartitions(each(c.partitions(), ProtoIds::key)));
             case MoveReplicas c -> message.setMoveReplicas(message(c));
             case TakeProducerIds c ->
                 message.setTakeProducerIds(
@@ -185,13 +177,9 @@ final class CommandCodec {
     static MetadataCommand<?> command(CommandMessage message) {
         return switch (message.getCommandCase()) {
             case CREATE_TOPICS ->
-                new CreateTopics(message.getCreateTopics().getTopicsList().stream()
-                        .map(CommandCodec::topic)
-                        .toList());
+                new CreateTopics(each(message.getCreateTopics().getTopicsList(), CommandCodec::topic));
             case DELETE_TOPICS ->
-                new DeleteTopics(message.getDeleteTopics().getTopicsList().stream()
-                        .map(CommandCodec::topicKey)
-                        .toList());
+                new DeleteTopics(each(message.getDeleteTopics().getTopicsList(), CommandCodec::topicKey));
             case GROW_TOPICS ->
                 new GrowTopics(message.getGrowTopics().getGrowthsList().stream()
                         .map(g -> new MetadataCommand.Growth(
@@ -203,9 +191,7 @@ final class CommandCodec {
                                         .toList()))
                         .toList());
             case ALTER_CONFIGS ->
-                new AlterConfigs(message.getAlterConfigs().getChangesList().stream()
-                        .map(CommandCodec::change)
-                        .toList());
+                new AlterConfigs(each(message.getAlterConfigs().getChangesList(), CommandCodec::change));
             case REGISTER_NODE -> {
                 MetadataRecord record =
                         RecordCodec.record(message.getRegisterNode().getNode().toByteArray());
@@ -231,9 +217,7 @@ final class CommandCodec {
             case ELECT_LEADERS ->
                 new ElectLeaders(
                         election(message.getElectLeaders()),
-                        message.getElectLeaders().getPartitionsList().stream()
-                                .map(CommandCodec::partition)
-                                .toList(),
+                        each(message.getElectLeaders().getPartitionsList(), CommandCodec::partition),
                         List.copyOf(message.getElectLeaders().getChosenList()));
             case MOVE_REPLICAS ->
                 new MoveReplicas(message.getMoveReplicas().getMovesList().stream()
@@ -292,7 +276,7 @@ final class CommandCodec {
         return new ConfigChange(
                 message.getTopic(),
                 message.getResource(),
-                message.getOpsList().stream().map(CommandCodec::op).toList(),
+                each(message.getOpsList(), CommandCodec::op),
                 message.hasExpectedChangedIndex() ? Optional.of(message.getExpectedChangedIndex()) : Optional.empty());
     }
 
@@ -348,5 +332,9 @@ final class CommandCodec {
                         RecordCodec.bytes(new MetadataRecord.NodeRegistered(command.node()))));
         command.follows().ifPresent(incarnation -> message.setFollows(ProtoIds.uuid(incarnation)));
         return message.build();
+    }
+
+    private static <A, B> List<B> each(List<A> items, Function<A, B> convert) {
+        return items.stream().map(convert).toList();
     }
 }

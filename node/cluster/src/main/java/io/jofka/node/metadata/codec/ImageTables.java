@@ -40,6 +40,8 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Converts the cluster image to the tables of an H2 database, and back. People read these tables, too, so names are
@@ -248,7 +250,7 @@ public final class ImageTables {
         };
     }
 
-    private static void writeQuotas(QuotaTable quotas, java.util.function.Consumer<Object[]> target) {
+    private static void writeQuotas(QuotaTable quotas, Consumer<Object[]> target) {
         for (QuotaEntity entity : quotas.entities()) {
             quotas.of(entity)
                     .forEach((key, rate) -> target.accept(new Object[] {
@@ -302,31 +304,30 @@ public final class ImageTables {
         if (!header.clusterId().isEmpty()) {
             records.add(new MetadataRecord.Cluster(header.clusterId()));
         }
+        Reading in = new Reading(database, records);
         try {
-            readCluster(database, records);
-            readUsers(database, records);
-            readAccess(database, records);
-            readTopics(database, records);
-            readFeatureTables(database, records);
+            readCluster(in);
+            readUsers(in);
+            readAccess(in);
+            readTopics(in);
+            readFeatureTables(in);
             return ImageRecords.image(records, header.index(), header.term());
         } catch (RuntimeException e) {
             throw new DamagedImage("the rows of the image contradict each other: " + e.getMessage(), e);
         }
     }
 
-    private static void readCluster(ImageDatabase database, List<MetadataRecord> records) throws DamagedImage {
-        each(database, FEATURE, row -> records.add(new Feature((String) row[0], (Integer) row[1])));
+    private static void readCluster(Reading in) throws DamagedImage {
+        in.add(FEATURE, row -> new Feature((String) row[0], (Integer) row[1]));
         Map<Integer, Map<String, Endpoint>> endpoints = new HashMap<>();
-        each(
-                database,
+        in.each(
                 ENDPOINT,
                 row -> endpoints
                         .computeIfAbsent((Integer) row[0], _ -> new HashMap<>())
                         .put((String) row[1], new Endpoint((String) row[2], (Integer) row[3])));
-        each(
-                database,
+        in.add(
                 NODE,
-                row -> records.add(new MetadataRecord.NodeRegistered(new NodeImage(
+                row -> new MetadataRecord.NodeRegistered(new NodeImage(
                         (Integer) row[0],
                         (UUID) row[1],
                         (Boolean) row[2],
@@ -338,94 +339,83 @@ public final class ImageTables {
                                 .map(UUID::fromString)
                                 .toList(),
                         (Boolean) row[7],
-                        (Boolean) row[8]))));
+                        (Boolean) row[8])));
         Map<String, Map<String, Optional<String>>> configs = new TreeMap<>();
-        each(
-                database,
+        in.each(
                 NODE_CONFIG,
                 row -> configs.computeIfAbsent((String) row[0], _ -> new HashMap<>())
                         .put((String) row[1], Optional.of((String) row[2])));
-        configs.forEach((node, entries) -> records.add(new MetadataRecord.NodeConfig(node, Map.copyOf(entries))));
-        each(database, PRODUCER_IDS, row -> {
+        configs.forEach((node, entries) -> in.records().add(new MetadataRecord.NodeConfig(node, Map.copyOf(entries))));
+        in.each(PRODUCER_IDS, row -> {
             long next = (Long) row[0];
             if (next > 0) {
-                records.add(new ProducerIdBlock(-1, 0, next));
+                in.records().add(new ProducerIdBlock(-1, 0, next));
             }
         });
     }
 
-    private static void readUsers(ImageDatabase database, List<MetadataRecord> records) throws DamagedImage {
-        each(database, USER_SEED, row -> records.add(new MetadataRecord.UserSeed((String) row[0])));
-        each(
-                database,
+    private static void readUsers(Reading in) throws DamagedImage {
+        in.add(USER_SEED, row -> new MetadataRecord.UserSeed((String) row[0]));
+        in.add(
                 SCRAM_CREDENTIAL,
-                row -> records.add(new MetadataRecord.UserCredential(
+                row -> new MetadataRecord.UserCredential(
                         (String) row[0],
                         new ScramCredential(
                                 ScramMechanism.named((String) row[1]).orElseThrow(),
                                 (String) row[2],
                                 (String) row[3],
                                 (String) row[4],
-                                (Integer) row[5]))));
+                                (Integer) row[5])));
     }
 
-    private static void readAccess(ImageDatabase database, List<MetadataRecord> records) throws DamagedImage {
-        each(
-                database,
+    private static void readAccess(Reading in) throws DamagedImage {
+        in.add(
                 ACL,
-                row -> records.add(new MetadataRecord.Acl(new AclRule(
+                row -> new MetadataRecord.Acl(new AclRule(
                         new Resource(ResourceType.valueOf((String) row[1]), (String) row[2]),
                         PatternType.valueOf((String) row[3]),
                         (String) row[0],
                         (String) row[4],
                         AclOperation.valueOf((String) row[5]),
-                        Permission.valueOf((String) row[6])))));
-        each(
-                database,
+                        Permission.valueOf((String) row[6]))));
+        in.add(
                 QUOTA,
-                row -> records.add(new MetadataRecord.Quota(
+                row -> new MetadataRecord.Quota(
                         new QuotaEntity(match(row[0]), match(row[1]), match(row[2])),
                         QuotaKey.named((String) row[3]).orElseThrow(),
-                        OptionalDouble.of(Double.parseDouble((String) row[4])))));
-        each(
-                database,
-                SESSION_KEY,
-                row -> records.add(new MetadataRecord.SessionKey((Integer) row[0], (String) row[2])));
+                        OptionalDouble.of(Double.parseDouble((String) row[4]))));
+        in.add(SESSION_KEY, row -> new MetadataRecord.SessionKey((Integer) row[0], (String) row[2]));
     }
 
-    private static void readFeatureTables(ImageDatabase database, List<MetadataRecord> records) throws DamagedImage {
-        if (records.stream()
+    private static void readFeatureTables(Reading in) throws DamagedImage {
+        if (in.records().stream()
                 .noneMatch(record -> record instanceof Feature(String _, int level) && level >= Feature.TABLES_LEVEL)) {
             return;
         }
         Map<Object, Map<String, Optional<ByteString>>> rows = new HashMap<>();
-        each(
-                database,
+        in.each(
                 FEATURE_ROW,
                 row -> rows.computeIfAbsent(row[0], _ -> new HashMap<>())
                         .put(
                                 (String) row[1],
                                 Optional.of(
                                         ByteString.copyFrom(Base64.getDecoder().decode((String) row[2])))));
-        each(
-                database,
+        in.add(
                 FEATURE_TABLE,
-                row -> records.add(new MetadataRecord.TableChange(
-                        (String) row[0], (Long) row[1], rows.getOrDefault(row[0], Map.of()))));
+                row -> new MetadataRecord.TableChange(
+                        (String) row[0], (Long) row[1], rows.getOrDefault(row[0], Map.of())));
     }
 
-    private static void readTopics(ImageDatabase database, List<MetadataRecord> records) throws DamagedImage {
+    private static void readTopics(Reading in) throws DamagedImage {
         // most partitions share a few lists of nodes
         Map<Object, List<Integer>> lists = new HashMap<>();
-        each(
-                database,
+        in.add(
                 TOPIC,
-                row -> records.add(new MetadataRecord.Topic(
-                        (String) row[1], (UUID) row[0], (Boolean) row[2], (Long) row[3], (Long) row[4])));
-        each(
-                database,
+                row -> new MetadataRecord.Topic(
+                        (String) row[1], (UUID) row[0], (Boolean) row[2], (Long) row[3], (Long) row[4]));
+        in.add(
                 PARTITION,
-                row -> records.add(new MetadataRecord.Partition(
+                row -> new MetadataRecord.Partition(
                         (UUID) row[0],
                         new PartitionImage(
                                 (Integer) row[1],
@@ -436,19 +426,26 @@ public final class ImageTables {
                                 (Integer) row[6],
                                 (Integer) row[7],
                                 lists.computeIfAbsent(row[8], ImageTables::numbers),
-                                lists.computeIfAbsent(row[9], ImageTables::numbers)))));
+                                lists.computeIfAbsent(row[9], ImageTables::numbers))));
         Map<UUID, Map<String, Optional<String>>> configs = new LinkedHashMap<>();
-        each(
-                database,
+        in.each(
                 TOPIC_CONFIG,
                 row -> configs.computeIfAbsent((UUID) row[0], _ -> new HashMap<>())
                         .put((String) row[1], Optional.of((String) row[2])));
-        configs.forEach((topic, entries) -> records.add(new MetadataRecord.TopicConfig(topic, Map.copyOf(entries))));
+        configs.forEach(
+                (topic, entries) -> in.records().add(new MetadataRecord.TopicConfig(topic, Map.copyOf(entries))));
     }
 
-    private static void each(ImageDatabase database, Layout layout, java.util.function.Consumer<Object[]> row)
-            throws DamagedImage {
-        database.each(layout.name(), layout.columns(), row);
+    /** Collects the records that the rows of a database stand for. */
+    private record Reading(ImageDatabase database, List<MetadataRecord> records) {
+        void each(Layout layout, Consumer<Object[]> row) throws DamagedImage {
+            database.each(layout.name(), layout.columns(), row);
+        }
+
+        /** Adds one record for each row. */
+        void add(Layout layout, Function<Object[], MetadataRecord> convert) throws DamagedImage {
+            each(layout, row -> records.add(convert.apply(row)));
+        }
     }
 
     private static String numbers(List<Integer> ids) {

@@ -117,7 +117,7 @@ final class AccessDecisions {
     Decision<Outcome<Integer>> add(MetadataImage image, AddSessionKey command) {
         Optional<String> obstacle = MetadataLevel.obstacle(image, Feature.ACCESS_LEVEL);
         if (obstacle.isPresent()) {
-            return new Decision<>(List.of(), Outcome.refused(Fault.FEATURE_OFF, obstacle.get()));
+            return Decision.refused(Fault.FEATURE_OFF, obstacle.get());
         }
         boolean known = image.access().sessionKeys().of(command.node()).contains(command.key());
         return decision(

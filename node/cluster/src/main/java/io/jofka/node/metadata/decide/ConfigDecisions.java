@@ -37,16 +37,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Decides changes of configurations (KIP-339). Pure. */
-final class ConfigDecisions {
+record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
     private static final String MIN_ISR = WeakestSettings.MIN_INSYNC_REPLICAS;
-
-    private final MetadataLimits limits;
-    private final EffectiveConfigs defaults;
-
-    ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
-        this.limits = limits;
-        this.defaults = defaults;
-    }
 
     Decision<List<Outcome<String>>> alter(MetadataImage image, AlterConfigs command) {
         Map<String, Integer> seen = new HashMap<>();
@@ -139,20 +131,17 @@ final class ConfigDecisions {
                     Fault.PRECONDITION_FAILED, "Topic '" + change.resource() + "' has changed since it was read");
         }
         Map<String, String> before = topic.get().configs();
-        return switch (apply(image, TopicConfigKeys.table()::key, before, change)) {
-            case Result.Wrong wrong -> Outcome.refused(wrong.fault(), wrong.detail(), wrong.pointer());
-            case Result.Configs after -> {
-                Optional<String> conflict = TopicConfigKeys.conflict(after.values());
-                if (conflict.isPresent()) {
-                    yield Outcome.refused(Fault.INVALID_CONFIG, conflict.get(), "/configs");
-                }
-                Map<String, Optional<String>> entries = difference(before, after.values());
-                if (!entries.isEmpty()) {
-                    records.add(new MetadataRecord.TopicConfig(topic.get().id(), entries));
-                }
-                yield new Ok<>(change.resource());
+        return apply(image, TopicConfigKeys.table()::key, before, change).flatMap(after -> {
+            Optional<String> conflict = TopicConfigKeys.conflict(after);
+            if (conflict.isPresent()) {
+                return Outcome.refused(Fault.INVALID_CONFIG, conflict.get(), "/configs");
             }
-        };
+            Map<String, Optional<String>> entries = difference(before, after);
+            if (!entries.isEmpty()) {
+                records.add(new MetadataRecord.TopicConfig(topic.get().id(), entries));
+            }
+            return new Ok<>(change.resource());
+        });
     }
 
     private Outcome<String> alterNode(MetadataImage image, ConfigChange change, List<MetadataRecord> records) {
@@ -161,45 +150,40 @@ final class ConfigDecisions {
             return Outcome.refused(Fault.UNKNOWN_NODE, "Node '" + QuotedText.of(node) + "' does not exist");
         }
         Map<String, String> before = image.nodeConfigs(node);
-        return switch (apply(image, ConfigDecisions::nodeKey, before, change)) {
-            case Result.Wrong wrong -> Outcome.refused(wrong.fault(), wrong.detail(), wrong.pointer());
-            case Result.Configs after -> {
-                Optional<String> tooMany = tooManyPartitions(after.values());
-                if (tooMany.isPresent()) {
-                    yield Outcome.refused(
-                            Fault.INVALID_CONFIG, tooMany.get(), "/configs/" + NodeConfigKeys.NUM_PARTITIONS);
-                }
-                Map<String, String> configs = after.values();
-                if (configs.size() > OtherBrokerKeys.MAX_KEYS) {
-                    yield Outcome.refused(
-                            Fault.POLICY_VIOLATION,
-                            "A node can have at most " + OtherBrokerKeys.MAX_KEYS + " settings");
-                }
-                String mode = configs.getOrDefault(NodeConfigKeys.SECURITY_MODE, "off");
-                if (!node.isEmpty() && !mode.equals("off") && !mode.equals(before.get(NodeConfigKeys.SECURITY_MODE))) {
-                    yield Outcome.refused(
-                            Fault.INVALID_CONFIG,
-                            NodeConfigKeys.SECURITY_MODE
-                                    + " has no effect on one node: set it as the cluster-wide default",
-                            "/configs/" + NodeConfigKeys.SECURITY_MODE);
-                }
-                if (!node.isEmpty() && !Objects.equals(configs.get(MIN_ISR), before.get(MIN_ISR))) {
-                    if (!isForAll(image, configs.get(MIN_ISR))) {
-                        yield Outcome.refused(
-                                Fault.INVALID_CONFIG,
-                                MIN_ISR
-                                        + " must be the same on all nodes: set it for the topic or as the"
-                                        + " cluster-wide default",
-                                "/configs/" + MIN_ISR);
-                    }
-                }
-                Map<String, Optional<String>> entries = difference(before, configs);
-                if (!entries.isEmpty()) {
-                    records.add(new MetadataRecord.NodeConfig(node, entries));
-                }
-                yield new Ok<>(node);
+        return apply(image, ConfigDecisions::nodeKey, before, change).flatMap(after -> {
+            Optional<String> tooMany = tooManyPartitions(after);
+            if (tooMany.isPresent()) {
+                return Outcome.refused(
+                        Fault.INVALID_CONFIG, tooMany.get(), "/configs/" + NodeConfigKeys.NUM_PARTITIONS);
             }
-        };
+
+            if (after.size() > OtherBrokerKeys.MAX_KEYS) {
+                return Outcome.refused(
+                        Fault.POLICY_VIOLATION, "A node can have at most " + OtherBrokerKeys.MAX_KEYS + " settings");
+            }
+            String mode = after.getOrDefault(NodeConfigKeys.SECURITY_MODE, "off");
+            if (!node.isEmpty() && !mode.equals("off") && !mode.equals(before.get(NodeConfigKeys.SECURITY_MODE))) {
+                return Outcome.refused(
+                        Fault.INVALID_CONFIG,
+                        NodeConfigKeys.SECURITY_MODE + " has no effect on one node: set it as the cluster-wide default",
+                        "/configs/" + NodeConfigKeys.SECURITY_MODE);
+            }
+            if (!node.isEmpty() && !Objects.equals(after.get(MIN_ISR), before.get(MIN_ISR))) {
+                if (!isForAll(image, after.get(MIN_ISR))) {
+                    return Outcome.refused(
+                            Fault.INVALID_CONFIG,
+                            MIN_ISR
+                                    + " must be the same on all nodes: set it for the topic or as the"
+                                    + " cluster-wide default",
+                            "/configs/" + MIN_ISR);
+                }
+            }
+            Map<String, Optional<String>> entries = difference(before, after);
+            if (!entries.isEmpty()) {
+                records.add(new MetadataRecord.NodeConfig(node, entries));
+            }
+            return new Ok<>(node);
+        });
     }
 
     private static Optional<ConfigKey> nodeKey(String name) {
@@ -216,23 +200,20 @@ final class ConfigDecisions {
                     "The name of the resource must have 1 to " + NamedConfigs.MAX_NAME_LENGTH + " characters");
         }
         Map<String, String> before = image.nodeConfigs(change.resource());
-        return switch (apply(image, kind.table()::key, before, change)) {
-            case Result.Wrong wrong -> Outcome.refused(wrong.fault(), wrong.detail(), wrong.pointer());
-            case Result.Configs after -> {
-                Map<String, Optional<String>> entries = difference(before, after.values());
-                if (before.isEmpty()
-                        && !entries.isEmpty()
-                        && image.allNodeConfigs().size() + records.size() >= NamedConfigs.MAX_NAMES) {
-                    yield Outcome.refused(
-                            Fault.POLICY_VIOLATION,
-                            "At most " + NamedConfigs.MAX_NAMES + " groups, subscriptions and nodes can have settings");
-                }
-                if (!entries.isEmpty()) {
-                    records.add(new MetadataRecord.NodeConfig(change.resource(), entries));
-                }
-                yield new Ok<>(name);
+        return apply(image, kind.table()::key, before, change).flatMap(after -> {
+            Map<String, Optional<String>> entries = difference(before, after);
+            if (before.isEmpty()
+                    && !entries.isEmpty()
+                    && image.allNodeConfigs().size() + records.size() >= NamedConfigs.MAX_NAMES) {
+                return Outcome.refused(
+                        Fault.POLICY_VIOLATION,
+                        "At most " + NamedConfigs.MAX_NAMES + " groups, subscriptions and nodes can have settings");
             }
-        };
+            if (!entries.isEmpty()) {
+                records.add(new MetadataRecord.NodeConfig(change.resource(), entries));
+            }
+            return new Ok<>(name);
+        });
     }
 
     /**
@@ -255,7 +236,7 @@ final class ConfigDecisions {
                 : Optional.empty();
     }
 
-    private Result apply(
+    private Outcome<Map<String, String>> apply(
             MetadataImage image,
             Function<String, Optional<ConfigKey>> table,
             Map<String, String> before,
@@ -275,17 +256,17 @@ final class ConfigDecisions {
                         !change.topic() && NamedConfigs.of(change.resource()).isEmpty();
                 String unknown =
                         OtherBrokerKeys.refusal(op.key()).filter(_ -> ofNode).orElse(ConfigTable.unknown(op.key()));
-                return new Result.Wrong(Fault.INVALID_CONFIG, unknown, pointer);
+                return Outcome.refused(Fault.INVALID_CONFIG, unknown, pointer);
             }
             if (!keys.add(op.key())) {
-                return new Result.Wrong(Fault.INVALID_PARAMETER, op.key() + " is listed twice", pointer);
+                return Outcome.refused(Fault.INVALID_PARAMETER, op.key() + " is listed twice", pointer);
             }
             Optional<String> wrong = applyOne(image, key.get(), configs, op);
             if (wrong.isPresent()) {
-                return new Result.Wrong(Fault.INVALID_CONFIG, wrong.get(), pointer);
+                return Outcome.refused(Fault.INVALID_CONFIG, wrong.get(), pointer);
             }
         }
-        return new Result.Configs(configs);
+        return new Ok<>(configs);
     }
 
     private Optional<String> applyOne(MetadataImage image, ConfigKey key, Map<String, String> configs, ConfigOp op) {
@@ -339,11 +320,5 @@ final class ConfigDecisions {
                 .filter(key -> !after.containsKey(key))
                 .forEach(key -> entries.put(key, Optional.empty()));
         return Map.copyOf(entries);
-    }
-
-    private sealed interface Result {
-        record Configs(Map<String, String> values) implements Result {}
-
-        record Wrong(Fault fault, String detail, String pointer) implements Result {}
     }
 }

@@ -9,6 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 
 /**
  * Determines in-sync sets and leaders from the nodes that are alive: the rules that all decisions about partitions
@@ -125,13 +128,9 @@ final class LeaderSelection {
         lead(topic, draft);
     }
 
-    private interface Test {
-        boolean of(int node);
-    }
-
-    private static Optional<Integer> first(List<Integer> replicas, Test test) {
+    private static Optional<Integer> first(List<Integer> replicas, IntPredicate test) {
         for (int id : replicas) {
-            if (test.of(id)) {
+            if (test.test(id)) {
                 return Optional.of(id);
             }
         }
@@ -140,20 +139,14 @@ final class LeaderSelection {
 
     /** Repairs all partitions that have a replica on the node, up to {@code max} changes. */
     List<MetadataRecord> repairAround(int node, int max) {
-        List<MetadataRecord> records = new ArrayList<>();
-        if (image.load(node).replicas() == 0) {
-            return records;
-        }
-        for (TopicImage topic : image.topics()) {
-            for (PartitionImage partition : topic.partitions()) {
-                if (partition.replicas().contains(node) && records.size() < max) {
-                    PartitionDraft draft = new PartitionDraft(partition);
-                    repair(topic, draft);
-                    record(topic, draft).ifPresent(records::add);
-                }
-            }
-        }
-        return records;
+        return changeAround(node, max, this::repair);
+    }
+
+    /** Applies a change to the partitions with a replica on the node; returns at most {@code max} records. */
+    List<MetadataRecord> changeAround(int node, int max, BiConsumer<TopicImage, PartitionDraft> change) {
+        return image.load(node).replicas() == 0
+                ? List.of()
+                : changeAll(partition -> partition.replicas().contains(node), max, change);
     }
 
     /**
@@ -161,11 +154,18 @@ final class LeaderSelection {
      * changes.
      */
     List<MetadataRecord> reviewEligible(int max) {
+        return changeAll(partition -> !partition.eligible().isEmpty(), max, this::forgetEligible);
+    }
+
+    private List<MetadataRecord> changeAll(
+            Predicate<PartitionImage> wanted, int max, BiConsumer<TopicImage, PartitionDraft> change) {
         List<MetadataRecord> records = new ArrayList<>();
         for (TopicImage topic : image.topics()) {
             for (PartitionImage partition : topic.partitions()) {
-                if (!partition.eligible().isEmpty() && records.size() < max) {
-                    record(topic, new PartitionDraft(partition)).ifPresent(records::add);
+                if (wanted.test(partition) && records.size() < max) {
+                    PartitionDraft draft = new PartitionDraft(partition);
+                    change.accept(topic, draft);
+                    record(topic, draft).ifPresent(records::add);
                 }
             }
         }

@@ -43,7 +43,8 @@ public final class MetadataMachine {
     /** @param defaults provides the values that a command leaves to the default */
     public MetadataMachine(MetadataLimits limits, EffectiveConfigs defaults) {
         this.configs = new ConfigDecisions(limits, defaults);
-        this.topics = new TopicDecisions(limits, defaults, configs);
+        this.topics = new TopicDecisions(
+                limits, new PartitionDecisions(limits, defaults), configs, defaults.deletionRefusal());
         this.nodes = new NodeDecisions(limits);
         this.replicas = new ReplicaDecisions(limits);
     }

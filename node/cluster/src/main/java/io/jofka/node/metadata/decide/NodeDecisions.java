@@ -18,7 +18,6 @@ import io.jofka.node.metadata.MetadataRecord.Feature;
 import io.jofka.node.metadata.MetadataRecord.NodeChange;
 import io.jofka.node.metadata.MetadataRecord.ProducerIdBlock;
 import io.jofka.node.metadata.NodeImage;
-import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -29,17 +28,11 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /** Decides commands about nodes, producer ids and the cluster itself. Pure. */
-final class NodeDecisions {
-    private final MetadataLimits limits;
-
-    NodeDecisions(MetadataLimits limits) {
-        this.limits = limits;
-    }
-
+record NodeDecisions(MetadataLimits limits) {
     Decision<Outcome<OptionalInt>> register(MetadataImage image, RegisterNode command) {
         NodeImage node = command.node();
         if (node.id() < 0) {
-            return refused(Outcome.refused(Fault.INVALID_PARAMETER, "A node id must not be negative"));
+            return Decision.refused(Fault.INVALID_PARAMETER, "A node id must not be negative");
         }
         Optional<NodeImage> known = image.node(node.id());
         NodeImage kept = known.map(k -> node.with(node.fenced(), k.draining(), k.decommissioning()))
@@ -50,8 +43,8 @@ final class NodeDecisions {
         boolean restarted = known.isPresent() && !known.get().incarnation().equals(node.incarnation());
         if (restarted && !command.follows().equals(known.map(NodeImage::incarnation))) {
             // a delayed registration of an earlier incarnation would make the running one look dead
-            return refused(Outcome.refused(
-                    Fault.PRECONDITION_FAILED, "A newer incarnation of node " + node.id() + " is registered"));
+            return Decision.refused(
+                    Fault.PRECONDITION_FAILED, "A newer incarnation of node " + node.id() + " is registered");
         }
         List<MetadataRecord> changes =
                 restarted ? restarted(image, known.get(), kept, false, limits.maxChanges() + 1) : List.of();
@@ -75,24 +68,13 @@ final class NodeDecisions {
     /** Changes to the replicas of a restarted node, up to {@code max}. */
     private static List<MetadataRecord> restarted(
             MetadataImage image, NodeImage last, NodeImage next, boolean inParts, int max) {
-        List<MetadataRecord> changes = new ArrayList<>();
-        if (image.load(next.id()).replicas() == 0) {
-            return changes;
-        }
+
         boolean otherDisk = !last.logDirectories().isEmpty()
                 && !new HashSet<>(last.logDirectories()).equals(new HashSet<>(next.logDirectories()));
         LeaderSelection leadership =
                 new LeaderSelection(image, Map.of(next.id(), next.with(true, next.draining(), next.decommissioning())));
-        for (TopicImage topic : image.topics()) {
-            for (PartitionImage partition : topic.partitions()) {
-                if (partition.replicas().contains(next.id()) && changes.size() < max) {
-                    PartitionDraft draft = new PartitionDraft(partition);
-                    restarted(leadership, topic, draft, next.id(), otherDisk, inParts);
-                    leadership.record(topic, draft).ifPresent(changes::add);
-                }
-            }
-        }
-        return changes;
+        return leadership.changeAround(
+                next.id(), max, (topic, draft) -> restarted(leadership, topic, draft, next.id(), otherDisk, inParts));
     }
 
     /**
@@ -145,7 +127,7 @@ final class NodeDecisions {
             return unknown(command.id());
         }
         if (!node.get().incarnation().equals(command.incarnation())) {
-            return refused(Outcome.refused(Fault.PRECONDITION_FAILED, "Node " + command.id() + " has been restarted"));
+            return Decision.refused(Fault.PRECONDITION_FAILED, "Node " + command.id() + " has been restarted");
         }
         NodeImage known = node.get();
         return change(image, known, known.with(command.fenced(), known.draining(), known.decommissioning()));
@@ -175,10 +157,10 @@ final class NodeDecisions {
             String partitions = leaving.firstStuck()
                     .map(first -> leaving.stuck() + " partitions, such as " + first)
                     .orElse("the cluster");
-            return refused(Outcome.refused(
+            return Decision.refused(
                     Fault.PRECONDITION_FAILED,
                     "No other node can replace node " + command.id() + " in " + partitions
-                            + ": add a node or lower the replication factor first"));
+                            + ": add a node or lower the replication factor first");
         }
         return change(image, node.get(), node.get().with(node.get().fenced(), true, true));
     }
@@ -202,13 +184,12 @@ final class NodeDecisions {
         }
         int replicas = image.load(command.id()).replicas();
         if (replicas > 0) {
-            return refused(Outcome.refused(
+            return Decision.refused(
                     Fault.PRECONDITION_FAILED,
-                    "Node " + command.id() + " has " + replicas + " replicas: move them to other nodes first"));
+                    "Node " + command.id() + " has " + replicas + " replicas: move them to other nodes first");
         }
         if (!node.get().fenced()) {
-            return refused(
-                    Outcome.refused(Fault.PRECONDITION_FAILED, "Node " + command.id() + " is running: stop it first"));
+            return Decision.refused(Fault.PRECONDITION_FAILED, "Node " + command.id() + " is running: stop it first");
         }
         return new Decision<>(
                 List.of(new MetadataRecord.RemoveNode(command.id())), new Ok<>(OptionalInt.of(command.id())));
@@ -217,8 +198,8 @@ final class NodeDecisions {
     Decision<Outcome<Long>> takeProducerIds(MetadataImage image, TakeProducerIds command) {
         long first = image.nextProducerId();
         if (command.size() < 1 || first > Long.MAX_VALUE - command.size()) {
-            return refused(Outcome.refused(
-                    Fault.INVALID_PARAMETER, "No block of " + command.size() + " producer ids is available"));
+            return Decision.refused(
+                    Fault.INVALID_PARAMETER, "No block of " + command.size() + " producer ids is available");
         }
         long next = first + command.size();
         return new Decision<>(List.of(new ProducerIdBlock(command.node(), first, next)), new Ok<>(first));
@@ -229,9 +210,9 @@ final class NodeDecisions {
             return new Decision<>(List.of(), new Ok<>(image.clusterId()));
         }
         if (!image.clusterId().isEmpty()) {
-            return refused(Outcome.refused(
+            return Decision.refused(
                     Fault.PRECONDITION_FAILED,
-                    "The metadata belongs to cluster " + image.clusterId() + ", not to " + command.clusterId()));
+                    "The metadata belongs to cluster " + image.clusterId() + ", not to " + command.clusterId());
         }
         return new Decision<>(
                 List.of(
@@ -241,10 +222,6 @@ final class NodeDecisions {
     }
 
     private static Decision<Outcome<OptionalInt>> unknown(int id) {
-        return refused(Outcome.refused(Fault.UNKNOWN_NODE, "Node " + id + " is not registered"));
-    }
-
-    private static <A> Decision<A> refused(A verdict) {
-        return new Decision<>(List.of(), verdict);
+        return Decision.refused(Fault.UNKNOWN_NODE, "Node " + id + " is not registered");
     }
 }

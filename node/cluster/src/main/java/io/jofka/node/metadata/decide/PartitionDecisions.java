@@ -21,15 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Decides how many partitions a topic gets and where their replicas are placed. Pure. */
-final class PartitionDecisions {
-    private final MetadataLimits limits;
-    private final EffectiveConfigs defaults;
-
-    PartitionDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
-        this.limits = limits;
-        this.defaults = defaults;
-    }
-
+record PartitionDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
     /**
      * Returns the replicas of each partition. The {@code decided} partitions of the same command are not in the image
      * yet.

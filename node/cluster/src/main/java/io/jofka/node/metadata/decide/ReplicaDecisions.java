@@ -22,15 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Decides on in-sync sets, leaders, and the placement of replicas. Pure. */
-final class ReplicaDecisions {
-    private final MetadataLimits limits;
-
-    ReplicaDecisions(MetadataLimits limits) {
-        this.limits = limits;
-    }
-
+record ReplicaDecisions(MetadataLimits limits) {
     /** A partition that a command names, and the draft of its next state. */
     private record Named(TopicImage topic, PartitionDraft draft) {}
 
@@ -38,18 +33,15 @@ final class ReplicaDecisions {
         Outcome<V> decide(I item, Named partition, LeaderSelection leadership);
     }
 
-    private interface Key<I> {
-        TopicPartition of(I item);
-    }
-
     /** Decides items one by one; each partition can be named only once. */
-    private <I, V> Decision<List<Outcome<V>>> each(MetadataImage image, List<I> items, Key<I> key, Rule<I, V> rule) {
+    private <I, V> Decision<List<Outcome<V>>> each(
+            MetadataImage image, List<I> items, Function<I, TopicPartition> key, Rule<I, V> rule) {
         LeaderSelection leadership = new LeaderSelection(image, Map.of());
         List<MetadataRecord> records = new ArrayList<>();
         List<Outcome<V>> verdicts = new ArrayList<>(items.size());
         Set<TopicPartition> seen = new HashSet<>();
         for (I item : items) {
-            TopicPartition named = key.of(item);
+            TopicPartition named = key.apply(item);
             Optional<Named> found = find(image, named);
             if (found.isEmpty()) {
                 verdicts.add(Outcome.refused(Fault.UNKNOWN_TOPIC_OR_PARTITION, absent(image, named)));
@@ -192,7 +184,7 @@ final class ReplicaDecisions {
             ballots.add(new Ballot(key, command.chosen(ballots.size())));
         }
         return each(image, ballots, Ballot::partition, (ballot, named, leadership) -> switch (command.kind()) {
-            case PREFERRED -> preferred(named.draft(), leadership);
+            case PREFERRED -> designated(named.draft(), named.draft().replicas.getFirst(), leadership);
             case DESIGNATED -> designated(named.draft(), ballot.chosen(), leadership);
             case UNCLEAN -> unclean(named, ballot.chosen(), leadership);
         });
@@ -214,20 +206,6 @@ final class ReplicaDecisions {
         }
         draft.leader = chosen;
         return new Ok<>(chosen);
-    }
-
-    private static Outcome<Integer> preferred(PartitionDraft draft, LeaderSelection leadership) {
-        int preferred = draft.replicas.getFirst();
-        if (draft.leader == preferred) {
-            return Outcome.refused(Fault.ELECTION_NOT_NEEDED, "Node " + preferred + " is already the leader");
-        }
-        if (!draft.isr.contains(preferred) || !leadership.mayLead(preferred)) {
-            return Outcome.refused(
-                    Fault.PREFERRED_LEADER_NOT_AVAILABLE,
-                    "Node " + preferred + " is not in sync, not running, or draining");
-        }
-        draft.leader = preferred;
-        return new Ok<>(preferred);
     }
 
     /**

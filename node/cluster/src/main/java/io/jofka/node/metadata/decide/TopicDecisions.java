@@ -4,7 +4,6 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.Outcome.Ok;
 import io.jofka.node.metadata.Decision;
-import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.CreateTopics;
 import io.jofka.node.metadata.MetadataCommand.CreatedTopic;
@@ -29,19 +28,11 @@ import java.util.Set;
 import java.util.UUID;
 
 /** Decides commands that create or delete topics, or add partitions to them. Pure. */
-final class TopicDecisions {
-    private final MetadataLimits limits;
-    private final PartitionDecisions partitions;
-    private final ConfigDecisions configs;
-    private final Optional<String> deletionRefusal;
-
-    TopicDecisions(MetadataLimits limits, EffectiveConfigs defaults, ConfigDecisions configs) {
-        this.limits = limits;
-        this.partitions = new PartitionDecisions(limits, defaults);
-        this.configs = configs;
-        this.deletionRefusal = defaults.deletionRefusal();
-    }
-
+record TopicDecisions(
+        MetadataLimits limits,
+        PartitionDecisions partitions,
+        ConfigDecisions configs,
+        Optional<String> deletionRefusal) {
     Decision<List<Outcome<CreatedTopic>>> create(MetadataImage image, CreateTopics command) {
         Map<String, Integer> seen = new HashMap<>();
         command.topics().forEach(topic -> seen.merge(topic.name(), 1, Integer::sum));
@@ -110,23 +101,22 @@ final class TopicDecisions {
             Outcome.Refused<?> no = badConfig.get();
             return Outcome.refused(no.fault(), no.detail(), no.pointer());
         }
-        return switch (partitions.ofNewTopic(batch.image, batch.placement, topic, batch.newPartitions)) {
-            case Outcome.Refused<List<List<Integer>>> no -> Outcome.refused(no.fault(), no.detail(), no.pointer());
-            case Ok<List<List<Integer>>>(List<List<Integer>> assignment) -> {
-                int bytes = partitions.recordBytes(assignment) + topic.name().length() + 64;
-                bytes += topic.configs().values().stream()
-                        .mapToInt(value -> value.length() * 3 + 64)
-                        .sum();
-                if (!batch.fits(bytes, limits)) {
-                    yield Outcome.refused(
-                            Fault.POLICY_VIOLATION, "The request exceeds the size of one metadata batch: split it");
-                }
-                batch.add(topic, assignment, partitions);
-                Map<String, String> stripped = stripped(topic.configs());
-                int replicas = assignment.getFirst().size();
-                yield new Ok<>(new CreatedTopic(topic.name(), topic.id(), assignment.size(), replicas, stripped));
+        Outcome<List<List<Integer>>> placed =
+                partitions.ofNewTopic(batch.image, batch.placement, topic, batch.newPartitions);
+        return placed.flatMap(assignment -> {
+            int bytes = partitions.recordBytes(assignment) + topic.name().length() + 64;
+            bytes += topic.configs().values().stream()
+                    .mapToInt(value -> value.length() * 3 + 64)
+                    .sum();
+            if (!batch.fits(bytes, limits)) {
+                return Outcome.refused(
+                        Fault.POLICY_VIOLATION, "The request exceeds the size of one metadata batch: split it");
             }
-        };
+            batch.add(topic, assignment, partitions);
+            Map<String, String> stripped = stripped(topic.configs());
+            int replicas = assignment.getFirst().size();
+            return new Ok<>(new CreatedTopic(topic.name(), topic.id(), assignment.size(), replicas, stripped));
+        });
     }
 
     private static Optional<Outcome<CreatedTopic>> nameProblem(Batch batch, String name) {
@@ -178,18 +168,17 @@ final class TopicDecisions {
             return Outcome.refused(
                     Fault.UNKNOWN_TOPIC_OR_PARTITION, "Topic '" + QuotedText.of(growth.topic()) + "' does not exist");
         }
-        return switch (partitions.ofGrowth(batch.image, batch.placement, topic.get(), growth, batch.newPartitions)) {
-            case Outcome.Refused<List<List<Integer>>> no -> Outcome.refused(no.fault(), no.detail(), no.pointer());
-            case Ok<List<List<Integer>>>(List<List<Integer>> assignment) -> {
-                if (!batch.fits(partitions.recordBytes(assignment), limits)) {
-                    yield Outcome.refused(
-                            Fault.POLICY_VIOLATION, "The request exceeds the size of one metadata batch: split it");
-                }
-                int first = topic.get().partitions().size();
-                batch.addPartitions(topic.get().id(), first, assignment, partitions);
-                yield new Ok<>(growth.totalPartitions());
+        Outcome<List<List<Integer>>> placed =
+                partitions.ofGrowth(batch.image, batch.placement, topic.get(), growth, batch.newPartitions);
+        return placed.flatMap(assignment -> {
+            if (!batch.fits(partitions.recordBytes(assignment), limits)) {
+                return Outcome.refused(
+                        Fault.POLICY_VIOLATION, "The request exceeds the size of one metadata batch: split it");
             }
-        };
+            int first = topic.get().partitions().size();
+            batch.addPartitions(topic.get().id(), first, assignment, partitions);
+            return new Ok<>(growth.totalPartitions());
+        });
     }
 
     private static Map<String, String> stripped(Map<String, String> configs) {

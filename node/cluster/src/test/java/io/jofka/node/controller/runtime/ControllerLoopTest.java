@@ -16,6 +16,7 @@ import io.jofka.node.consensus.MetadataLog.Committed;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.proto.HeartbeatRequest;
 import io.jofka.node.controller.proto.HeartbeatResponse;
+import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.MetadataCommand.RegisterNode;
 import io.jofka.node.metadata.MetadataCommand.TakeProducerIds;

@@ -9,6 +9,7 @@ import io.jofka.node.common.Network;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.SystemClock;
 import io.jofka.node.consensus.MetadataLog;
+import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.DrainNode;

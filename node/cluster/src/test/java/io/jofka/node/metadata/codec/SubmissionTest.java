@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.AlterConfigs;
 import io.jofka.node.metadata.MetadataCommand.AlterIsr;
@@ -36,7 +37,6 @@ import io.jofka.node.metadata.MetadataCommand.UnregisterNode;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.NodeImage.Endpoint;
 import io.jofka.node.metadata.UnreadableMetadata;
-import io.jofka.node.metadata.codec.CommandAnswerCodec.Received;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,10 +104,10 @@ final class SubmissionTest {
         assertThat(Submission.parse(submission.bytes()), is(submission));
         assertThat(
                 CommandAnswerCodec.parse(command, CommandAnswerCodec.done(42, answer)),
-                is(new Received.Done<>(42, answer)));
-        Received<?> failed =
+                is(new ControllerReply.Done<>(42, answer)));
+        ControllerReply<?> failed =
                 CommandAnswerCodec.parse(command, CommandAnswerCodec.failed(Fault.NOT_CONTROLLER, "elsewhere"));
-        assertThat(failed, is(new Received.Failed<>(Fault.NOT_CONTROLLER, "elsewhere")));
+        assertThat(failed, is(new ControllerReply.Failed<>(Fault.NOT_CONTROLLER, "elsewhere")));
     }
 
     @Test

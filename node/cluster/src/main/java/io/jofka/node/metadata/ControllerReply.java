@@ -1,9 +1,9 @@
-package io.jofka.node.controller.runtime;
+package io.jofka.node.metadata;
 
 import io.jofka.api.fault.Fault;
 
 /** The controller's reply to a command. */
-sealed interface ControllerReply<A> {
+public sealed interface ControllerReply<A> {
     /** The command was decided, and its records, if any, are committed and applied here, up to {@code index}. */
     record Done<A>(long index, A answer) implements ControllerReply<A> {}
 
