@@ -39,6 +39,7 @@ public final class LeaderMachine<T> {
     private final PendingAcks<T> waiting = new PendingAcks<>();
     private final Admissions<T> admissions = new Admissions<>();
     private final Deletions<T> deletions;
+    private final OffsetInvariants invariants = new OffsetInvariants();
     private LeaderRules rules;
 
     private long epochStart;
@@ -195,8 +196,10 @@ public final class LeaderMachine<T> {
                 waiting.stopped(e.fault(), e.detail(), effects);
                 admissions.stopped(e.fault(), e.detail(), effects);
                 deletions.stopped(e.fault(), e.detail(), effects);
+                return; // also after a failed check, all waiting requests must be answered
             }
         }
+        invariants.check(this);
     }
 
     /** @param admitted number of the transaction that the coordinator has admitted the batch for */

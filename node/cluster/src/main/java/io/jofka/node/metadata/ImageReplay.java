@@ -129,8 +129,12 @@ public final class ImageReplay {
         for (Map.Entry<Integer, NodeLoad> change : loadChanges.entrySet()) {
             NodeLoad load = base.load(change.getKey())
                     .plus(change.getValue().leaders(), change.getValue().replicas());
+            Invariant.check(
+                    0 <= load.leaders() && load.leaders() <= load.replicas(), "node %d has %s", change.getKey(), load);
             loads = loads.plus(change.getKey(), load);
         }
+        Invariant.check(topicsByName.size() == topicsById.size(), "the topics by name and by id differ");
+        Invariant.check(partitionCount >= 0, "the cluster has %d partitions", partitionCount);
         MetadataImage.Parts parts = new MetadataImage.Parts(
                 clusterId,
                 topicsByName,
