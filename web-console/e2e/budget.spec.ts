@@ -27,14 +27,12 @@ test('the first screen is small and fast', async ({ page }) => {
 
 test('5,000 topics scroll smoothly', async ({ page, request }) => {
   test.setTimeout(600_000);
-  const { total } = await (await request.get(`${url()}/api/v1/topics?limit=1&namePrefix=many-`)).json();
-  for (let from = total; from < 5_000; from += 25) {
-    await Promise.all(
-      Array.from({ length: 25 }, (_, at) =>
-        request.post(`${url()}/api/v1/topics`, { data: { name: `many-${from + at}`, partitions: 1, replicationFactor: 1 } }),
-      ),
-    );
-  }
+  const forAll = async (send: (name: string) => Promise<unknown>) => {
+    for (let from = 0; from < 5_000; from += 25) {
+      await Promise.all(Array.from({ length: 25 }, (_, at) => send(`many-${from + at}`)));
+    }
+  };
+  await forAll((name) => request.post(`${url()}/api/v1/topics`, { data: { name, partitions: 1, replicationFactor: 1 } }));
   await open(page, '/topics');
   await expect(page.getByRole('row', { name: /many-/ }).first()).toBeVisible();
   const figures = await page.evaluate(async () => {
@@ -51,6 +49,8 @@ test('5,000 topics scroll smoothly', async ({ page, request }) => {
     return { median: frames[60] ?? 0, worst: frames[114] ?? 0, rows: table.querySelectorAll('[role=row]').length };
   });
   console.log(`scrolling 5,000 topics: median ${figures.median.toFixed(1)} ms, p95 ${figures.worst.toFixed(1)} ms; ${figures.rows} rows in the page`);
+  // With one replica, they would stay offline when a later test kills their node.
+  await forAll((name) => request.delete(`${url()}/api/v1/topics/${name}`));
   expect(figures.median).toBeLessThan(17.5);
   expect(figures.rows).toBeLessThan(80);
 });

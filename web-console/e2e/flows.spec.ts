@@ -62,6 +62,8 @@ test('load the CSV of a spreadsheet, and save the topic without formulas', async
   const saved = readFileSync(await (await download).path(), 'utf8');
   expect(saved).toContain(`,"'=1+1",`);
   expect(saved).toContain(',18,"{""id"":""18"",""note"":""Müller""}",');
+  // With one replica, it would stay offline when a later test kills its node.
+  await expect(await request.delete(`${url()}/api/v1/topics/${topic}`)).toBeOK();
 });
 
 test('the live tail continues after a node that was starting rejected it', async ({ page, request }) => {
