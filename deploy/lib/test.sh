@@ -57,6 +57,19 @@ changed_files() {
   git -c core.quotePath=false ls-files --others --exclude-standard
 }
 
+# Prints the changed files, and the sources that read them without a Maven dependency.
+affected_files() {
+  changed_files | while read -r file; do
+    printf '%s\n' "$file"
+    case $file in
+      *.md) git grep -lF "$file\"" -- '*/src/test/java/*' || true; git ls-files '*/PagesIT.java' ;;
+      openapi/openapi.yaml) echo web-console/package.json ;;
+      tests/src/test/resources/kafka/*) git ls-files '*/KafkaComparisonIT.java' '*/ScenarioCoverageIT.java' ;;
+      node/src/test/java/io/jofka/node/counters/*) git ls-files '*/ExampleFeatureIT.java' ;;
+    esac
+  done | sort -u
+}
+
 # Prints the modules that have the files on standard input. Tests in node check pages and scripts, which are in no module.
 modules_of_files() {
   awk -v all="$(modules | tr '\n' ' ')" '
@@ -100,12 +113,12 @@ select_module() {
 # The same for what has changed. Of the black-box tests, it takes those that have changed and a few that use all faces.
 select_changed() {
   git rev-parse HEAD >/dev/null 2>&1 || die "--changed needs a Git repository"
-  changed=$(changed_files | modules_of_files)
+  changed=$(affected_files | modules_of_files)
   [ -n "$changed" ] || { say "No file has changed."; exit 0; }
   # shellcheck disable=SC2086 # a list of names
   affected=$(with_dependents $changed)
   say "Testing $(printf '%s\n' "$affected" | tr '\n' ' ')"
-  boxes=$(changed_files | grep '^tests/.*IT\.java$' | class_list)
+  boxes=$(affected_files | grep '^tests/.*IT\.java$' | class_list)
   # shellcheck disable=SC2086
   selection="verify $(select_modules $affected) -Dit.test=ClientsIT,ReadmeIT,SdkPagesIT${boxes:+,$boxes}"
 }
@@ -128,6 +141,12 @@ run_tests() {
     -*) ;;
     *) select_module "$1"; shift ;;
   esac
+  for argument in "$@"; do
+    if [ "${previous:-}" != -pl ] && (module_named "$argument") >/dev/null 2>&1; then
+      die "name one module, before all options: $me test MODULE [OPTION...]"
+    fi
+    previous=$argument
+  done
   remove_stale_messages
   began_tests=$(date +%s)
   if [ "${1:-}" = --all ]; then
