@@ -32,6 +32,25 @@ class ContractFuzzTest {
     /** Served by the container around the node, not by its routing; and a stream that never ends, which has its own test. */
     private static final Set<String> ELSEWHERE = Set.of("getDocument", "streamLive");
 
+    /** The tags whose operations {@link WholeRestNode} has. ContractFuzzIT covers all operations on a real node. */
+    private static final Set<String> TAGS = Set.of(
+            "Topics",
+            "Records",
+            "Offsets",
+            "Producers",
+            "Groups",
+            "Nodes",
+            "Raft",
+            "Reassignments",
+            "Security",
+            "Transactions",
+            "Streams",
+            "Lab",
+            "Live",
+            "Demo",
+            "Operations",
+            "Standard");
+
     /** They succeed only with what chance does not make, such as a batch with a good CRC; the data path has its own tests. */
     private static final Set<String> CHOOSY = Set.of(
             "setUserCredentials",
@@ -104,6 +123,7 @@ class ContractFuzzTest {
     private static List<OpenApiContract.Operation> served() {
         return CONTRACT.contract().operations().stream()
                 .filter(o -> !o.planned() && !ELSEWHERE.contains(o.id()))
+                .filter(o -> TAGS.contains(CONTRACT.operation(o).at("/tags/0").asText()))
                 .toList();
     }
 

@@ -20,7 +20,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.List;
 import java.util.Optional;
 
-/** The REST API with all features. */
+/** The REST API of records, administration, groups, transactions and live data, on fakes. */
 public final class WholeRestNode extends RestNode {
     final MemoryGroups groups = new MemoryGroups(cluster);
     final MemoryTransactions transactions = new MemoryTransactions(cluster);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Adds the example feature to the node as docs/internals/features.md says: one line, and its operations in the OpenAPI document. */
+/** Adds the example feature to the node as docs/internals/architecture.md says: one line, and its operations in the OpenAPI document. */
 @Tag("cluster")
 class ExampleFeatureIT {
     private static final String LINE = "io.jofka.node.counters.Counters.TYPE,";

@@ -193,6 +193,7 @@ class HostileRequestsTest {
                 path(404, "has no partition 4", "/topics/t/partitions/4/records"),
                 path(400, "is not a partition", "/topics/t/partitions/-1/records"),
                 path(400, "is not a partition", "/topics/t/partitions/a/records"),
+                path(400, "is not a partition", "/topics/t/partitions//records"),
                 path(400, "is not a partition", "/topics/t/partitions/99999999999/records"),
                 path(400, "?acks", RECORDS + "?acks=2"),
                 path(400, "?acks", RECORDS + "?acks="),

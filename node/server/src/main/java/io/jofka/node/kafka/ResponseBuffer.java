@@ -29,7 +29,6 @@ final class ResponseBuffer {
     private final Chunk chunk;
     private final ByteBuffer bytes;
     private final List<Splice> splices = new ArrayList<>(0);
-    private int responses;
 
     private record Splice(int position, SliceRecords records) {}
 
@@ -105,7 +104,6 @@ final class ResponseBuffer {
                 bytes.put((byte) 0);
             }
             response.body().write(new Splicer(), response.cache(), response.version());
-            responses++;
             written = true;
         } finally {
             if (!written) {
@@ -161,7 +159,6 @@ final class ResponseBuffer {
         splices.clear();
         writeFully(transport, bytes, progress);
         bytes.clear();
-        responses = 0;
     }
 
     /** Called between the steps of a long write, so that a client that accepts no data is detected. */

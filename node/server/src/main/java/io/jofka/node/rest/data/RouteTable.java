@@ -37,7 +37,9 @@ public final class RouteTable {
             }
             for (int i = 0; i < segments.length; i++) {
                 String part = template.get(i);
-                if (DataAddress.isParameter(part) ? segments[i].isEmpty() : !part.equals(segments[i])) {
+                // without a topic, no such address exists; any other empty parameter is rejected as invalid
+                boolean noTopic = part.equals("{topic}") && segments[i].isEmpty();
+                if (DataAddress.isParameter(part) ? noTopic : !part.equals(segments[i])) {
                     return false;
                 }
             }
