@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.is;
 import io.jofka.node.kafka.BindAddress;
 import io.jofka.node.kafka.KafkaLimits;
 import io.jofka.node.kafka.StartConfig;
+import io.jofka.node.settings.Settings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,13 +16,13 @@ import org.junit.jupiter.api.Test;
 
 final class StartConfigsTest {
     private static Map<String, String> values(Map<String, String> given) {
-        Settings settings = Settings.read(key -> Optional.ofNullable(given.get(key)), List.of());
+        Settings settings = SettingsReader.read(key -> Optional.ofNullable(given.get(key)), List.of());
         Map<String, String> values = new TreeMap<>();
         for (StartConfig config : StartConfigs.of(
                 settings,
                 List.of(new BindAddress("kafka", "127.0.0.1", 1234), new BindAddress("kafka-outside", "0.0.0.0", 9094)),
                 KafkaLimits.defaults())) {
-            boolean known = io.jofka.node.metadata.NodeConfigKeys.table()
+            boolean known = io.jofka.node.metadata.config.NodeConfigKeys.table()
                     .key(config.name())
                     .isPresent();
             assertThat(

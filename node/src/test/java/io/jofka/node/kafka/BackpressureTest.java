@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.node.records.kafka.PlainData;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,11 +19,11 @@ import org.junit.jupiter.api.Test;
 
 /** Producers that are faster than a partition are slowed down and never refused. */
 final class BackpressureTest {
-    private TestNode node;
+    private WholeKafkaNode node;
 
     @BeforeEach
     void open() throws IOException {
-        node = new TestNode();
+        node = new WholeKafkaNode();
         node.cluster.add("orders", 2, Map.of());
         node.log.room = new CompletableFuture<>();
     }

@@ -11,6 +11,7 @@ import io.jofka.node.access.QuotaEntity;
 import io.jofka.node.access.QuotaEntity.Match;
 import io.jofka.node.access.QuotaKey;
 import io.jofka.node.metadata.MetadataCommand.QuotaChange;
+import io.jofka.node.records.kafka.PlainData;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -37,12 +38,12 @@ final class ClientThrottleTest {
     private static final int PRODUCE_VERSION = 9;
     private static final int FETCH_VERSION = 12;
 
-    private TestNode node;
+    private WholeKafkaNode node;
     private Wire wire;
 
     @BeforeEach
     void open() throws IOException {
-        node = new TestNode();
+        node = new WholeKafkaNode();
         node.cluster.add("t", 1, Map.of());
         wire = node.connect();
     }

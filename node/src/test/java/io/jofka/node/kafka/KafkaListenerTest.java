@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.node.records.kafka.PlainData;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -25,11 +26,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class KafkaListenerTest {
-    private TestNode node;
+    private WholeKafkaNode node;
 
     @BeforeEach
     void open() throws IOException {
-        node = new TestNode();
+        node = new WholeKafkaNode();
         node.cluster.add("t", 2, Map.of());
     }
 

@@ -9,6 +9,7 @@ import static org.hamcrest.Matchers.instanceOf;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.jofka.node.records.kafka.PlainData;
 import io.jofka.node.security.TestKeys;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -44,11 +45,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class SaslTest {
     private static final String OTHER = "kafka-open";
 
-    private TestNode node;
+    private WholeKafkaNode node;
 
     @BeforeEach
     void start() throws IOException {
-        node = new TestNode(
+        node = new WholeKafkaNode(
                 KafkaLimits.defaults(),
                 List.of(
                         new BindAddress(KafkaConfig.LISTENER, "127.0.0.1", 0, ListenerProtocol.SASL_PLAINTEXT),
@@ -175,7 +176,7 @@ final class SaslTest {
 
     @Test
     void anotherUserCannotBeNamedBesideTheOwn() throws IOException {
-        try (TestNode encrypted = new TestNode(
+        try (WholeKafkaNode encrypted = new WholeKafkaNode(
                         KafkaLimits.defaults(),
                         List.of(new BindAddress(KafkaConfig.LISTENER, "127.0.0.1", 0, ListenerProtocol.SASL_SSL)));
                 Wire good = new Wire(encrypted.port(), TestKeys.NODE.socket("TLSv1.3"));

@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThan;
 
+import io.jofka.node.records.kafka.PlainData;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,11 +15,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class StopTest {
-    private TestNode node;
+    private WholeKafkaNode node;
 
     @BeforeEach
     void open() throws IOException {
-        node = new TestNode();
+        node = new WholeKafkaNode();
         node.cluster.add("t", 1, Map.of());
     }
 

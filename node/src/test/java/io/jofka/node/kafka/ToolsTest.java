@@ -11,6 +11,7 @@ import io.jofka.node.broker.ReplicaDescriptions.ProducerEntry;
 import io.jofka.node.controller.TopicAdmin.ConfigOp;
 import io.jofka.node.controller.TopicAdmin.ConfigOp.Kind;
 import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.records.kafka.PlainData;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -39,12 +40,12 @@ import org.junit.jupiter.api.Test;
 
 /** What user interfaces, Terraform, MirrorMaker and Kafka's own tools ask, and take for granted. */
 final class ToolsTest {
-    private TestNode node;
+    private WholeKafkaNode node;
     private Wire wire;
 
     @BeforeEach
     void open() throws IOException {
-        node = new TestNode();
+        node = new WholeKafkaNode();
         node.cluster.add("bills", 3, Map.of("retention.ms", "70000", "segment.ms", "90000", "gone.key", "1"));
         wire = node.connect();
     }

@@ -1,0 +1,211 @@
+package io.jofka.node.broker.forward;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.FetchService;
+import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.broker.forward.proto.ForwardedFetchRequest;
+import io.jofka.node.broker.forward.proto.ForwardedFetchResponse;
+import io.jofka.node.broker.forward.proto.Position;
+import io.jofka.node.common.Network;
+import io.jofka.node.common.ProtoIds;
+import io.jofka.node.common.Timeouts;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Fetches from any partition of the cluster, with one request to each leader at a time. Leaders wait for records only
+ * briefly, so that a caller of several leaders gets the first record soon, and no request waits long for a caller that
+ * is gone. Thread-safe.
+ */
+record ForwardingFetch(FetchService local, LeaderLookup leaders, Network net, Executor threads)
+        implements FetchService {
+    private static final int ROUND_MS = 250;
+    private static final int GRACE_MS = 2_000;
+    /** How long a position without a leader is retried before the caller gets an error. */
+    private static final int PATIENCE_MS = 5_000;
+
+    /** A request to one leader; {@code indexes} are the indexes of its positions in the caller's request. */
+    private record LeaderRequest(int leader, List<Integer> indexes, CompletableFuture<List<FetchOutcome>> answer) {}
+
+    @Override
+    public List<FetchOutcome> fetch(FetchRequest request) {
+        boolean allHere = request.positions().stream().allMatch(p -> leaders.isSelf(leaders.of(p.partition())));
+        if (allHere) {
+            List<FetchOutcome> outcomes = local.fetch(request);
+            if (!mayChange(request, outcomes) && !isBeyond(request, outcomes)) {
+                return outcomes;
+            }
+            FetchOutcome.close(outcomes);
+        }
+        return rounds(request);
+    }
+
+    @Override
+    public List<FetchOutcome> fetchHere(FetchRequest request) {
+        return local.fetchHere(request);
+    }
+
+    private List<FetchOutcome> rounds(FetchRequest request) {
+        long deadlineNanos = leaders.deadline(request.maxWaitMs());
+        long patienceNanos = leaders.deadline(Math.max(PATIENCE_MS, request.maxWaitMs()));
+        long staleLeaderNanos = leaders.deadline(LeaderLookup.STALE_LEADER_MS);
+        int waitMs = 0;
+        while (true) {
+            List<FetchOutcome> outcomes = round(request, waitMs);
+            boolean moving =
+                    mayChange(request, outcomes) || (leaders.left(staleLeaderNanos) > 0 && isBeyond(request, outcomes));
+            boolean enough = !moving && isEnough(outcomes, request);
+            long until = moving ? patienceNanos : deadlineNanos;
+            if (enough || leaders.left(until) == 0 || Thread.currentThread().isInterrupted()) {
+                return outcomes;
+            }
+            if (moving && bytes(outcomes) > 0) {
+                return outcomes;
+            }
+            FetchOutcome.close(outcomes);
+            if (moving && !leaders.pause(patienceNanos)) {
+                return round(request, 0);
+            }
+            waitMs = Math.min(ROUND_MS, leaders.left(deadlineNanos));
+        }
+    }
+
+    /** Sends one request to each leader involved. */
+    private List<FetchOutcome> round(FetchRequest request, int waitMs) {
+        Map<Integer, List<Integer>> byLeader = new TreeMap<>();
+        for (int i = 0; i < request.positions().size(); i++) {
+            byLeader.computeIfAbsent(leaders.of(request.positions().get(i).partition()), _ -> new ArrayList<>())
+                    .add(i);
+        }
+        List<FetchOutcome> outcomes =
+                new ArrayList<>(all(request.positions().size(), "The leader did not answer in time."));
+        List<LeaderRequest> all = new ArrayList<>(byLeader.size());
+        byLeader.forEach((leader, indexes) ->
+                all.add(new LeaderRequest(leader, indexes, send(leader, part(request, indexes, waitMs)))));
+        for (LeaderRequest leaderRequest : all) {
+            List<FetchOutcome> answers = await(
+                    leaderRequest.answer(),
+                    leaderRequest.leader(),
+                    leaderRequest.indexes().size(),
+                    waitMs);
+            for (int i = 0; i < answers.size(); i++) {
+                outcomes.set(leaderRequest.indexes().get(i), answers.get(i));
+            }
+        }
+        return outcomes;
+    }
+
+    private static FetchRequest part(FetchRequest request, List<Integer> indexes, int waitMs) {
+        return new FetchRequest(
+                indexes.stream().map(request.positions()::get).toList(),
+                request.minBytes(),
+                request.maxBytes(),
+                waitMs,
+                request.isolation());
+    }
+
+    private CompletableFuture<List<FetchOutcome>> send(int leader, FetchRequest request) {
+        if (leaders.isSelf(leader)) {
+            return CompletableFuture.supplyAsync(() -> local.fetch(request), threads);
+        }
+        return net.call(leader, Network.Call.FETCH, encode(request), request.maxWaitMs() + GRACE_MS)
+                .thenApply(bytes -> decode(bytes, request.positions().size()));
+    }
+
+    private static List<FetchOutcome> await(
+            CompletableFuture<List<FetchOutcome>> pending, int leader, int count, int waitMs) {
+        try {
+            return Timeouts.get(pending, waitMs + 2L * GRACE_MS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            var _ = pending.thenAccept(FetchOutcome::close);
+            return all(count, "The request was interrupted.");
+        } catch (TimeoutException e) {
+            var _ = pending.thenAccept(FetchOutcome::close);
+            return all(count, "The leader, node " + leader + ", did not answer in time.");
+        } catch (ExecutionException e) {
+            return all(count, "The leader, node " + leader + ", cannot be reached: " + LeaderLookup.reason(e));
+        }
+    }
+
+    private static List<FetchOutcome> all(int count, String detail) {
+        return Collections.nCopies(
+                count, new FetchOutcome.Refused(Fault.LEADER_NOT_AVAILABLE, detail, PartitionOffsets.UNKNOWN));
+    }
+
+    private static byte[] encode(FetchRequest request) {
+        ForwardedFetchRequest.Builder message = ForwardedFetchRequest.newBuilder()
+                .setMinBytes(request.minBytes())
+                .setMaxBytes(request.maxBytes())
+                .setMaxWaitMs(request.maxWaitMs())
+                .setCommitted(request.isolation() == Isolation.READ_COMMITTED);
+        for (FetchPosition position : request.positions()) {
+            message.addPositions(Position.newBuilder()
+                    .setPartition(ProtoIds.id(position.partition()))
+                    .setOffset(position.offset())
+                    .setLeaderEpoch(position.currentLeaderEpoch())
+                    .setLastEpoch(position.lastFetchedEpoch())
+                    .setMaxBytes(position.maxBytes()));
+        }
+        return message.build().toByteArray();
+    }
+
+    private static List<FetchOutcome> decode(byte[] bytes, int count) {
+        try {
+            ForwardedFetchResponse answer = ForwardedFetchResponse.parseFrom(bytes);
+            if (answer.getResultsCount() != count) {
+                throw new CompletionException(
+                        new Network.Rejected(answer.getResultsCount() + " results for " + count + " positions"));
+            }
+            return answer.getResultsList().stream().map(ForwardCodec::of).toList();
+        } catch (InvalidProtocolBufferException e) {
+            throw new CompletionException(new Network.Rejected("the leader's response cannot be read"));
+        }
+    }
+
+    /** Whether an offset lies beyond a leader's log end. A newer leader, still unknown to this one, may have it. */
+    private static boolean isBeyond(FetchRequest request, List<FetchOutcome> outcomes) {
+        for (int i = 0; i < outcomes.size(); i++) {
+            if (outcomes.get(i) instanceof FetchOutcome.Refused refused
+                    && refused.fault() == Fault.OFFSET_OUT_OF_RANGE
+                    && request.positions().get(i).offset() > refused.offsets().logEndOffset()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean mayChange(FetchRequest request, List<FetchOutcome> outcomes) {
+        for (int i = 0; i < outcomes.size(); i++) {
+            if (outcomes.get(i) instanceof FetchOutcome.Refused refused
+                    && (LeaderLookup.isTransient(refused.fault())
+                            || (refused.fault() == Fault.STORAGE_OFFLINE
+                                    && leaders.canFailOver(
+                                            request.positions().get(i).partition())))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isEnough(List<FetchOutcome> outcomes, FetchRequest request) {
+        return bytes(outcomes) >= request.minBytes()
+                || outcomes.stream().anyMatch(outcome -> !(outcome instanceof FetchOutcome.Data));
+    }
+
+    private static long bytes(List<FetchOutcome> outcomes) {
+        return outcomes.stream()
+                .mapToLong(outcome ->
+                        outcome instanceof FetchOutcome.Data data ? data.slice().sizeBytes() : 0)
+                .sum();
+    }
+}

@@ -1,0 +1,497 @@
+package io.jofka.node.partition;
+
+import io.jofka.api.batch.BatchFields;
+import io.jofka.api.batch.BatchHeader;
+import io.jofka.api.batch.ControlRecord;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Invariant;
+import io.jofka.node.partition.LeaderEffect.Answer;
+import io.jofka.node.partition.LeaderEvent.Ack;
+import io.jofka.node.storage.Log.AbortedTransaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Leads one partition: assigns offsets, checks producer sequences and transactions, advances the high watermark and the
+ * last stable offset, and decides when appends are acknowledged. Pure: no files, threads, clock or randomness. The
+ * owner passes events to it and carries out the effects in the order that {@link LeaderEffect} defines.
+ *
+ * <p>An append has two phases: {@code Proposed} plans it, {@code Written} applies it; a {@code WriteFailed} in between
+ * leaves no trace. Offsets, all exclusive: log start &lt;= high watermark &lt;= log end, last stable &lt;= high
+ * watermark, forced &lt;= log end. The high watermark, and with it everything that can be read, is the smallest end of
+ * the in-sync replicas (KIP-101): of what is flushed or of what is in the page cache, see {@link LeaderRules#forced}.
+ * It never falls, and it does not advance while fewer replicas are in sync than the topic requires (KIP-966).
+ *
+ * @param <T> the caller's ticket
+ */
+public final class LeaderMachine<T> {
+    private static final long NOT_ADMITTED = -1;
+
+    private int epoch;
+    private final InSyncReplicas replicas;
+    private final ProducerState producers;
+    private final AppendPlan<T> plan = new AppendPlan<>();
+    private final PendingAcks<T> waiting = new PendingAcks<>();
+    private final Admissions<T> admissions = new Admissions<>();
+    private final Deletions<T> deletions;
+    private final OffsetInvariants invariants = new OffsetInvariants();
+    private LeaderRules rules;
+
+    private long epochStart;
+    private long logStart;
+    private long end;
+    private long plannedEnd;
+    private long forced;
+    private long highWatermark;
+    private long lastStable;
+    private boolean forcing;
+    private final EndingTransactions ending = new EndingTransactions();
+
+    /** @param producers the state as of {@code start.end()}; owned by the machine from now on */
+    public LeaderMachine(
+            int self, LeaderStart start, LeaderRules rules, ProducerState producers, CommittedReplicas replicas) {
+        Invariant.check(
+                start.logStart() <= start.end()
+                        && start.forced() <= start.end()
+                        && start.highWatermark() <= start.end(),
+                "inconsistent initial state of a leader: %s",
+                start);
+        this.epoch = start.epoch();
+        this.replicas = new InSyncReplicas(self, replicas, start.undecidedIsr());
+        this.epochStart = start.end();
+        this.rules = rules;
+        this.producers = producers;
+        this.logStart = start.logStart();
+        this.deletions = new Deletions<>(this.replicas, logStart);
+        this.end = start.end();
+        this.plannedEnd = start.end();
+        this.forced = start.forced();
+        this.highWatermark = Math.max(start.logStart(), start.highWatermark());
+        start.ended().forEach(ending::add);
+        advance();
+    }
+
+    public int epoch() {
+        return epoch;
+    }
+
+    public long logStartOffset() {
+        return logStart;
+    }
+
+    /** Excludes batches that are planned and not yet written. */
+    public long logEndOffset() {
+        return end;
+    }
+
+    public long forcedOffset() {
+        return forced;
+    }
+
+    public long highWatermark() {
+        return highWatermark;
+    }
+
+    public long lastStableOffset() {
+        return lastStable;
+    }
+
+    /**
+     * The partition epoch whose in-sync replicas have all fetched in this leader epoch, so that none has records that
+     * are missing here; empty while some have not.
+     */
+    public OptionalInt agreedPartitionEpoch() {
+        return replicas.haveAllFetched() ? OptionalInt.of(replicas.partitionEpoch()) : OptionalInt.empty();
+    }
+
+    public UndecidedIsr undecidedIsr() {
+        return new UndecidedIsr(epoch, replicas.partitionEpoch(), replicas.proposed());
+    }
+
+    /** Transactions whose markers are not below the high watermark. */
+    public List<EndedTransaction> ended() {
+        return ending.above(highWatermark);
+    }
+
+    /** For the owner only. */
+    public ProducerState producers() {
+        return producers;
+    }
+
+    /** Whether the partition knows the producer's next sequence, or will once its waiting batches are stored. */
+    public boolean checksSequenceOf(BatchHeader batch) {
+        ProducerEntry known = plan.producer(batch.producerId(), producers);
+        return admissions.has(batch)
+                || (known != null && (known.hasSequence() || known.epoch() != batch.producerEpoch()));
+    }
+
+    /** Whether the high watermark waits for nothing but this node's flush. */
+    public boolean isAlone() {
+        return replicas.size() == 1 && replicas.enough(rules.minInsyncReplicas());
+    }
+
+    public boolean isWaiting() {
+        return !waiting.isEmpty() || !admissions.isEmpty() || !deletions.isEmpty();
+    }
+
+    /** Whether any append is planned and not yet reported as written or failed. */
+    public boolean isPlanning() {
+        return !plan.isEmpty();
+    }
+
+    /** Processes an event and adds the resulting actions to {@code effects}. */
+    public void step(LeaderEvent<T> event, List<LeaderEffect<T>> effects) {
+        switch (event) {
+            case LeaderEvent.Proposed<T> e -> propose(e, NOT_ADMITTED, effects);
+            case LeaderEvent.MarkerProposed<T> e -> proposeMarker(e, effects);
+            case LeaderEvent.Written<T> e -> written(effects);
+            case LeaderEvent.WriteFailed<T> e -> writeFailed(e, effects);
+            case LeaderEvent.Admitted<T> e ->
+                admissions.take(e.request()).forEach(batch -> propose(batch, e.number(), effects));
+            case LeaderEvent.NotAdmitted<T> e ->
+                admissions.take(e.request()).forEach(batch -> refuse(batch.ticket(), e.fault(), e.detail(), effects));
+            case LeaderEvent.Forced<T> e -> forced(e.offset(), effects);
+            case LeaderEvent.ForceAsked<T> e -> force(true, effects);
+            case LeaderEvent.FollowerFetched<T> e -> fetched(e, effects);
+            case LeaderEvent.IsrCommitted<T> e -> {
+                if (replicas.committed(e.replicas())) {
+                    moved(effects);
+                }
+            }
+            case LeaderEvent.IsrReviewed<T> e ->
+                replicas.shrinking(deletions.requiredStart(), end, e.nowNanos(), e.lagNanos())
+                        .ifPresent(isr -> propose(isr, Map.of(), effects));
+            case LeaderEvent.IsrRefused<T> e -> {
+                replicas.refused(e.partitionEpoch(), e.certain(), e.nowNanos());
+                moved(effects);
+            }
+            case LeaderEvent.EpochRaised<T> e -> {
+                Invariant.check(plan.isEmpty(), "a new epoch within a plan");
+                if (e.epoch() > epoch) {
+                    epoch = e.epoch();
+                    epochStart = end;
+                    replicas.forgetAcknowledgements();
+                    effects.add(new LeaderEffect.Moved<>());
+                }
+            }
+            case LeaderEvent.StartAsked<T> e -> deletions.asked(e, logStart, highWatermark, effects);
+            case LeaderEvent.StartMoved<T> e -> startMoved(e.offset(), effects);
+            case LeaderEvent.RulesChanged<T> e -> {
+                rules = e.rules();
+                moved(effects);
+                force(false, effects);
+            }
+            case LeaderEvent.TimePassed<T> e -> {
+                waiting.expired(e.nowNanos(), effects);
+                admissions.expired(e.nowNanos(), effects);
+                deletions.expired(e.nowNanos(), effects);
+            }
+            case LeaderEvent.Stopped<T> e -> {
+                writeFailed(new LeaderEvent.WriteFailed<>(e.fault(), e.detail(), false), effects);
+                waiting.stopped(e.fault(), e.detail(), effects);
+                admissions.stopped(e.fault(), e.detail(), effects);
+                deletions.stopped(e.fault(), e.detail(), effects);
+                return; // also after a failed check, all waiting requests must be answered
+            }
+        }
+        invariants.check(this);
+    }
+
+    /** @param admitted number of the transaction that the coordinator has admitted the batch for */
+    private void propose(LeaderEvent.Proposed<T> e, long admitted, List<LeaderEffect<T>> effects) {
+        if (e.ack() == Ack.ALL && refusedForTooFewReplicas(e.ticket(), effects)) {
+            return;
+        }
+        BatchHeader first = e.batches().getFirst();
+        if (!first.hasProducerId()) {
+            accept(e.ticket(), decide(e.batches(), e.nowMs()), e.ack(), e.deadlineNanos(), null, null, effects);
+            return;
+        }
+        Invariant.check(e.batches().size() == 1, "a producer has several batches in one append");
+        if (first.isTransactional() && admissions.join(e)) {
+            return;
+        }
+        ProducerEntry known = plan.producer(first.producerId(), producers);
+        switch (SequenceCheck.of(known, first, logStart == 0 && !producers.isForgetful(), e.first())) {
+            case SequenceCheck.Refused r -> refuse(e.ticket(), r.fault(), r.detail(), effects);
+            case SequenceCheck.Duplicate d -> duplicate(e, d.original(), effects);
+            case SequenceCheck.InSequence s -> proposeNext(e, known, admitted, effects);
+        }
+    }
+
+    private void proposeNext(
+            LeaderEvent.Proposed<T> e, @Nullable ProducerEntry known, long admitted, List<LeaderEffect<T>> effects) {
+        BatchHeader batch = e.batches().getFirst();
+        ProducerEntry entry = known == null ? ProducerEntry.fresh(batch.producerId(), batch.producerEpoch()) : known;
+        boolean open = entry.openTransactionStart() >= 0;
+        if (batch.isTransactional() && !(open && entry.epoch() == batch.producerEpoch())) {
+            if (admitted == NOT_ADMITTED || entry.latest().isOver(admitted)) {
+                admissions.request(e, effects);
+                return;
+            }
+            if (open) {
+                refuse(
+                        e.ticket(),
+                        Fault.INVALID_TXN_STATE,
+                        "A transaction from an older epoch of the producer is still open.",
+                        effects);
+                return;
+            }
+            entry = entry.admitted(admitted);
+        } else if (open && !batch.isTransactional()) {
+            refuse(
+                    e.ticket(),
+                    Fault.INVALID_TXN_STATE,
+                    "The producer has an open transaction, but the batch is not transactional.",
+                    effects);
+            return;
+        }
+        List<BatchHeader> decided = decide(e.batches(), e.nowMs());
+        ProducerEntry after = entry.appended(decided.getFirst(), e.nowMs());
+        accept(e.ticket(), decided, e.ack(), e.deadlineNanos(), after, null, effects);
+    }
+
+    private boolean refusedForTooFewReplicas(T ticket, List<LeaderEffect<T>> effects) {
+        boolean enough = replicas.enough(rules.minInsyncReplicas());
+        if (!enough) {
+            refuse(
+                    ticket,
+                    Fault.NOT_ENOUGH_REPLICAS,
+                    "The partition has " + replicas.size() + " of " + rules.minInsyncReplicas()
+                            + " required in-sync replicas (min.insync.replicas).",
+                    effects);
+        }
+        return !enough;
+    }
+
+    private void proposeMarker(LeaderEvent.MarkerProposed<T> e, List<LeaderEffect<T>> effects) {
+        if (refusedForTooFewReplicas(e.ticket(), effects)) {
+            // appended now, it would be appended again at each retry of the coordinator
+            return;
+        }
+        BatchHeader header = e.header();
+        ProducerEntry known = plan.producer(header.producerId(), producers);
+        ProducerEntry entry = known == null ? ProducerEntry.fresh(header.producerId(), header.producerEpoch()) : known;
+        int coordinatorEpoch = e.marker().coordinatorEpoch();
+        NumberedTransaction latest = entry.latest();
+        if (coordinatorEpoch < entry.coordinatorEpoch()) {
+            refuse(
+                    e.ticket(),
+                    Fault.FENCED_PRODUCER,
+                    "A newer coordinator of the transaction has already written to this partition.",
+                    effects);
+            return;
+        }
+        if (entry.ignoresMarker(header.producerEpoch(), e.number())) {
+
+            long offset = e.number() == latest.number() ? latest.markerOffset() : -1;
+            repeat(e.ticket(), Ack.ALL, new AppendAnswer.Done(offset, offset, -1, true), e.deadlineNanos(), effects);
+            return;
+        }
+        if (e.lastOffset() >= 0 && (e.lastOffset() != entry.lastOffset() || entry.openTransactionStart() < 0)) {
+            refuse(
+                    e.ticket(),
+                    Fault.INVALID_TXN_STATE,
+                    "Producer " + header.producerId() + " has written or ended its transaction meanwhile.",
+                    effects);
+            return;
+        }
+        List<BatchHeader> decided = decide(List.of(header), e.nowMs());
+        BatchHeader marker = decided.getFirst();
+        EndedTransaction ended = entry.openTransactionStart() < 0
+                ? null
+                : new EndedTransaction(
+                        header.producerId(),
+                        entry.openTransactionStart(),
+                        marker.lastOffset(),
+                        e.marker().outcome() == ControlRecord.Outcome.ABORT);
+        ProducerEntry after = entry.ended(marker, coordinatorEpoch, e.number(), e.nowMs());
+        accept(e.ticket(), decided, Ack.ALL, e.deadlineNanos(), after, ended, effects);
+    }
+
+    /** Handles the retry of a batch that is written or planned: it waits like the original. */
+    private void duplicate(LeaderEvent.Proposed<T> e, RememberedBatch original, List<LeaderEffect<T>> effects) {
+        AppendAnswer.Done done = new AppendAnswer.Done(
+                original.baseOffset(), original.lastOffset(), rules.stampTime() ? original.timestampMs() : -1, true);
+        repeat(e.ticket(), e.ack(), done, e.deadlineNanos(), effects);
+    }
+
+    private void repeat(T ticket, Ack ack, AppendAnswer.Done done, long deadlineNanos, List<LeaderEffect<T>> effects) {
+        if (done.lastOffset() >= end) {
+            plan.add(new AppendPlan.Item<>(ticket, List.of(), ack, done, deadlineNanos, null, null));
+        } else {
+            settle(ticket, ack, done, deadlineNanos, effects);
+        }
+    }
+
+    /** The headers as they will be in the log, with offsets from the planned end on. */
+    private List<BatchHeader> decide(List<BatchHeader> batches, long nowMs) {
+        if (batches.size() == 1) {
+            return List.of(decided(batches.getFirst(), plannedEnd, nowMs));
+        }
+        List<BatchHeader> decided = new ArrayList<>(batches.size());
+        long offset = plannedEnd;
+        for (BatchHeader batch : batches) {
+            BatchHeader header = decided(batch, offset, nowMs);
+            decided.add(header);
+            offset = header.nextOffset();
+        }
+        return decided;
+    }
+
+    private BatchHeader decided(BatchHeader header, long offset, long nowMs) {
+        boolean stamp = rules.stampTime() && !header.isControl();
+        return new BatchHeader(
+                offset,
+                header.sizeBytes(),
+                epoch,
+                stamp ? (short) (header.attributes() | BatchFields.LOG_APPEND_TIME_FLAG) : header.attributes(),
+                header.lastOffsetDelta(),
+                header.baseTimestampMs(),
+                stamp ? nowMs : header.maxTimestampMs(),
+                header.producerId(),
+                header.producerEpoch(),
+                header.baseSequence(),
+                header.recordCount());
+    }
+
+    private void accept(
+            T ticket,
+            List<BatchHeader> decided,
+            Ack ack,
+            long deadlineNanos,
+            @Nullable ProducerEntry producer,
+            @Nullable EndedTransaction ended,
+            List<LeaderEffect<T>> effects) {
+        BatchHeader first = decided.getFirst();
+        BatchHeader last = decided.getLast();
+        plannedEnd = last.nextOffset();
+        AppendAnswer.Done done = new AppendAnswer.Done(
+                first.baseOffset(), last.lastOffset(), first.isLogAppendTime() ? first.maxTimestampMs() : -1, false);
+        plan.add(new AppendPlan.Item<>(ticket, decided, ack, done, deadlineNanos, producer, ended));
+        effects.add(new LeaderEffect.Store<>(ticket, decided));
+    }
+
+    private void written(List<LeaderEffect<T>> effects) {
+        end = plannedEnd;
+        for (AppendPlan.Item<T> item : plan.items()) {
+            apply(item, effects);
+        }
+        advance();
+        effects.add(new LeaderEffect.Moved<>());
+        waiting.passed(highWatermark, replicas.enough(rules.minInsyncReplicas()), effects);
+        for (AppendPlan.Item<T> item : plan.items()) {
+            settle(item.ticket(), item.ack(), item.done(), item.deadlineNanos(), effects);
+        }
+        plan.clear();
+        force(false, effects);
+    }
+
+    private void apply(AppendPlan.Item<T> item, List<LeaderEffect<T>> effects) {
+        ProducerEntry producer = item.producer();
+        if (producer != null) {
+            producers.put(producer);
+        }
+        EndedTransaction ended = item.ended();
+        if (ended != null) {
+            ending.add(ended);
+            if (ended.aborted()) {
+                long stable = Math.min(producers.firstOpenTransaction(), ended.lastOffset() + 1);
+                effects.add(new LeaderEffect.Aborted<>(
+                        new AbortedTransaction(ended.producerId(), ended.firstOffset(), ended.lastOffset(), stable)));
+            }
+        }
+    }
+
+    /** Answers now, or once the high watermark has passed the records. */
+    private void settle(T ticket, Ack ack, AppendAnswer.Done done, long deadlineNanos, List<LeaderEffect<T>> effects) {
+        if (ack == Ack.LEADER || done.lastOffset() < highWatermark) {
+            effects.add(new Answer<>(ticket, done));
+        } else {
+            waiting.add(ticket, done, deadlineNanos);
+        }
+    }
+
+    private void writeFailed(LeaderEvent.WriteFailed<T> e, List<LeaderEffect<T>> effects) {
+        plannedEnd = end;
+        for (AppendPlan.Item<T> item : plan.items()) {
+            AppendAnswer answer = e.certain()
+                    ? new AppendAnswer.Refused(e.fault(), e.detail())
+                    : new AppendAnswer.Unknown(e.fault(), e.detail());
+            effects.add(new Answer<>(item.ticket(), answer));
+        }
+        plan.clear();
+    }
+
+    private void forced(long offset, List<LeaderEffect<T>> effects) {
+        Invariant.check(offset <= end, "flushed to %s, but the log ends at %s", offset, end);
+        forcing = false;
+        if (offset > forced) {
+            forced = offset;
+            moved(effects);
+        }
+        force(false, effects);
+    }
+
+    /** Starts one flush at a time; the next one covers everything that arrives meanwhile. */
+    private void force(boolean asked, List<LeaderEffect<T>> effects) {
+        if ((asked || rules.needFlush(forced, end, ending)) && !forcing && forced < end) {
+            forcing = true;
+            effects.add(new LeaderEffect.Force<>(end));
+        }
+    }
+
+    private void fetched(LeaderEvent.FollowerFetched<T> e, List<LeaderEffect<T>> effects) {
+        if (e.epoch() == epoch && e.offset() <= end && replicas.isFollower(e.node())) {
+            replicas.fetched(e.node(), e.incarnation(), e.logStart(), e.offset(), end, e.nowNanos());
+            moved(effects);
+            // only now, since a proposal holds back the high watermark until it is decided
+            if (e.mayJoin() && e.logStart() >= deletions.requiredStart()) {
+                // a joining replica needs all acknowledged records, and everything that this leader began with
+                // (KIP-101)
+                replicas.expansion(e.node(), e.offset(), Math.max(highWatermark, epochStart), e.nowNanos())
+                        .ifPresent(isr -> propose(isr, Map.of(e.node(), e.incarnation()), effects));
+            }
+        }
+    }
+
+    private void propose(Set<Integer> isr, Map<Integer, UUID> joining, List<LeaderEffect<T>> effects) {
+        effects.add(new LeaderEffect.ProposeIsr<>(epoch, replicas.partitionEpoch(), isr, joining));
+    }
+
+    private void startMoved(long offset, List<LeaderEffect<T>> effects) {
+        if (offset > logStart) {
+            Invariant.check(offset <= highWatermark, "start %s above high watermark %s", offset, highWatermark);
+            logStart = offset;
+            effects.add(new LeaderEffect.Moved<>());
+        }
+    }
+
+    private void moved(List<LeaderEffect<T>> effects) {
+        long before = highWatermark;
+        advance();
+        deletions.confirm(logStart, effects);
+        if (highWatermark > before) {
+            effects.add(new LeaderEffect.Moved<>());
+            waiting.passed(highWatermark, replicas.enough(rules.minInsyncReplicas()), effects);
+        }
+    }
+
+    private void advance() {
+        if (replicas.enough(rules.minInsyncReplicas())) {
+            long own = rules.needFlush(forced, end, ending) ? forced : end;
+            highWatermark = Math.max(highWatermark, replicas.commonEnd(own));
+        }
+        long unstable = Math.min(producers.firstOpenTransaction(), ending.firstOffset(highWatermark));
+        lastStable = Math.max(lastStable, Math.min(highWatermark, Math.max(logStart, unstable)));
+    }
+
+    private void refuse(T ticket, Fault fault, String detail, List<LeaderEffect<T>> effects) {
+        effects.add(new Answer<>(ticket, new AppendAnswer.Refused(fault, detail)));
+    }
+}

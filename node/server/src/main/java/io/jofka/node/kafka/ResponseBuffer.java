@@ -1,0 +1,227 @@
+package io.jofka.node.kafka;
+
+import io.jofka.node.common.Invariant;
+import io.jofka.node.storage.LogSlice;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.protocol.MessageSizeAccumulator;
+import org.apache.kafka.common.protocol.ObjectSerializationCache;
+import org.apache.kafka.common.record.internal.BaseRecords;
+
+/**
+ * Encoded responses waiting to be written: one buffer of bytes, with slices of the log inserted at their positions.
+ * Small slices are copied into the buffer to save a system call; larger ones are sent with sendfile. Owned by one
+ * thread at a time. Owns its slices and closes them when they are written or discarded.
+ */
+final class ResponseBuffer {
+    /** Below this size, a copy is cheaper than a second system call. */
+    private static final int COPY_BELOW = 4 << 10;
+
+    private static final int COPY_STEP = 64 << 10;
+
+    private final ChunkPool pool;
+    private final Chunk chunk;
+    private final ByteBuffer bytes;
+    private final List<Splice> splices = new ArrayList<>(0);
+
+    private record Splice(int position, SliceRecords records) {}
+
+    private ResponseBuffer(ChunkPool pool, Chunk chunk) {
+        this.pool = pool;
+        this.chunk = chunk;
+        this.bytes = chunk.bytes();
+    }
+
+    /** Allocates space for at least {@code bytes}, from the pool or, if that is exhausted, from the heap. */
+    static ResponseBuffer withRoom(ChunkPool pool, int bytes) throws InterruptedException {
+        Chunk chunk = pool.acquire(bytes, 0);
+        return new ResponseBuffer(pool, chunk != null ? chunk : Chunk.onHeap(bytes));
+    }
+
+    boolean hasRoom(Sized response) {
+        return bytes.remaining() >= response.inlineBytes();
+    }
+
+    /** A response with its size, which must be computed first because it precedes the response on the wire. */
+    record Sized(
+            ApiMessage body,
+            short version,
+            int correlationId,
+            boolean tagged,
+            int length,
+            int inlineBytes,
+            ObjectSerializationCache cache) {
+        static Sized of(ApiMessage body, short version, int correlationId, short headerVersion) {
+            ObjectSerializationCache cache = new ObjectSerializationCache();
+            MessageSizeAccumulator size = new MessageSizeAccumulator();
+            body.addSize(size, cache, version);
+            boolean tagged = headerVersion >= 1;
+            int header = tagged ? 5 : 4;
+            return new Sized(
+                    body,
+                    version,
+                    correlationId,
+                    tagged,
+                    header + size.totalSize(),
+                    4 + header + size.sizeExcludingZeroCopy() + copied(body),
+                    cache);
+        }
+
+        private static int copied(ApiMessage body) {
+            if (!(body instanceof FetchResponseData fetch)) {
+                return 0;
+            }
+            int bytes = 0;
+            for (var topic : fetch.responses()) {
+                for (var partition : topic.partitions()) {
+                    int size = partition.records() == null
+                            ? 0
+                            : partition.records().sizeInBytes();
+                    bytes += size < COPY_BELOW ? size : 0;
+                }
+            }
+            return bytes;
+        }
+    }
+
+    /**
+     * Adds a response, for which there must be enough space. The buffer then owns the response's slices until {@link
+     * #write} or {@link #discard}. If this method throws, nothing was added and the caller still owns them.
+     */
+    void append(Sized response) {
+        int start = bytes.position();
+        int splicesBefore = splices.size();
+        boolean written = false;
+        try {
+            bytes.putInt(response.length()).putInt(response.correlationId());
+            if (response.tagged()) {
+                bytes.put((byte) 0);
+            }
+            response.body().write(new Splicer(), response.cache(), response.version());
+            written = true;
+        } finally {
+            if (!written) {
+                bytes.position(start);
+                splices.subList(splicesBefore, splices.size()).clear();
+            }
+        }
+    }
+
+    /** Writes into the buffer. Records are copied, or inserted later at their position. */
+    private final class Splicer extends ByteBufferAccessor {
+        Splicer() {
+            super(bytes);
+        }
+
+        @Override
+        public void writeRecords(BaseRecords records) {
+            if (!(records instanceof SliceRecords slice)) {
+                super.writeRecords(records);
+            } else if (slice.sizeInBytes() < COPY_BELOW) {
+                try (slice) {
+                    copy(slice.slice(), 0, slice.sizeInBytes(), bytes);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            } else {
+                splices.add(new Splice(bytes.position(), slice));
+            }
+        }
+    }
+
+    private static void copy(LogSlice slice, int from, int count, ByteBuffer target) throws IOException {
+        BufferChannel capture = new BufferChannel(target);
+        for (int done = 0; done < count; ) {
+            long moved = slice.transferTo(from + done, count - done, capture);
+            Invariant.check(moved > 0, "slice ends at %d, not at %d", from + done, from + count);
+            done += (int) moved;
+        }
+    }
+
+    /** Writes everything, blocking, and leaves the buffer empty. */
+    void write(TransportLayer transport, Progress progress) throws IOException, InterruptedException {
+        bytes.flip();
+        int end = bytes.limit();
+        for (int i = 0; i < splices.size(); i++) {
+            Splice splice = splices.get(i);
+            bytes.limit(splice.position());
+            writeFully(transport, bytes, progress);
+            bytes.limit(end);
+            transfer(splice.records(), transport, progress);
+            splice.records().close();
+        }
+        splices.clear();
+        writeFully(transport, bytes, progress);
+        bytes.clear();
+    }
+
+    /** Called between the steps of a long write, so that a client that accepts no data is detected. */
+    @FunctionalInterface
+    interface Progress {
+        void moved();
+    }
+
+    private static void writeFully(TransportLayer transport, ByteBuffer source, Progress progress)
+            throws IOException, InterruptedException {
+        if (source.isDirect()) {
+            transport.write(source);
+            while (source.hasRemaining()) {
+                progress.moved();
+                transport.write(source);
+            }
+            return;
+        }
+        int end = source.limit();
+        while (source.position() < end) {
+            source.limit(Math.min(end, source.position() + COPY_STEP));
+            transport.write(source);
+            progress.moved();
+        }
+        source.limit(end);
+    }
+
+    /** Sends from the file where the transport can, and copies where it cannot. */
+    private void transfer(SliceRecords records, TransportLayer transport, Progress progress)
+            throws IOException, InterruptedException {
+        LogSlice slice = records.slice();
+        int size = records.sizeInBytes();
+        int done = 0;
+        while (done < size) {
+            long moved = transport.send(slice, done, size - done);
+            if (moved <= 0) {
+                moved = copyStep(slice, done, Math.min(COPY_STEP, size - done), transport, progress);
+            }
+            done += (int) moved;
+            progress.moved();
+        }
+    }
+
+    private long copyStep(LogSlice slice, int from, int count, TransportLayer transport, Progress progress)
+            throws IOException, InterruptedException {
+        ResponseBuffer step = withRoom(pool, count);
+        try {
+            ByteBuffer target = step.bytes;
+            copy(slice, from, count, target);
+            target.flip();
+            writeFully(transport, target, progress);
+            return count;
+        } finally {
+            step.discard();
+        }
+    }
+
+    /** Closes unwritten slices and releases the memory. Do not use the buffer afterwards. */
+    void discard() {
+        for (int i = 0; i < splices.size(); i++) {
+            splices.get(i).records().close();
+        }
+        splices.clear();
+        chunk.release();
+    }
+}

@@ -1,0 +1,335 @@
+package io.jofka.node.kafka;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.jofka.node.common.Clock;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the responses of one connection in the order of its requests.
+ *
+ * <p>Threads: as long as every response is ready immediately, the connection's own thread encodes them and writes
+ * several at a time. If a response is not ready, it and all later ones go into a queue that a second virtual thread
+ * processes, while the connection's thread continues to read. Once the queue is empty and everything is written, the
+ * reader writes again. {@code due} controls the handover: only the reader increments it, and only the writer decrements
+ * it, after its write.
+ */
+final class ResponseWriter {
+    private static final int BURST_BYTES = 4 << 10;
+
+    private final TransportLayer transport;
+    private final ChunkPool pool;
+    private final KafkaLimits limits;
+    private final Clock clock;
+    private final Failure failure;
+    private final ResponseBuffer.Progress progress;
+
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition changed = lock.newCondition();
+
+    @GuardedBy("lock")
+    private final ArrayDeque<Due> queue = new ArrayDeque<>();
+
+    @GuardedBy("lock")
+    private boolean closed;
+
+    @GuardedBy("lock")
+    private @Nullable Thread writer;
+
+    private final AtomicInteger due = new AtomicInteger();
+    private volatile long dueSinceNanos = FrameReader.NEVER;
+    private volatile long writingSinceNanos = FrameReader.NEVER;
+
+    /** Responses that the reader has encoded but not written yet, or null. */
+    private @Nullable ResponseBuffer burst;
+
+    /** Called by the writer when the connection has failed. */
+    @FunctionalInterface
+    interface Failure {
+        void failed(Exception cause);
+    }
+
+    /** A queued response. */
+    record Due(PendingResponse exchange, CompletableFuture<HandlerReply> reply) {}
+
+    ResponseWriter(TransportLayer transport, ChunkPool pool, KafkaLimits limits, Clock clock, Failure failure) {
+        this.transport = transport;
+        this.pool = pool;
+        this.limits = limits;
+        this.clock = clock;
+        this.failure = failure;
+        this.progress = () -> writingSinceNanos = clock.nanos();
+    }
+
+    /**
+     * Start of the wait for the oldest queued response; {@link FrameReader#NEVER} if there is none. Callable from any
+     * thread.
+     */
+    long dueSinceNanos() {
+        return dueSinceNanos;
+    }
+
+    /**
+     * Time of the last progress of the current write; {@link FrameReader#NEVER} if there is none. Callable from any
+     * thread.
+     */
+    long writingSinceNanos() {
+        return writingSinceNanos;
+    }
+
+    /**
+     * Accepts the response to the next request, in order. Releases the exchange when it is complete. Call only on the
+     * reader.
+     */
+    void submit(PendingResponse exchange, HandlerReply reply) throws IOException, InterruptedException {
+        HandlerReply ready = reply;
+        if (reply instanceof HandlerReply.Later(CompletableFuture<HandlerReply> future)) {
+            if (!future.isDone() || due.get() > 0) {
+                enqueue(new Due(exchange, future));
+                return;
+            }
+            ready = future.resultNow();
+        }
+        if (due.get() > 0) {
+            enqueue(new Due(exchange, CompletableFuture.completedFuture(ready)));
+            return;
+        }
+        ResponseBuffer into = burst;
+        burst = null;
+        burst = put(into, exchange, ready);
+    }
+
+    private void enqueue(Due answer) throws IOException, InterruptedException {
+        boolean queued = false;
+        try {
+            flush();
+            queued = append(answer);
+        } finally {
+            if (!queued) {
+                abandon(answer);
+            }
+        }
+    }
+
+    /** Returns false if the writer is closed. */
+    private boolean append(Due answer) throws InterruptedException {
+        lock.lock();
+        try {
+            while (due.get() >= limits.maxOutstanding() && !closed) {
+                changed.await();
+            }
+            if (closed) {
+                return false;
+            }
+            if (queue.isEmpty()) {
+                dueSinceNanos = clock.nanos();
+            }
+            queue.addLast(answer);
+            raise(1);
+            changed.signalAll();
+            if (writer == null) {
+                writer = Thread.ofVirtual().name("kafka-writer").start(this::serveQueue);
+            }
+            return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Writes the responses that the reader has encoded. Call only on the reader. */
+    void flush() throws IOException, InterruptedException {
+        ResponseBuffer current = burst;
+        if (current != null) {
+            burst = null;
+            writeAndDiscard(current);
+        }
+    }
+
+    /**
+     * Waits until all pending responses are written. If this takes too long, the reaper closes the connection. Call
+     * only on the reader.
+     */
+    void awaitDrained() throws IOException, InterruptedException {
+        flush();
+        lock.lock();
+        try {
+            while (due.get() > 0 && !closed) {
+                changed.await();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void writeAndDiscard(ResponseBuffer buffer) throws IOException, InterruptedException {
+        try {
+            write(buffer);
+        } finally {
+            buffer.discard();
+        }
+    }
+
+    private void write(ResponseBuffer buffer) throws IOException, InterruptedException {
+        writingSinceNanos = clock.nanos();
+        try {
+            buffer.write(transport, progress);
+        } finally {
+            writingSinceNanos = FrameReader.NEVER;
+        }
+    }
+
+    /**
+     * Appends the response to the buffer, which is written first if it is full. Returns the buffer to use next. If this
+     * method throws, the given buffer was discarded.
+     */
+    private @Nullable ResponseBuffer put(@Nullable ResponseBuffer into, PendingResponse exchange, HandlerReply reply)
+            throws IOException, InterruptedException {
+        ResponseBuffer current = into;
+        boolean done = false;
+        try {
+            ResponseBuffer.Sized sized = exchange.size(reply);
+            if (sized != null) {
+                if (current != null && !current.hasRoom(sized)) {
+                    ResponseBuffer full = current;
+                    current = null;
+                    writeAndDiscard(full);
+                }
+                if (current == null) {
+                    current = ResponseBuffer.withRoom(pool, Math.max(BURST_BYTES, sized.inlineBytes()));
+                }
+                current.append(sized);
+            }
+            done = true;
+            exchange.finish();
+            return current;
+        } finally {
+            if (!done) {
+                exchange.abandon(reply);
+                if (current != null) {
+                    current.discard();
+                }
+            }
+        }
+    }
+
+    private void serveQueue() {
+        ResponseBuffer buffer = null;
+        try {
+            for (Due head = awaitHead(); head != null; head = awaitHead()) {
+                head.reply().get();
+                int taken = 0;
+                for (Due next = pollReady(); next != null; next = pollReady()) {
+                    ResponseBuffer into = buffer;
+                    buffer = null;
+                    buffer = put(into, next.exchange(), next.reply().resultNow());
+                    taken++;
+                }
+                if (buffer != null) {
+                    ResponseBuffer full = buffer;
+                    buffer = null;
+                    writeAndDiscard(full);
+                }
+                written(taken);
+            }
+        } catch (IOException | InterruptedException | ExecutionException | RuntimeException e) {
+            failure.failed(e);
+        }
+    }
+
+    /** Waits for a queued response; null if the writer is closed. */
+    private @Nullable Due awaitHead() throws InterruptedException {
+        lock.lock();
+        try {
+            while (queue.isEmpty() && !closed) {
+                changed.await();
+            }
+            return closed ? null : queue.peekFirst();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Whether a queued response is not ready yet. */
+    boolean isWaiting() {
+        if (due.get() == 0) {
+            return false;
+        }
+        lock.lock();
+        try {
+            for (Due answer : queue) {
+                if (!answer.reply().isDone()) {
+                    return true;
+                }
+            }
+            return false;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private @Nullable Due pollReady() {
+        lock.lock();
+        try {
+            Due head = queue.peekFirst();
+            return head != null && head.reply().isDone() ? queue.pollFirst() : null;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void written(int answers) {
+        lock.lock();
+        try {
+            dueSinceNanos = queue.isEmpty() ? FrameReader.NEVER : clock.nanos();
+            raise(-answers);
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @GuardedBy("lock")
+    private void raise(int answers) {
+        due.addAndGet(answers);
+    }
+
+    /**
+     * Ends all waits. Responses that are still pending are released when they complete. Callable from any thread,
+     * repeatedly.
+     */
+    void abort() {
+        lock.lock();
+        try {
+            closed = true;
+            for (Due answer = queue.pollFirst(); answer != null; answer = queue.pollFirst()) {
+                abandon(answer);
+            }
+            if (writer != null) {
+                writer.interrupt();
+            }
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** The request's memory stays in use until the service has finished with it. */
+    private static void abandon(Due answer) {
+        var _ = answer.reply().whenComplete((reply, bug) -> answer.exchange().abandon(reply));
+    }
+
+    /** Releases the responses that the reader has encoded but not written. Call only on the reader, at the end. */
+    void discardBurst() {
+        ResponseBuffer current = burst;
+        burst = null;
+        if (current != null) {
+            current.discard();
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.jofka.node.rest.data;
+
+import io.helidon.http.HeaderNames;
+import io.helidon.http.Method;
+import io.helidon.http.RequestException;
+import io.helidon.http.Status;
+import io.helidon.webserver.ServerConnectionException;
+import io.helidon.webserver.http.HttpRules;
+import io.helidon.webserver.http.HttpService;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.rest.Problem;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.RouteTable.Route;
+import io.jofka.node.rest.data.exchange.DataContext;
+import io.jofka.node.rest.data.exchange.DataMetrics;
+import io.jofka.node.rest.data.exchange.ResponseSender;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+
+/**
+ * The REST data path: produce, read and live tails. Register it at {@code /api/v1}, before JAX-RS; requests for other
+ * addresses are passed on to the next handler. Thread-safe; requests run on their connection's virtual thread.
+ */
+public final class DataService implements HttpService {
+    private final RouteTable routes;
+    private final ResponseSender answers;
+    private final DataMetrics metrics;
+
+    /** Requests with an unsupported method or an invalid address. */
+    private final DataMetrics.Requests unrouted;
+
+    public DataService(DataContext context, RouteTable routes) {
+        this.routes = routes;
+        this.answers = context.answers();
+        this.metrics = context.metrics();
+        this.unrouted = metrics.requests("none");
+    }
+
+    @Override
+    public void routing(HttpRules rules) {
+        rules.any(this::handle);
+    }
+
+    private void handle(ServerRequest request, ServerResponse response) {
+        Method method = request.prologue().method();
+        DataMetrics.Requests operation = unrouted;
+        try {
+            RouteTable.Match match =
+                    routes.find(request.prologue().uriPath().rawPath()).orElse(null);
+            if (match == null || method.equals(Method.OPTIONS)) {
+                response.next();
+                return;
+            }
+            Optional<Route> route = match.address().byMethod().get(method.text());
+            if (route == null) {
+                throw notAllowed(match.address(), response);
+            }
+            if (route.isEmpty()) {
+                response.next();
+                return;
+            }
+            operation = route.get().requests();
+            route.get().handler().serve(request, response, match.parameters());
+            operation.answered(response.status().code());
+        } catch (ProblemException refusal) {
+            metrics.refused(refusal.problem().fault());
+            answers.refuse(request, response, refusal);
+            operation.answered(response.status().code());
+        } catch (UncheckedIOException | ServerConnectionException gone) {
+            operation.gone();
+            throw gone;
+        } catch (RequestException broken) {
+            operation.answered(broken.status().code());
+            throw broken;
+        } catch (RuntimeException bug) {
+            operation.answered(Status.INTERNAL_SERVER_ERROR_500.code());
+            throw bug;
+        }
+    }
+
+    private ProblemException notAllowed(RouteTable.Address address, ServerResponse response) {
+        String methods = String.join(", ", address.byMethod().keySet());
+        response.header(HeaderNames.ALLOW, methods);
+        return new ProblemException(Problem.of(Fault.METHOD_NOT_ALLOWED, "This path supports " + methods + "."));
+    }
+}

@@ -1,0 +1,27 @@
+package io.jofka.node.rest.data.exchange;
+
+import io.jofka.node.common.Clock;
+import io.jofka.node.rest.stream.StreamGuard;
+
+/**
+ * What all operations of the data path share: their limits, their clock, and how they respond and are measured.
+ *
+ * @param traces whether records get the trace of the request that produces them
+ */
+public record DataContext(
+        DataLimits limits,
+        Admission admission,
+        StreamGuard streams,
+        Clock clock,
+        ResponseSender answers,
+        DataMetrics metrics,
+        boolean traces) {
+    /** Call {@code streams().start()} before the first request. */
+    public static DataContext of(
+            DataLimits limits, Clock clock, ResponseSender answers, DataMetrics metrics, boolean traces) {
+        Admission admission = Admission.of(limits);
+        metrics.watch(admission);
+        return new DataContext(
+                limits, admission, new StreamGuard(clock, limits.stalledReader()), clock, answers, metrics, traces);
+    }
+}

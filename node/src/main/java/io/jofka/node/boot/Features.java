@@ -1,0 +1,15 @@
+package io.jofka.node.boot;
+
+import io.jofka.node.server.FeatureType;
+import java.util.List;
+
+/** The features of a node. Each may use those before it. */
+final class Features {
+    static final List<FeatureType> ALL = List.of(
+            io.jofka.node.records.Records.TYPE,
+            io.jofka.node.admin.Admin.TYPE,
+            io.jofka.node.groups.Groups.TYPE,
+            io.jofka.node.transactions.Transactions.TYPE);
+
+    private Features() {}
+}

@@ -1,5 +1,0 @@
-/** Tests of keys, certificates and trust. */
-@NullMarked
-package io.jofka.node.security;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.jofka.node.scenario;
+
+import org.jspecify.annotations.NullMarked;

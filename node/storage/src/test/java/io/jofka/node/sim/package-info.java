@@ -1,0 +1,4 @@
+@NullMarked
+package io.jofka.node.sim;
+
+import org.jspecify.annotations.NullMarked;
