@@ -97,7 +97,7 @@ class AccessEdgesIT {
         assertThat(statusFrom("203.0.113.9, 198.51.100.7, 192.0.2.1"), is(403));
         assertThat(statusFrom("unknown"), is(400));
         assertThat(
-                Files.readString(node.logFile()),
+                node.awaitLog("\"address\":\"203.0.113.9\""),
                 containsString("\"event\":\"login\",\"principal\":\"User:ann\",\"address\":\"203.0.113.9\""));
         assertThat(
                 PosixFilePermissions.toString(

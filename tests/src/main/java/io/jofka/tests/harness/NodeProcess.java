@@ -1,4 +1,7 @@
 package io.jofka.tests.harness;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
 
 import java.net.URI;
 import java.nio.file.Files;
@@ -181,6 +184,20 @@ public final class NodeProcess implements Server {
 
     public Path logFile() {
         return server.log();
+    }
+
+    /** Returns the log once it has this text. A thread copies the node's output to the file, so the file may lag. */
+    public String awaitLog(String text) {
+        Await.until(Duration.ofSeconds(20), () -> text + " in " + logTail(), () -> logText().contains(text));
+        return logText();
+    }
+
+    private String logText() {
+        try {
+            return Files.readString(logFile());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Sends SIGKILL. */

@@ -55,7 +55,7 @@ class BrokerSettingsIT {
                     containsString("delete.topic.enable=false"));
             assertThat(node.api().get("/topics/kept/configs").orFail().text(), containsString("7200000"));
             assertThat(
-                    Files.readString(node.logFile()),
+                    node.awaitLog("ready "),
                     allOf(
                             containsString("jofka.transactions.max-timeout=3600000"),
                             containsString("has no effect: use jofka.data-dir"),

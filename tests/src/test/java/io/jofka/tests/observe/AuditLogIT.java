@@ -52,7 +52,7 @@ class AuditLogIT {
                 admin.deleteTopics(Set.of("bills")).all().get();
             }
 
-            String log = Files.readString(node.logFile());
+            String log = node.awaitLog("deleteTopic");
             List<String> changes = new ArrayList<>();
             for (String line :
                     log.lines().filter(each -> each.contains("jofka.audit")).toList()) {
