@@ -1,8 +1,7 @@
 package io.jofka.tests.harness;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
-
-
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -188,7 +187,10 @@ public final class NodeProcess implements Server {
 
     /** Returns the log once it has this text. A thread copies the node's output to the file, so the file may lag. */
     public String awaitLog(String text) {
-        Await.until(Duration.ofSeconds(20), () -> text + " in " + logTail(), () -> logText().contains(text));
+        Await.until(
+                Duration.ofSeconds(20),
+                () -> text + " in " + logTail(),
+                () -> logText().contains(text));
         return logText();
     }
 

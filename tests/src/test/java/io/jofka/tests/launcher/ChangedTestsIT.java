@@ -37,7 +37,8 @@ class ChangedTestsIT {
     void aChangeSelectsItsModuleAndThoseThatDependOnIt() throws IOException {
         write("node/groups/src/main/java/New.java", "");
         assertThat(
-                selection(), allOf(containsString("GroupSim"), containsString("BootTest"), not(containsString("PageTest"))));
+                selection(),
+                allOf(containsString("GroupSim"), containsString("BootTest"), not(containsString("PageTest"))));
     }
 
     @Test

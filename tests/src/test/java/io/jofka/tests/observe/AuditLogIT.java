@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
