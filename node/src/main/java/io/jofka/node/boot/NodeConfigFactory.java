@@ -107,7 +107,8 @@ final class NodeConfigFactory {
                 settings.number("jofka.log.flush-interval"),
                 base.inlineSnapshotBytes(),
                 base.compactionMapBytes(),
-                base.maxInflatedBytes());
+                base.maxInflatedBytes(),
+                settings.number("jofka.log.journal-size"));
     }
 
     static BrokerConfig broker(Settings settings) {

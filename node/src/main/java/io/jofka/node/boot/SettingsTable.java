@@ -253,6 +253,12 @@ final class SettingsTable {
                     "jofka.rest.trace-headers",
                     false,
                     "Copies the headers traceparent and tracestate of a produce request to its records."),
+            size(
+                    "jofka.log.journal-size",
+                    "256MiB",
+                    0,
+                    16 * GIB,
+                    "Maximum size of the journal, which flushes the new records of all partitions at once; at most a sixteenth of the disk. 0 flushes each log by itself."),
             number("jofka.log.force-threads", 2, 1, 64, "Number of threads that flush log files to disk."),
             number(
                     "jofka.log.max-open-files",

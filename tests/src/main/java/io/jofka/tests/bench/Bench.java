@@ -6,7 +6,6 @@ import io.jofka.tests.harness.KafkaNode;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Server;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,8 +19,8 @@ import java.util.function.Consumer;
 /**
  * Benchmarks this node and, optionally, Apache Kafka on the same machine, with alternating runs. See tests/README.md.
  *
- * <p>usage: Bench [kafka] [nonode] [noforced] [secure] [earlier=JAR] [runs=5] [warm=3] [scale=1] [seconds=8] [sizes=1024,100] [parts=1,12]
- * [out=FILE] WHAT..., where WHAT is produce, consume, tail, latency, transactions, memory, rest, live, sdk, streams, groups or
+ * <p>usage: Bench [kafka] [flushing] [nonode] [noforced] [secure] [earlier=JAR] [runs=5] [warm=3] [scale=1] [seconds=8] [sizes=1024,100] [parts=1,12]
+ * [out=FILE] WHAT..., where WHAT is produce, producers, consume, tail, latency, transactions, memory, rest, live, sdk, streams, groups or
  * startup. With {@code secure}, clients log in over TLS.
  */
 public final class Bench {
@@ -30,18 +29,16 @@ public final class Bench {
     private final BenchOptions options;
     private final List<BenchTarget> targets = new ArrayList<>();
     private final Path scratch = Folders.temporary("bench");
-    private final Path out;
     private final Figures figures;
     private final Optional<SecureListeners> secure;
 
     private Bench(String[] args) {
         options = new BenchOptions(args);
-        out = options.out(Folders.root().resolve("tests/results/figures.tsv"));
-        figures = new Figures(out);
+        figures = new Figures(options.out(Folders.root().resolve("tests/results/figures.tsv")));
         secure = options.has("secure") ? Optional.of(new SecureListeners(scratch)) : Optional.empty();
     }
 
-    public static void main(String[] args) throws Exception {
+    public static void main(String[] args) {
         Bench bench = new Bench(args);
         List<Server> servers = new ArrayList<>();
         try {
@@ -51,12 +48,13 @@ public final class Bench {
             servers.forEach(Server::close);
             Folders.delete(bench.scratch);
         }
-        System.out.println(FigureTable.render(Files.readAllLines(bench.out)));
+        System.out.println(bench.figures.table());
     }
 
     private void startServers(List<Server> servers) {
         boolean load = List.of(
                         "produce",
+                        "producers",
                         "consume",
                         "tail",
                         "latency",
@@ -73,6 +71,10 @@ public final class Bench {
                     HEAP_MIB, secure.map(SecureListeners::ofKafka).orElse(Map.of()));
             servers.add(kafka);
             targets.add(new BenchTarget("kafka", kafka, Optional.empty(), 1, Map.of(), login()));
+            if (options.has("flushing")) {
+                targets.add(new BenchTarget(
+                        "kafka-forced", kafka, Optional.empty(), 1, BenchTarget.FLUSHING_KAFKA, login()));
+            }
         }
         if (!options.has("nonode") && load) {
             startNode(servers, "jofka", NodeProcess.jar());
@@ -122,6 +124,13 @@ public final class Bench {
         warmUp(kafka);
         if (options.has("produce")) {
             eachShape(runs, (size, partitions) -> each(target -> kafka.produce(target, size, partitions)));
+        }
+        if (options.has("producers")) {
+            for (int count : options.numbers("counts", "1,30,300")) {
+                eachShape(
+                        runs,
+                        (size, partitions) -> each(target -> kafka.produceWithMany(target, size, partitions, count)));
+            }
         }
         if (options.has("tail")) {
             eachShape(runs, (size, partitions) -> each(target -> kafka.tail(target, size, partitions)));
@@ -187,13 +196,17 @@ public final class Bench {
     }
 
     private void startup() {
-        Startup startup = new Startup(figures);
+        List<Startup> builds = new ArrayList<>(List.of(new Startup(figures, "jofka", Folders.root())));
+        String earlier = options.text("earlier", "");
+        if (!earlier.isEmpty()) {
+            builds.add(new Startup(figures, "earlier", Startup.checkoutOf(Path.of(earlier))));
+        }
         for (int run = 0; run < options.number("starts", 10); run++) {
             if (options.has("kafka")) {
-                startup.kafka(HEAP_MIB);
+                builds.getFirst().kafka(HEAP_MIB);
             }
-            startup.run();
-            startup.cluster();
+            builds.forEach(Startup::run);
+            builds.forEach(Startup::cluster);
         }
     }
 

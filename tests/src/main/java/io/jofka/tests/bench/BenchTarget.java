@@ -27,6 +27,9 @@ record BenchTarget(
         int replicas,
         Map<String, String> topicConfigs,
         Map<String, String> login) {
+    /** The topic configuration with which Kafka flushes before it acknowledges. */
+    static final Map<String, String> FLUSHING_KAFKA = Map.of("flush.messages", "1");
+
     private static final AtomicInteger COUNT = new AtomicInteger();
 
     /** Settings of Kafka clients. */

@@ -6,7 +6,6 @@ import io.jofka.tests.harness.KafkaCluster;
 import io.jofka.tests.harness.KafkaNode;
 import io.jofka.tests.harness.NodeProcess;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +18,7 @@ import java.util.stream.Stream;
 /**
  * Benchmarks a cluster of three nodes and, optionally, a cluster of three Apache Kafka nodes. See tests/README.md.
  *
- * <p>usage: ClusterBench [kafka] [nonode] [noforced] [earlier=JAR] [one] [runs=5] [warm=2] [scale=1] [sizes=1024,100] [out=FILE] WHAT...,
+ * <p>usage: ClusterBench [kafka] [flushing] [nonode] [noforced] [earlier=JAR] [one] [runs=5] [warm=2] [scale=1] [sizes=1024,100] [out=FILE] WHAT...,
  * where WHAT is produce, latency, transactions, idle, sdk, memory, failover, election, partitions or metadata
  */
 public final class ClusterBench {
@@ -27,16 +26,14 @@ public final class ClusterBench {
 
     private final BenchOptions options;
     private final Path scratch = Folders.temporary("bench");
-    private final Path out;
     private final Figures figures;
 
     private ClusterBench(String[] args) {
         options = new BenchOptions(args);
-        out = options.out(Folders.root().resolve("tests/results/cluster.tsv"));
-        figures = new Figures(out);
+        figures = new Figures(options.out(Folders.root().resolve("tests/results/cluster.tsv")));
     }
 
-    public static void main(String[] args) throws Exception {
+    public static void main(String[] args) {
         ClusterBench bench = new ClusterBench(args);
         try {
             if (Stream.of("produce", "latency", "transactions", "idle", "sdk").anyMatch(bench.options::has)) {
@@ -60,7 +57,7 @@ public final class ClusterBench {
         } finally {
             Folders.delete(bench.scratch);
         }
-        System.out.println(FigureTable.render(Files.readAllLines(bench.out)));
+        System.out.println(bench.figures.table());
     }
 
     private static Cluster kafka(Map<String, String> settings) {
@@ -94,6 +91,9 @@ public final class ClusterBench {
             if (options.has("kafka")) {
                 clusters.add(kafka(Map.of()));
                 targets.add(target("kafka", clusters.getLast(), Map.of()));
+                if (options.has("flushing")) {
+                    targets.add(target("kafka-forced", clusters.getLast(), BenchTarget.FLUSHING_KAFKA));
+                }
             }
             if (!options.has("nonode")) {
                 clusters.add(jofka());
@@ -106,6 +106,9 @@ public final class ClusterBench {
             if (!earlier.isEmpty()) {
                 clusters.add(jofka(Path.of(earlier)));
                 targets.add(target("earlier", clusters.getLast(), Map.of("durability", "replicated")));
+                if (!options.has("noforced")) {
+                    targets.add(target("earlier-forced", clusters.getLast(), Map.of("durability", "forced")));
+                }
             }
             measure(targets);
         } finally {
@@ -148,7 +151,7 @@ public final class ClusterBench {
             idle(targets);
         }
         for (BenchTarget target : targets) {
-            if (!target.name().equals("jofka-forced")) {
+            if (!target.name().endsWith("-forced")) {
                 figures.add(target.name(), "memory", "three nodes after the load", target.residentMiB(), "MiB");
             }
         }

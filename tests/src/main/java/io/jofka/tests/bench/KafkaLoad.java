@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Produces and consumes over the Kafka protocol, with Kafka's own producer tool and a consumer without a group. */
 final class KafkaLoad {
@@ -56,6 +57,29 @@ final class KafkaLoad {
         figures.add(target.name(), "produce_rate", config, Double.parseDouble(match.group(1)), "rec/s");
         figures.add(target.name(), "produce_saturated_latency", config, Double.parseDouble(match.group(3)), "ms avg");
         addCpu(target.name(), "produce", config, cpuBefore, cpuAfter, new Amount(counted + warm, size));
+    }
+
+    /** The same records from so many producers. */
+    void produceWithMany(BenchTarget target, int size, int partitions, int producers) {
+        String topic = target.createTopic(partitions);
+        Amount amount = new Amount(records(size), size);
+        List<String> command = new ArrayList<>(List.of(
+                java(),
+                "-Xms512m",
+                "-Xmx512m",
+                "-cp",
+                System.getProperty("java.class.path"),
+                ManyProducers.class.getName(),
+                topic));
+        Stream.of(producers, records(size), size).map(String::valueOf).forEach(command::add);
+        target.client().forEach((key, value) -> command.add(key + "=" + value));
+        List<Double> cpuBefore = target.cpuByProcess();
+        double seconds =
+                Double.parseDouble(Commands.run(DEADLINE, command).orFail().strip());
+        String config = "size=" + size + ",parts=" + partitions + ",producers=" + producers;
+        addCpu(target.name(), "produce", config, cpuBefore, target.cpuByProcess(), amount);
+        figures.add(target.name(), "produce_mb", config, amount.megabytes() / seconds, "MB/s");
+        target.deleteTopic(topic);
     }
 
     /** What the servers handled while their processor time was measured. */

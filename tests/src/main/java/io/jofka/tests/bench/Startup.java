@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,9 +27,23 @@ final class Startup {
     private static final Duration IDLE = Duration.ofSeconds(5);
 
     private final Figures figures;
+    private final String name;
+    private final Path launcher;
 
-    Startup(Figures figures) {
+    Startup(Figures figures, String name, Path checkout) {
         this.figures = figures;
+        this.name = name;
+        this.launcher = checkout.resolve("jofka");
+    }
+
+    /** A start is measured through the launcher, so the jar must be inside a checkout. */
+    static Path checkoutOf(Path jar) {
+        for (Path folder = jar.toAbsolutePath(); folder != null; folder = folder.getParent()) {
+            if (Files.isRegularFile(folder.resolve("jofka"))) {
+                return folder;
+            }
+        }
+        throw new IllegalArgumentException(jar + " is not inside a checkout");
     }
 
     /** Runs {@code ./jofka up} with an empty folder, then again with the same folder. */
@@ -65,16 +80,15 @@ final class Startup {
                             "up --nodes 3 --rest-port %s --kafka-port %s --peer-port %s"
                                     .formatted(first, first + 1, first + 2))
                     .orFail();
-            figures.add("jofka", "start_to_ready", "three nodes", (System.nanoTime() - started) / 1e6, "ms");
+            figures.add(name, "start_to_ready", "three nodes", (System.nanoTime() - started) / 1e6, "ms");
         } finally {
             var _ = launcher(scratch, "down");
             Folders.delete(scratch);
         }
     }
 
-    private static Commands.Result launcher(Path scratch, String arguments) {
-        List<String> command =
-                new ArrayList<>(List.of(Folders.root().resolve("jofka").toString()));
+    private Commands.Result launcher(Path scratch, String arguments) {
+        List<String> command = new ArrayList<>(List.of(launcher.toString()));
         command.addAll(List.of(arguments.split(" ", -1)));
         command.addAll(List.of("--dir", scratch.resolve("cluster").toString()));
         return Commands.run(Duration.ofMinutes(2), command);
@@ -92,16 +106,12 @@ final class Startup {
             if (line == null) {
                 throw new IllegalStateException("the node exited before it was ready");
             }
-            figures.add("jofka", "start_to_ready", config, (System.nanoTime() - started) / 1e6, "ms");
+            figures.add(name, "start_to_ready", config, (System.nanoTime() - started) / 1e6, "ms");
             figures.add(
-                    "jofka",
-                    "start_cpu",
-                    config,
-                    ProcessFigures.of(process.pid()).cpuSeconds() * 1000,
-                    "ms");
+                    name, "start_cpu", config, ProcessFigures.of(process.pid()).cpuSeconds() * 1000, "ms");
             LockSupport.parkNanos(IDLE.toNanos());
             figures.add(
-                    "jofka",
+                    name,
                     "idle_memory",
                     config,
                     ProcessFigures.of(process.pid()).residentMiB(),
@@ -116,10 +126,10 @@ final class Startup {
         }
     }
 
-    private static Process launch(Path data) {
+    private Process launch(Path data) {
         try {
             return new ProcessBuilder(List.of(
-                            Folders.root().resolve("jofka").toString(),
+                            launcher.toString(),
                             "up",
                             "jofka.data-dir=" + data,
                             "server.port=" + Ports.free(),

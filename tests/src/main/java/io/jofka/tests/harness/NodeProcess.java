@@ -86,7 +86,12 @@ public final class NodeProcess implements Server {
 
     /** Starts a node that must fail to start, and returns its log. */
     public static String startRefused(NodeOptions options, Duration deadline) {
-        ServerProcess server = launch(options, jar());
+        return startRefused(options, jar(), deadline);
+    }
+
+    /** The same with another build. */
+    public static String startRefused(NodeOptions options, Path jar, Duration deadline) {
+        ServerProcess server = launch(options, jar);
         Await.until(deadline, () -> "the node exits; " + server.tail(), () -> !server.alive());
         return server.tail();
     }

@@ -1,6 +1,7 @@
 package io.jofka.tests.cluster;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.tests.harness.Await;
@@ -8,6 +9,7 @@ import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestCluster;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,6 +52,32 @@ class UpgradeIT {
                 replace(cluster, node, NodeProcess.jar());
                 sendEverywhere(cluster, keys);
             }
+        }
+    }
+
+    @Test
+    void aKilledNodeGoesBackAfterOneCleanStop() {
+        Path earlier = Path.of(Objects.requireNonNull(System.getProperty("jofka.earlier.jar")));
+        try (TestCluster cluster = TestCluster.start("upgrade-killed", 1, earlier)) {
+            cluster.createTopic("upgraded", 1, 1, Map.of());
+            Path journal = cluster.options(1).data().resolve("log/journal.0");
+            List<String> keys = List.of("a", "b", "c", "d", "e", "f");
+            keys.subList(0, 3).forEach(key -> offsetOf(cluster, 1, key));
+            boolean earlierHasJournal = Files.exists(journal);
+            cluster.replace(1, NodeProcess.jar());
+            keys.subList(3, 6).forEach(key -> offsetOf(cluster, 1, key));
+            cluster.node(1).kill();
+            assertThat(Files.exists(journal), is(true));
+            if (!earlierHasJournal) {
+                assertThat(
+                        NodeProcess.startRefused(cluster.options(1), earlier, Duration.ofSeconds(60)),
+                        containsString("has format 2"));
+            }
+
+            cluster.start(1);
+            cluster.replace(1, earlier);
+
+            assertThat(offsetOf(cluster, 1, "next"), is(keys.size()));
         }
     }
 

@@ -22,6 +22,7 @@ import java.lang.management.ManagementFactory;
  * @param compactionMapBytes heap for the key map of one compaction pass, 24 bytes per key, at least 64 KiB; the pass
  *     also remembers one producer per 128 bytes of it
  * @param maxInflatedBytes maximum decompressed size in bytes of a batch read by a lookup or by compaction
+ * @param journalBytes maximum size of the journal; 0 flushes each log by itself
  */
 public record StorageConfig(
         int maxOpenFiles,
@@ -31,7 +32,8 @@ public record StorageConfig(
         long flushMs,
         int inlineSnapshotBytes,
         int compactionMapBytes,
-        long maxInflatedBytes) {
+        long maxInflatedBytes,
+        long journalBytes) {
     /** What one operation on a log may need at the same time, with some margin. */
     public static final int FEWEST_OPEN_FILES = 16;
 
@@ -46,12 +48,13 @@ public record StorageConfig(
         within("inlineSnapshotBytes", inlineSnapshotBytes, 0, 64 << 10);
         within("compactionMapBytes", compactionMapBytes, 64 << 10, 1 << 30);
         within("maxInflatedBytes", maxInflatedBytes, 1 << 10, Integer.MAX_VALUE - 8);
+        within("journalBytes", journalBytes, 0, Long.MAX_VALUE);
     }
 
     /** Settings for a node that has the machine to itself. */
     public static StorageConfig defaults() {
         return new StorageConfig(
-                openFilesWithin(descriptors()), 64L << 20, 2, 5_000, 30_000, 1 << 10, 64 << 20, 256L << 20);
+                openFilesWithin(descriptors()), 64L << 20, 2, 5_000, 30_000, 1 << 10, 64 << 20, 256L << 20, 256L << 20);
     }
 
     /** The number of files that the process may have open. */
@@ -68,6 +71,6 @@ public record StorageConfig(
 
     /** No threads or timers: everything runs in the caller's thread. */
     public static StorageConfig simulated() {
-        return new StorageConfig(64, 1L << 20, 0, 0, 30_000, 1 << 10, 1 << 20, 64L << 20);
+        return new StorageConfig(64, 1L << 20, 0, 0, 30_000, 1 << 10, 1 << 20, 64L << 20, 64 << 10);
     }
 }

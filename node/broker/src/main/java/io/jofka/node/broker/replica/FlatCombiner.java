@@ -78,6 +78,12 @@ final class FlatCombiner<C extends FlatCombiner.Node<C>> {
         work();
     }
 
+    /** Like {@link #submitAlways}, but the caller does not work off the queue. */
+    void submitElsewhere(C command) {
+        push(command, true);
+        limits.handOver().execute(this::work);
+    }
+
     /** Queues the command without executing it; {@link #work} or the next submit does that. */
     boolean push(C command, boolean always) {
         Node<C> link = command;

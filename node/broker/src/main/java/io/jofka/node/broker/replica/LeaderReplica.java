@@ -403,11 +403,17 @@ public final class LeaderReplica {
         return maintenance.get() == MAINTENANCE_OVER || maintenance.compareAndSet(MAINTENANCE_NONE, MAINTENANCE_OVER);
     }
 
-    /** Called on a flush thread. */
+    /** Called on a flush thread, which other partitions wait for: it must not be the one that closes the log. */
     void forceEnded(@Nullable Long offset, @Nullable Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        run(executor -> executor.forceEnded(offset == null ? -1 : offset, cause));
+        LeaderCommand.Run ended =
+                new LeaderCommand.Run(executor -> executor.forceEnded(offset == null ? -1 : offset, cause));
+        if (offline == null) {
+            commands.submitAlways(ended);
+        } else {
+            commands.submitElsewhere(ended);
+        }
     }
 
     /** Called by the owner to make new offsets visible to readers. */

@@ -29,6 +29,7 @@ import io.jofka.node.storage.Log;
 import io.jofka.node.storage.StorageConfig;
 import io.jofka.node.storage.StorageFailure;
 import io.jofka.node.storage.log.LogDirectory;
+import io.jofka.node.storage.log.LogKit;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -210,7 +211,7 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
         force[0] = () -> {
             if (forces.remove(force[0])) {
                 try {
-                    done.complete(log.force());
+                    done.complete(LogKit.commit(directory, log));
                 } catch (StorageFailure e) {
                     done.completeExceptionally(e);
                 }

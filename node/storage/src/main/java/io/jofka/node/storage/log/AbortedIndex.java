@@ -34,8 +34,7 @@ final class AbortedIndex {
     @GuardedBy("this")
     private boolean onDisk;
 
-    @GuardedBy("this")
-    private boolean unforced;
+    private volatile boolean unforced;
 
     /**
      * Whether the file was found after a crash, so that pages may look written but not be on disk; see {@link
@@ -45,8 +44,7 @@ final class AbortedIndex {
     private boolean doubtful;
 
     /** Whether a power failure may remove the file's directory entry. */
-    @GuardedBy("this")
-    private boolean nameUnforced;
+    private volatile boolean nameUnforced;
 
     /** The number of entries that are known to be durable; -1 if the checkpoint did not say. */
     private volatile int durableEntries;
@@ -128,7 +126,9 @@ final class AbortedIndex {
             return;
         }
         ByteBuffer entry = encode(transaction).flip();
-        nameUnforced |= all.isEmpty();
+        if (all.isEmpty()) {
+            nameUnforced = true;
+        }
         try (DiskFile file = paths.context().disk().open(path(), true)) {
             file.write(new ByteBuffer[] {entry}, (long) all.size() * ENTRY_BYTES);
         } catch (IOException failure) {
@@ -168,6 +168,11 @@ final class AbortedIndex {
             }
         }
         return found;
+    }
+
+    /** Does not wait for a flush that is in progress. */
+    boolean isUnforced() {
+        return unforced || nameUnforced;
     }
 
     synchronized void force() throws IOException {

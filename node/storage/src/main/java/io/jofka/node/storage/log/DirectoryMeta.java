@@ -18,13 +18,16 @@ import java.util.UUID;
  * The file {@code meta} and its copy: the cluster that a log directory belongs to, the directory's id and its format
  * version.
  *
+ * @param format 2 while the directory has a journal, which versions that support only 1 would ignore
  * @param copied whether a copy was written; earlier versions wrote none
+ * @param journalId the id in all frames of the journal; 0 without one
  */
-record DirectoryMeta(int format, UUID directoryId, String clusterId, boolean copied) {
+record DirectoryMeta(int format, UUID directoryId, String clusterId, boolean copied, long journalId) {
     private static final System.Logger LOG = System.getLogger(DirectoryMeta.class.getName());
     private static final int KIND = 0x4a464d45;
     private static final int VERSION = 1;
-    private static final int FORMAT = 1;
+    private static final int PLAIN_FORMAT = 1;
+    private static final int FORMAT = 2;
     static final String FILE = "meta";
     private static final String COPY = "meta.copy";
 
@@ -38,7 +41,7 @@ record DirectoryMeta(int format, UUID directoryId, String clusterId, boolean cop
         DirectoryMeta found = original.or(() -> copy).orElse(null);
         if (found == null) {
             requireUnused(disk, root);
-            found = new DirectoryMeta(FORMAT, node.random().nextUuid(), clusterId, false);
+            found = new DirectoryMeta(PLAIN_FORMAT, node.random().nextUuid(), clusterId, false, 0);
             found.write(disk, root.resolve(FILE));
         }
         if (found.format > FORMAT) {
@@ -47,18 +50,29 @@ record DirectoryMeta(int format, UUID directoryId, String clusterId, boolean cop
         if (!found.clusterId.equals(clusterId)) {
             throw refused(root + " belongs to cluster " + found.clusterId + ", not to " + clusterId);
         }
-        DirectoryMeta meta = new DirectoryMeta(found.format, found.directoryId, clusterId, true);
+        DirectoryMeta meta = new DirectoryMeta(found.format, found.directoryId, clusterId, true, found.journalId);
         try {
             if (!copy.equals(Optional.of(meta))) {
-                meta.restore(disk, root.resolve(COPY), found.copied, node);
+                meta.restore(disk, root.resolve(COPY), found.copied && copy.isEmpty(), node);
             }
             if (!original.equals(Optional.of(meta))) {
-                meta.restore(disk, root.resolve(FILE), found.copied, node);
+                meta.restore(disk, root.resolve(FILE), found.copied && original.isEmpty(), node);
             }
         } catch (DiskFullException full) {
             LOG.log(System.Logger.Level.WARNING, "no space left for two copies of " + root.resolve(FILE));
         }
         return meta;
+    }
+
+    /** @param id 0 for no journal */
+    DirectoryMeta withJournal(long id) {
+        return new DirectoryMeta(id == 0 ? PLAIN_FORMAT : FORMAT, directoryId, clusterId, true, id);
+    }
+
+    /** Writes the copy and the file; durable on return. */
+    void store(Disk disk, Path root) throws IOException {
+        write(disk, root.resolve(COPY));
+        write(disk, root.resolve(FILE));
     }
 
     private static void requireUnused(Disk disk, Path root) throws IOException {
@@ -82,12 +96,15 @@ record DirectoryMeta(int format, UUID directoryId, String clusterId, boolean cop
 
     private void write(Disk disk, Path file) throws IOException {
         byte[] cluster = clusterId.getBytes(StandardCharsets.UTF_8);
-        ByteBuffer content = ByteBuffer.allocate(4 + UuidBytes.SIZE + 4 + cluster.length + 1);
+        ByteBuffer content = ByteBuffer.allocate(4 + UuidBytes.SIZE + 4 + cluster.length + 1 + 8);
         UuidBytes.put(content.putInt(format), directoryId)
                 .putInt(cluster.length)
                 .put(cluster);
         // last, where earlier versions do not read
         content.put((byte) (copied ? 1 : 0));
+        if (journalId != 0) {
+            content.putLong(journalId);
+        }
         ChecksummedFile.replace(disk, file, KIND, VERSION, content.flip());
     }
 
@@ -98,8 +115,9 @@ record DirectoryMeta(int format, UUID directoryId, String clusterId, boolean cop
                 UUID id = UuidBytes.get(in);
                 byte[] cluster = new byte[in.getInt()];
                 in.get(cluster);
-                return new DirectoryMeta(
-                        format, id, new String(cluster, StandardCharsets.UTF_8), in.hasRemaining() && in.get() != 0);
+                boolean copied = in.hasRemaining() && in.get() != 0;
+                long journalId = in.remaining() >= 8 ? in.getLong() : 0;
+                return new DirectoryMeta(format, id, new String(cluster, StandardCharsets.UTF_8), copied, journalId);
             });
         } catch (IOException failure) {
             LOG.log(System.Logger.Level.WARNING, "cannot read " + file, failure);

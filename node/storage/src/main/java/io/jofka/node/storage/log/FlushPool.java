@@ -52,6 +52,8 @@ final class FlushPool implements AutoCloseable {
     @GuardedBy("this")
     private Consumer<Runnable> withoutThreads = FlushPool::runQuietly;
 
+    private volatile Consumer<Runnable> flushesWithoutThreads = Runnable::run;
+
     /** @param threadCount 0 to flush in the caller's thread */
     FlushPool(int threadCount, String name) {
         for (int i = 0; i < threadCount; i++) {
@@ -69,7 +71,7 @@ final class FlushPool implements AutoCloseable {
     CompletableFuture<Long> forceSoon(SegmentLog log) {
         if (threads.isEmpty()) {
             CompletableFuture<Long> done = new CompletableFuture<>();
-            run(log, done);
+            flushesWithoutThreads.accept(() -> run(log, done));
             return done;
         }
         synchronized (this) {
@@ -93,6 +95,11 @@ final class FlushPool implements AutoCloseable {
     /** Sets the executor of background work for a pool without threads. */
     synchronized void leaveBackgroundTo(Consumer<Runnable> taker) {
         withoutThreads = taker;
+    }
+
+    /** Sets the executor of flushes for a pool without threads. */
+    void leaveFlushesTo(Consumer<Runnable> taker) {
+        flushesWithoutThreads = taker;
     }
 
     /** Runs the work in the background, or immediately in the caller's thread if the pool is stopping. */

@@ -70,7 +70,7 @@ final class IntegrityState {
 
     Stored stored() {
         return new Stored(
-                Math.min(highWatermark(), log.forced().offset()),
+                Math.min(highWatermark(), log.journal.durable().offset()),
                 log.aborted.durableEntries(),
                 scrubOffset,
                 scrubbedMs,

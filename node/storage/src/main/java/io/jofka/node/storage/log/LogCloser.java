@@ -22,6 +22,13 @@ record LogCloser(LogInternals log) {
             } catch (IOException failure) {
                 throw log.context.health().broken("close " + log.paths.partition(), failure);
             } finally {
+                if (online && log.journal.close()) {
+                    var _ = log.context
+                            .health()
+                            .broken(
+                                    "close " + log.paths.partition(),
+                                    new IOException("records are only in the journal"));
+                }
                 log.close();
                 for (Segment segment : log.segments()) {
                     log.context.files().forget(segment, false);

@@ -5,6 +5,7 @@ import io.jofka.node.common.Clock;
 import io.jofka.node.common.Disk;
 import io.jofka.node.common.EventSink;
 import io.jofka.node.common.NodeContext;
+import io.jofka.node.common.RandomSource;
 import io.jofka.node.storage.StorageConfig;
 import java.nio.file.Path;
 import java.util.function.Consumer;
@@ -28,6 +29,7 @@ final class LogContext {
     private final EarlyFlush earlyFlush;
     private final EventSink events;
     private final DiskReserve reserve;
+    private final RandomSource random;
     private volatile Runnable checkpoint = () -> {};
 
     LogContext(NodeContext node, Path root, Disk disk, StorageConfig config, Consumer<Runnable> background) {
@@ -42,6 +44,7 @@ final class LogContext {
         this.background = background;
         this.earlyFlush = new EarlyFlush(clock);
         this.events = node.events();
+        this.random = node.random();
         this.reserve = new DiskReserve(disk, root, clock);
     }
 
@@ -106,6 +109,11 @@ final class LogContext {
 
     EarlyFlush earlyFlush() {
         return earlyFlush;
+    }
+
+    /** A random id for the journal or for a log in it; never 0. */
+    long newId() {
+        return random.nextLong() | 1;
     }
 
     void checkpointBy(Runnable writer) {

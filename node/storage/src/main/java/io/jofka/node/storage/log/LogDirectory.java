@@ -10,7 +10,6 @@ import io.jofka.node.storage.LogConfig;
 import io.jofka.node.storage.LogIntegrity;
 import io.jofka.node.storage.StorageConfig;
 import io.jofka.node.storage.StorageFailure;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.Closeable;
 import java.io.IOException;
@@ -43,6 +42,7 @@ public final class LogDirectory implements AutoCloseable {
     private final DirectoryMeta meta;
     private final Closeable lock;
     private final FlushPool pool;
+    private final Journal journal;
     private final boolean clean;
 
     private final @Nullable Thread timer;
@@ -54,13 +54,17 @@ public final class LogDirectory implements AutoCloseable {
     private final CheckpointWriter checkpoints;
 
     private LogDirectory(
-            LogContext context, DirectoryMeta meta, Closeable lock, FlushPool pool, DirectoryInventory inventory) {
+            LogContext context, DirectoryMeta meta, Closeable lock, FlushPool pool, DirectoryInventory inventory)
+            throws IOException {
 
         this.context = context;
 
         this.meta = meta;
         this.lock = lock;
         this.pool = pool;
+        long diskBytes = context.disk().totalBytes(context.root());
+        this.journal = new Journal(
+                context, pool, meta, new JournalSizes(Math.min(context.config().journalBytes(), diskBytes / 16)));
         this.clean = inventory.clean();
 
         this.logs = new LogTable(inventory);
@@ -80,23 +84,28 @@ public final class LogDirectory implements AutoCloseable {
      */
     public static LogDirectory open(NodeContext node, Path root, String clusterId, Disk disk, StorageConfig config) {
         Closeable lock = null;
+        FlushPool pool = new FlushPool(config.forceThreads(), "log");
         try {
             createDurably(disk, root);
             lock = disk.lock(root.resolve("lock"));
             DirectoryMeta meta = DirectoryMeta.claim(disk, root, clusterId, node);
             DirectoryInventory inventory = DirectoryInventory.take(disk, root);
-            FlushPool pool = new FlushPool(config.forceThreads(), "log");
             LogContext context = new LogContext(node, root, disk, config, pool::later);
+            if (meta.journalId() != 0) {
+                new JournalReplay(context, meta.journalId()).run();
+            }
             LogDirectory directory = new LogDirectory(context, meta, lock, pool, inventory);
             directory.start(node.metrics());
             return directory;
         } catch (IOException failure) {
+            pool.close();
             release(lock);
             throw new StorageFailure(
                     StorageFailure.Scope.DIRECTORY,
                     "Cannot use log directory " + root + ": " + failure.getMessage(),
                     failure);
         } catch (RuntimeException failure) {
+            pool.close();
             release(lock);
             throw failure;
         }
@@ -132,38 +141,7 @@ public final class LogDirectory implements AutoCloseable {
 
     private void start(MeterRegistry registry) {
         context.checkpointBy(this::checkpoint);
-        Gauge.builder(
-                        "jofka.log.directory.offline",
-                        this,
-                        self -> self.offline().isPresent() ? 1 : 0)
-                .description("1 when the log directory is offline after a failed write")
-                .register(registry);
-        Gauge.builder("jofka.log.files.open", context.files(), FileCache::openFiles)
-                .description("Open segment files")
-                .register(registry);
-        Gauge.builder(
-                        "jofka.log.damaged.ranges",
-                        logs,
-                        table -> table.opened().stream()
-                                .mapToInt(log -> log.integrity().damage().size()
-                                        + (log.integrity().missingEnd().isPresent() ? 1 : 0))
-                                .sum())
-                .description("Damaged ranges of offsets that have not been repaired")
-                .register(registry);
-        Gauge.builder(
-                        "jofka.log.scrub.age",
-                        logs,
-                        table -> table.opened().stream()
-                                .filter(log -> !log.internals().isClosed()
-                                        && log.integrity().scrubbedMs() > 0)
-                                .mapToLong(log -> (context.clock().wallMs()
-                                                - log.integrity().scrubbedMs())
-                                        / 1000)
-                                .max()
-                                .orElse(0))
-                .description("Time since the scrubber finished the log that has waited longest")
-                .baseUnit("seconds")
-                .register(registry);
+        LogMetrics.registerGauges(registry, context, logs);
         if (timer != null) {
             timer.start();
         }
@@ -367,7 +345,11 @@ public final class LogDirectory implements AutoCloseable {
      */
     public CompletableFuture<Long> forceSoon(Log log) {
         context.earlyFlush().demanded();
-        return pool.forceSoon(own(log));
+        return journal.commit(own(log));
+    }
+
+    Journal journal() {
+        return journal;
     }
 
     FlushPool pool() {
@@ -384,6 +366,7 @@ public final class LogDirectory implements AutoCloseable {
     private void tick(long everyMs) {
         while (!ends(everyMs)) {
             try {
+                journal.endOldLap();
                 flushOld();
                 checkpoint();
             } catch (RuntimeException failure) {
@@ -443,6 +426,7 @@ public final class LogDirectory implements AutoCloseable {
         }
         ending.countDown();
         join();
+        journal.stop();
         pool.stopRetrying();
         List<SegmentLog> opened = logs.opened();
         List<CompletableFuture<Long>> forces = new ArrayList<>();
@@ -454,6 +438,7 @@ public final class LogDirectory implements AutoCloseable {
         // closing the logs below reports any failure
         forces.forEach(force -> force.handle((offset, failure) -> offset).join());
         pool.close();
+        journal.closeFiles();
         try {
             closeLogs(opened);
         } finally {
@@ -468,6 +453,8 @@ public final class LogDirectory implements AutoCloseable {
         opened.forEach(SegmentLog::close);
         synchronized (checkpointLock) {
             try {
+                context.health().requireOnline();
+                journal.deleteFiles();
                 checkpoints.write(logs.contents().unopened(), opened, true);
                 if (logs.knowsAll()) {
                     checkpoints.markClean();

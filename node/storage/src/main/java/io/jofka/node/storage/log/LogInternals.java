@@ -71,6 +71,7 @@ final class LogInternals {
     final AbortedIndex aborted;
     final ProducerSnapshots snapshots;
     final IntegrityState integrity;
+    final JournalLink journal = new JournalLink(this);
     private final Object forceLock = new Object();
     private volatile LogConfig config;
 
@@ -247,6 +248,11 @@ final class LogInternals {
         truncationMarker = Math.min(offset, truncationMarker);
     }
 
+    /** A file was created or deleted; the next flush makes that durable. */
+    synchronized void entryChanged() {
+        newEntries = new NewEntries(true, newEntries.directory());
+    }
+
     synchronized void directoryCreated() {
         newEntries = new NewEntries(newEntries.files(), true);
     }
@@ -256,7 +262,7 @@ final class LogInternals {
      * be durable.
      */
     synchronized void recovered() {
-        newEntries = new NewEntries(true, newEntries.directory());
+        entryChanged();
         if (endOffset() > forced.offset()) {
             appended();
         }
@@ -299,7 +305,7 @@ final class LogInternals {
     @GuardedBy("this")
     void fileCreated(Segment segment) {
         segment.exists = true;
-        newEntries = new NewEntries(true, newEntries.directory());
+        entryChanged();
     }
 
     /** Publishes records in the active segment. Their epochs come first: readers look up the epoch of what they see. */
@@ -383,7 +389,7 @@ final class LogInternals {
         segments = kept;
         // a power failure may restore deleted files, torn where they were not flushed; only the next flush, which makes
         // the deletion durable, raises the forced offset
-        newEntries = new NewEntries(true, newEntries.directory());
+        entryChanged();
         markChanged();
     }
 
@@ -443,7 +449,7 @@ final class LogInternals {
         compactedTo = Math.min(compactedTo, last.baseOffset());
         integrity.truncated(last.endOffset());
         damage = null;
-        newEntries = new NewEntries(true, newEntries.directory());
+        entryChanged();
         markChanged();
     }
 

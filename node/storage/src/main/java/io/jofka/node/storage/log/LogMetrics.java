@@ -2,6 +2,7 @@ package io.jofka.node.storage.log;
 
 import static io.jofka.node.common.Meters.counter;
 
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
@@ -22,6 +23,8 @@ final class LogMetrics {
     final LongAdder damageFound;
     final LongAdder repairedBytes;
     final LongAdder scrubbedBytes;
+    final LongAdder journalFlushes;
+    final LongAdder journalBytes;
     final Timer forces;
 
     LogMetrics(MeterRegistry registry) {
@@ -38,10 +41,48 @@ final class LogMetrics {
         damageFound = counter(registry, "jofka.log.damage.found", "Damaged ranges found in logs");
         repairedBytes = counter(registry, "jofka.log.repair.bytes", "Bytes fetched from other replicas to repair logs");
         scrubbedBytes = counter(registry, "jofka.log.scrub.bytes", "Bytes checked by the scrubber");
+        journalFlushes =
+                counter(registry, "jofka.log.journal.flushes", "Flushes of the journal, each for all logs that waited");
+        journalBytes = counter(registry, "jofka.log.journal.bytes", "Bytes written to the journal");
         forces = Timer.builder("jofka.log.force")
-                .description("Time to flush a log to disk")
+                .description("Time to flush a log or the journal to disk")
                 .serviceLevelObjectives(
                         Duration.ofMillis(1), Duration.ofMillis(5), Duration.ofMillis(20), Duration.ofMillis(100))
+                .register(registry);
+    }
+
+    static void registerGauges(MeterRegistry registry, LogContext context, LogTable logs) {
+        Gauge.builder(
+                        "jofka.log.directory.offline",
+                        context.health(),
+                        health -> health.failure().isPresent() ? 1 : 0)
+                .description("1 when the log directory is offline after a failed write")
+                .register(registry);
+        Gauge.builder("jofka.log.files.open", context.files(), FileCache::openFiles)
+                .description("Open segment files")
+                .register(registry);
+        Gauge.builder(
+                        "jofka.log.damaged.ranges",
+                        logs,
+                        table -> table.opened().stream()
+                                .mapToInt(log -> log.integrity().damage().size()
+                                        + (log.integrity().missingEnd().isPresent() ? 1 : 0))
+                                .sum())
+                .description("Damaged ranges of offsets that have not been repaired")
+                .register(registry);
+        Gauge.builder(
+                        "jofka.log.scrub.age",
+                        logs,
+                        table -> table.opened().stream()
+                                .filter(log -> !log.internals().isClosed()
+                                        && log.integrity().scrubbedMs() > 0)
+                                .mapToLong(log -> (context.clock().wallMs()
+                                                - log.integrity().scrubbedMs())
+                                        / 1000)
+                                .max()
+                                .orElse(0))
+                .description("Time since the scrubber finished the log that has waited longest")
+                .baseUnit("seconds")
                 .register(registry);
     }
 }

@@ -43,11 +43,10 @@ record LogState(
             }
             // until the damage is repaired, recovery must find it again and not mistake it for a torn tail
             LogInternals.Damage damage = log.damage();
-            LogInternals.Forced forced =
-                    damage != null && damage.forcedOffset() > log.forced().offset()
-                            ? LogInternals.Forced.before(
-                                    damage.forcedOffset(), log.forced().segmentBase())
-                            : log.forced();
+            LogInternals.Forced durable = log.journal.durable();
+            LogInternals.Forced forced = damage != null && damage.forcedOffset() > durable.offset()
+                    ? LogInternals.Forced.before(damage.forcedOffset(), durable.segmentBase())
+                    : durable;
             return new LogState(
                     log.paths.partition(),
                     clean,

@@ -70,6 +70,7 @@ final class LogTruncation {
 
     @GuardedBy("log")
     private void restart(long offset) {
+        log.journal.cancel();
         OffsetMarkers.write(log.paths, LogPaths.START, offset);
         writeMarker(offset);
         try {
@@ -104,6 +105,7 @@ final class LogTruncation {
                 restart(end);
                 return;
             }
+            log.journal.cancel();
             writeMarker(end);
 
             Segment shorter = new Segment(log.paths, last.baseOffset(), extent, last.createdMs());

@@ -97,7 +97,7 @@ final class SegmentLog implements Log {
 
     @Override
     public long forcedOffset() {
-        return internals.forced().offset();
+        return internals.journal.durable().offset();
     }
 
     @Override
@@ -128,7 +128,7 @@ final class SegmentLog implements Log {
 
     @Override
     public long force() {
-        return LogFlusher.force(internals);
+        return internals.journal.flush();
     }
 
     @Override

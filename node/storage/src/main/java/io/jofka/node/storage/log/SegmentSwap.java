@@ -21,6 +21,7 @@ record SegmentSwap(LogInternals log, int truncations) {
         synchronized (log.forceLock()) {
             // a record may only be removed if the later one is durable, and the seal of the new segment states that
             // everything below its end is; this flush may take long, and appends continue during it
+            log.journal.cancel();
             LogFlusher.forceBelow(log, durableTo);
             synchronized (log) {
                 log.requireWritable();

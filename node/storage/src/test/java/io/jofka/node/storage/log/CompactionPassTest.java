@@ -62,7 +62,7 @@ class CompactionPassTest {
     @ValueSource(ints = {5_000, 12_345})
     void batchWithMoreKeysThanTheMapHoldsIsCleanedInSeveralPasses(int keys) {
         StorageConfig d = StorageConfig.simulated();
-        kit.config = new StorageConfig(64, 1 << 20, 0, 0, 30_000, 1 << 10, 64 << 10, d.maxInflatedBytes());
+        kit.config = new StorageConfig(64, 1 << 20, 0, 0, 30_000, 1 << 10, 64 << 10, d.maxInflatedBytes(), 64 << 10);
         Log log = LogKit.log(kit.open(), COMPACTED);
         LogKit.append(log, batch(Compression.GZIP, 0, keys, 1, "old"));
         LogKit.append(log, batch(Compression.GZIP, keys, keys, 1, "new"));
@@ -85,7 +85,7 @@ class CompactionPassTest {
     @Test
     void deletedKeyNeverComesBackWhenThePassEndsInsideABatch() {
         StorageConfig d = StorageConfig.simulated();
-        kit.config = new StorageConfig(64, 1 << 20, 0, 0, 30_000, 1 << 10, 64 << 10, d.maxInflatedBytes());
+        kit.config = new StorageConfig(64, 1 << 20, 0, 0, 30_000, 1 << 10, 64 << 10, d.maxInflatedBytes(), 64 << 10);
         Log log = LogKit.log(kit.open(), COMPACTED);
         LogKit.append(log, batch(Compression.GZIP, 0, 7_000, 1, "old"));
         LogKit.append(log, batch(Compression.GZIP, 7_000, 7_000, 1, null));

@@ -98,7 +98,7 @@ final class DamageHistory {
     private void append(int batches) {
         written.append(replicas.stream().map(replica -> replica.log).toList(), batches);
         for (DamagedReplica replica : replicas) {
-            replica.log.integrity().committed(replica.log.force());
+            replica.log.integrity().committed(LogKit.commit(replica.directory, replica.log));
             if (random.nextBoolean()) {
                 replica.snapshot();
             }

@@ -136,6 +136,7 @@ class DescriptorsTest {
                 d.flushMs(),
                 d.inlineSnapshotBytes(),
                 d.compactionMapBytes(),
-                d.maxInflatedBytes());
+                d.maxInflatedBytes(),
+                64 << 10);
     }
 }

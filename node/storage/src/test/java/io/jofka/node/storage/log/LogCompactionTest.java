@@ -193,7 +193,8 @@ class LogCompactionTest {
                 d.flushMs(),
                 d.inlineSnapshotBytes(),
                 mapBytes,
-                d.maxInflatedBytes());
+                d.maxInflatedBytes(),
+                64 << 10);
     }
 
     @Test
@@ -214,7 +215,7 @@ class LogCompactionTest {
 
     @Test
     void mapThatIsTooSmallCleansInSeveralPasses() {
-        kit.config = new StorageConfig(64, 1 << 20, 0, 0, 30_000, 1 << 10, 64 << 10, 1 << 20);
+        kit.config = new StorageConfig(64, 1 << 20, 0, 0, 30_000, 1 << 10, 64 << 10, 1 << 20, 64 << 10);
         directory.close();
         directory = kit.open();
         log = LogKit.log(directory, COMPACTED);

@@ -112,8 +112,8 @@ class LogDirectoryTest {
     @Test
     void directoryOfANewerFormatIsRefused() throws IOException {
         kit.open().close();
-        writeMeta(2);
-        assertRefused("cluster", allOf(containsString("has format 2"), containsString("supports formats up to 1")));
+        writeMeta(3);
+        assertRefused("cluster", allOf(containsString("has format 3"), containsString("supports formats up to 2")));
     }
 
     private void writeMeta(int format) throws IOException {
@@ -228,7 +228,8 @@ class LogDirectoryTest {
                 d.flushMs(),
                 d.inlineSnapshotBytes(),
                 d.compactionMapBytes(),
-                d.maxInflatedBytes());
+                d.maxInflatedBytes(),
+                64 << 10);
         try (LogDirectory directory = open(slow.port(), "cluster", config)) {
             Log log = LogKit.log(directory, oneSegment());
             append(log, 0, 1, "first");

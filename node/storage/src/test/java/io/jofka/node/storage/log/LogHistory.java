@@ -137,7 +137,7 @@ final class LogHistory {
 
     private void force() {
         trace.add("force");
-        forced = log.force();
+        forced = epoch % 4 == 3 ? log.force() : LogKit.commit(directory, log);
         assertThat("everything is flushed", forced, is(end));
     }
 

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A log directory on a simulated disk, and batches to put into it. */
@@ -111,6 +112,15 @@ public final class LogKit {
     /** Appends one batch at the log's end. */
     public static void append(Log log, int epoch, long timestampMs, String... values) {
         append(log, batch(log.logEndOffset(), epoch, timestampMs, values));
+    }
+
+    /** Makes the log durable as a partition does, through the journal. The directory must have no threads. */
+    public static long commit(LogDirectory directory, Log log) {
+        CompletableFuture<Long> done = directory.forceSoon(log);
+        if (done.isCompletedExceptionally() && done.exceptionNow() instanceof RuntimeException failure) {
+            throw failure;
+        }
+        return done.resultNow();
     }
 
     /** All values from an offset to an end, read slice by slice. */

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -211,17 +212,23 @@ final class LogStress {
     void force(SplittableRandom dice) {
         if (dice.nextInt(4) == 0) {
             directory.checkpoint();
+        } else if (dice.nextInt(4) > 0) {
+            long kept = highWatermark;
+            CompletableFuture<Void> done = directory.forceSoon(log).thenAccept(forced -> promise(kept, forced));
+            if (internals().context.config().forceThreads() > 0) {
+                done.join();
+            }
         } else {
             promise();
         }
     }
 
     private void promise() {
-        long kept = highWatermark;
-        long forced = Math.min(kept, log.force());
-        synchronized (this) {
-            promised = Math.max(promised, forced);
-        }
+        promise(highWatermark, log.force());
+    }
+
+    private synchronized void promise(long kept, long forced) {
+        promised = Math.max(promised, Math.min(kept, forced));
     }
 
     void read(SplittableRandom dice) {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class LogStressTest {
     private static final StorageConfig CONFIG =
-            new StorageConfig(16, 64 << 10, 1, 0, 30_000, 1 << 10, 1 << 20, 64L << 20);
+            new StorageConfig(16, 64 << 10, 1, 0, 30_000, 1 << 10, 1 << 20, 64L << 20, 64 << 10);
     private static final Logger QUIET = Logger.getLogger("io.jofka.node.storage");
 
     @BeforeAll

@@ -166,7 +166,7 @@ final class StorageRun {
 
     private void force() {
         trace.add("force");
-        long forced = log.force();
+        long forced = random.nextInt(4) == 0 ? log.force() : LogKit.commit(directory, log);
         assertThat(forced, is(model.end));
         model.forced = forced;
     }

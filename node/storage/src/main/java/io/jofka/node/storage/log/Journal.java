@@ -1,0 +1,213 @@
+package io.jofka.node.storage.log;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.jofka.node.storage.StorageFailure;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Makes the appends to many logs durable with one flush (group commit). Its thread copies the new bytes of all logs that
+ * wait into a frame, and flushes that. The segments are flushed later, in large pieces; after a crash, {@link
+ * JournalReplay} completes them. A log that the journal cannot take is flushed itself, by the {@link FlushPool}.
+ *
+ * <p>Thread-safe. The queue holds each log at most once.
+ */
+final class Journal {
+    private record Request(SegmentLog log, JournalLink.Piece piece, CompletableFuture<Long> done) {}
+
+    private final LogContext context;
+    private final FlushPool pool;
+    private final FlushPool writer;
+    private final JournalSizes sizes;
+    private final JournalRing ring;
+
+    /** The requests whose bytes are in the frame. Only the writer uses the two. */
+    private final List<Request> framed = new ArrayList<>();
+
+    private final JournalFrame frame;
+
+    @GuardedBy("this")
+    private Map<SegmentLog, CompletableFuture<Long>> waiting = new LinkedHashMap<>();
+
+    @GuardedBy("this")
+    private boolean lapToCheck;
+
+    @GuardedBy("this")
+    private boolean writing;
+
+    private volatile boolean accepting;
+
+    Journal(LogContext context, FlushPool pool, DirectoryMeta meta, JournalSizes sizes) {
+        this.context = context;
+        this.pool = pool;
+        this.sizes = sizes;
+        this.accepting = sizes.isEnabled();
+        this.frame = new JournalFrame(Math.max(sizes.frameBytes(), sizes.blockBytes()), sizes.blockBytes());
+        this.writer = new FlushPool(accepting ? Math.min(1, context.config().forceThreads()) : 0, "journal");
+        this.ring = new JournalRing(context, pool, meta, sizes);
+    }
+
+    FlushPool writer() {
+        return writer;
+    }
+
+    /** See {@link LogDirectory#forceSoon}. */
+    CompletableFuture<Long> commit(SegmentLog log) {
+        CompletableFuture<Long> done;
+        synchronized (this) {
+            done = accepting ? waiting.computeIfAbsent(log, _ -> new CompletableFuture<>()) : null;
+        }
+        if (done == null) {
+            return pool.forceSoon(log);
+        }
+        wake();
+        return done;
+    }
+
+    /** Has the logs flushed whose entries are older than {@code flushMs}, and frees their file. */
+    void endOldLap() {
+        synchronized (this) {
+            lapToCheck = accepting;
+        }
+        wake();
+    }
+
+    private void wake() {
+        synchronized (this) {
+            if (writing || (waiting.isEmpty() && !lapToCheck)) {
+                return;
+            }
+            writing = true;
+        }
+        writer.later(this::serve);
+    }
+
+    private void serve() {
+        while (true) {
+            Map<SegmentLog, CompletableFuture<Long>> taken;
+            boolean checksLap;
+            synchronized (this) {
+                if (waiting.isEmpty() && !lapToCheck) {
+                    writing = false;
+                    return;
+                }
+                taken = waiting;
+                checksLap = lapToCheck;
+                waiting = new LinkedHashMap<>();
+                lapToCheck = false;
+            }
+            try {
+                taken.forEach(this::add);
+                writeFrame();
+                if (checksLap && accepting) {
+                    ring.endLapBefore(context.clock().nanos() - context.config().flushMs() * 1_000_000);
+                }
+            } catch (RuntimeException failure) {
+                clear();
+                taken.values().forEach(done -> done.completeExceptionally(failure));
+            }
+        }
+    }
+
+    private void clear() {
+        framed.clear();
+        frame.clear();
+    }
+
+    private void add(SegmentLog log, CompletableFuture<Long> done) {
+        JournalLink.Piece piece = log.internals().journal.unflushed();
+        if (piece == null || !accepting || piece.entry().sizeBytes() > sizes.pieceBytes()) {
+            flushItself(log, done);
+            return;
+        }
+        if (!frame.hasRoomFor(piece.entry())) {
+            writeFrame();
+        }
+        if (piece.entry().sizeBytes() == 0 || copy(piece)) {
+            framed.add(new Request(log, piece, done));
+        } else {
+            flushItself(log, done);
+        }
+    }
+
+    /** Whatever prevents the copy is left to the flush of the log, which reports it if it matters. */
+    private boolean copy(JournalLink.Piece piece) {
+        try {
+            OpenFile file = context.files().acquire(piece.segment());
+            if (file == null) {
+                return false;
+            }
+            try {
+                return frame.add(piece.entry(), file.file());
+            } finally {
+                file.release();
+            }
+        } catch (IOException | StorageFailure unreadable) {
+            return false;
+        }
+    }
+
+    private void writeFrame() {
+        if (framed.isEmpty()) {
+            return;
+        }
+        context.health().requireOnline();
+        boolean written = frame.isEmpty() || store();
+        for (Request request : framed) {
+            if (written && request.log().internals().journal.stored(request.piece())) {
+                request.done().complete(request.piece().extent().endOffset());
+            } else {
+                flushItself(request.log(), request.done());
+            }
+        }
+        clear();
+    }
+
+    private boolean store() {
+        long began = context.clock().nanos();
+        try {
+            if (!ring.write(frame, framed.stream().map(Request::log).toList())) {
+                return false;
+            }
+        } catch (IOException failure) {
+            throw context.health().broken("write the journal", failure);
+        }
+        context.metrics().forces.record(context.clock().nanos() - began, TimeUnit.NANOSECONDS);
+        context.metrics().journalFlushes.increment();
+        context.metrics().journalBytes.add(frame.lengthBytes());
+        return true;
+    }
+
+    private void flushItself(SegmentLog log, CompletableFuture<Long> done) {
+        var _ = pool.forceSoon(log).whenComplete((offset, failure) -> {
+            if (failure == null) {
+                done.complete(offset);
+            } else {
+                done.completeExceptionally(failure);
+            }
+        });
+    }
+
+    /** Ends the thread. The logs that wait, and later ones, are flushed themselves. */
+    void stop() {
+        synchronized (this) {
+            accepting = false;
+        }
+        writer.close();
+    }
+
+    /** Called after {@link #stop}, when the flush threads have ended. */
+    void closeFiles() {
+        ring.close();
+    }
+
+    /** Called when the files are closed and all logs are flushed. */
+    void deleteFiles() throws IOException {
+        ring.delete();
+    }
+}

@@ -1,0 +1,90 @@
+package io.jofka.node.storage.log;
+
+import io.jofka.node.common.Disk;
+import io.jofka.node.common.DiskFile;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * One of the two files of the {@link Journal}. It is written from its start again and again; each such lap begins with
+ * an empty frame. Overwriting is much cheaper to flush than appending, which also changes the file's size and extents.
+ * Used by one thread at a time.
+ */
+final class JournalFile implements Closeable {
+    static final List<String> NAMES = List.of("journal.0", "journal.1");
+
+    private final DiskFile file;
+    private final long journalId;
+    private final JournalSizes sizes;
+    private final DiskReserve reserve;
+    private final JournalFrame emptyFrame;
+
+    /** The logs with entries in this lap. */
+    private final Set<SegmentLog> logs = new LinkedHashSet<>();
+
+    private long lap;
+    private long position;
+    private long sizeBytes;
+
+    /** The file must be empty or missing. */
+    JournalFile(LogContext context, String name, long journalId, JournalSizes sizes) throws IOException {
+        this.emptyFrame = new JournalFrame(sizes.blockBytes(), sizes.blockBytes());
+        this.file = context.disk().open(context.root().resolve(name), true);
+        this.journalId = journalId;
+        this.sizes = sizes;
+        this.reserve = context.reserve();
+    }
+
+    /** Durably invalidates all frames. Their logs must have been flushed. */
+    void begin(long nextLap) throws IOException {
+        lap = nextLap;
+        file.write(new ByteBuffer[] {emptyFrame.seal(journalId, lap, 0)}, 0);
+        file.force();
+        position = sizes.blockBytes();
+        sizeBytes = Math.max(sizeBytes, position);
+        logs.clear();
+    }
+
+    Set<SegmentLog> logs() {
+        return logs;
+    }
+
+    boolean hasRoomFor(JournalFrame frame) {
+        long end = position + frame.lengthBytes();
+        return end <= sizeBytes || (end <= sizes.fileBytes() && reserve.hasRoom());
+    }
+
+    /** Writes and flushes the frame. */
+    void append(JournalFrame frame) throws IOException {
+        boolean grows = position + frame.lengthBytes() > sizeBytes;
+        int atLeast = grows ? (int) Math.min(sizes.growthBytes(), sizes.fileBytes() - position) : 0;
+        ByteBuffer bytes = frame.seal(journalId, lap, atLeast);
+        long end = position + bytes.remaining();
+        file.write(new ByteBuffer[] {bytes}, position);
+        file.force();
+        position += frame.lengthBytes();
+        sizeBytes = Math.max(sizeBytes, end);
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+    }
+
+    /** Durably empties the files that exist. All logs must have been flushed. */
+    static void emptyAll(Disk disk, Path root) throws IOException {
+        for (String name : NAMES) {
+            if (disk.exists(root.resolve(name))) {
+                try (DiskFile file = disk.open(root.resolve(name), false)) {
+                    file.truncate(0);
+                    file.force();
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package io.jofka.node.storage.log;
+
+import io.jofka.node.common.DiskFullException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The two files of the {@link Journal}, which take turns. While one is written, the logs with entries in the other are
+ * flushed, which frees it for its next lap. The files are created on first use and deleted at a clean stop. Used only
+ * by the journal's thread; the spare file belongs to a flush thread while it is being freed.
+ */
+final class JournalRing {
+    private static final System.Logger LOG = System.getLogger(JournalRing.class.getName());
+    private static final long RETRY_NANOS = 1_000_000_000L;
+
+    private final LogContext context;
+    private final FlushPool pool;
+    private final JournalSizes sizes;
+    private final AtomicLong laps = new AtomicLong();
+
+    /** The current file, then the spare one; empty before the first use. */
+    private final List<JournalFile> files = new ArrayList<>(2);
+
+    private DirectoryMeta meta;
+    private CompletableFuture<?> freeing = CompletableFuture.completedFuture(null);
+    private long nextAttemptNanos;
+    private long firstFrameNanos;
+
+    JournalRing(LogContext context, FlushPool pool, DirectoryMeta meta, JournalSizes sizes) {
+        this.context = context;
+        this.pool = pool;
+        this.meta = meta;
+        this.sizes = sizes;
+        this.nextAttemptNanos = context.clock().nanos();
+    }
+
+    /** Makes the frame durable. Returns false if there is no room for it now. */
+    boolean write(JournalFrame frame, List<SegmentLog> logs) throws IOException {
+        if (files.isEmpty() && !create()) {
+            return false;
+        }
+        if (!files.getFirst().hasRoomFor(frame)) {
+            turn();
+        }
+        JournalFile current = files.getFirst();
+        if (!current.hasRoomFor(frame)) {
+            return false;
+        }
+        if (current.logs().isEmpty()) {
+            firstFrameNanos = context.clock().nanos();
+        }
+        current.logs().addAll(logs);
+        try {
+            current.append(frame);
+            return true;
+        } catch (DiskFullException full) {
+            return false;
+        }
+    }
+
+    private boolean create() throws IOException {
+        if (context.clock().nanos() - nextAttemptNanos < 0) {
+            return false;
+        }
+        long id = meta.journalId() != 0 ? meta.journalId() : context.newId();
+        boolean created = false;
+        try {
+            for (String name : JournalFile.NAMES) {
+                files.add(new JournalFile(context, name, id, sizes));
+                files.getLast().begin(laps.incrementAndGet());
+            }
+            context.disk().forceDirectory(context.root());
+            // also if only one of the two copies is written, the next clean stop has to reset both
+            meta = meta.withJournal(id);
+            meta.store(context.disk(), context.root());
+            created = true;
+        } catch (DiskFullException shortage) {
+            nextAttemptNanos = context.clock().nanos() + RETRY_NANOS;
+        } finally {
+            if (!created) {
+                close();
+            }
+        }
+        return created;
+    }
+
+    /** Ends a lap that began before this time, which limits what a start has to replay and keeps the files small. */
+    void endLapBefore(long nanos) {
+        if (!files.isEmpty() && (firstFrameNanos - nanos <= 0 || freeing.isCompletedExceptionally())) {
+            turn();
+        }
+    }
+
+    /** Swaps the files if the spare one is free. */
+    private void turn() {
+        if (freeing.isCompletedExceptionally()) {
+            free(files.getLast());
+        } else if (freeing.isDone() && !files.getFirst().logs().isEmpty()) {
+            Collections.reverse(files);
+            free(files.getLast());
+        }
+    }
+
+    private void free(JournalFile spare) {
+        CompletableFuture<?>[] flushes = spare.logs().stream().map(this::flush).toArray(CompletableFuture[]::new);
+        freeing = CompletableFuture.allOf(flushes).thenRun(() -> {
+            try {
+                // a log that could not be flushed when it was closed has taken the directory offline
+                context.health().requireOnline();
+                spare.begin(laps.incrementAndGet());
+            } catch (DiskFullException full) {
+                throw DirectoryHealth.full("No space left to write the journal", full);
+            } catch (IOException failure) {
+                throw context.health().broken("write the journal", failure);
+            }
+        });
+    }
+
+    private CompletableFuture<Long> flush(SegmentLog log) {
+        return pool.forceSoon(log)
+                .exceptionallyCompose(failure -> log.internals().isClosed()
+                        ? CompletableFuture.completedFuture(log.forcedOffset())
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    /** Closes the files; they stay on disk. */
+    void close() {
+        for (JournalFile file : files) {
+            try {
+                file.close();
+            } catch (IOException failure) {
+                LOG.log(System.Logger.Level.WARNING, "cannot close the journal of " + context.root(), failure);
+            }
+        }
+        files.clear();
+    }
+
+    /** Deletes the closed files, so that versions without a journal can open the directory. All logs must be flushed. */
+    void delete() throws IOException {
+        JournalFile.emptyAll(context.disk(), context.root());
+        if (meta.journalId() != 0) {
+            meta = meta.withJournal(0);
+            meta.store(context.disk(), context.root());
+        }
+        for (String name : JournalFile.NAMES) {
+            context.disk().deleteIfExists(context.root().resolve(name));
+        }
+    }
+}
