@@ -12,8 +12,18 @@ import java.util.List;
  * partial write can be truncated and the file used again.
  */
 public interface Disk {
+    int BLOCK_BYTES = 4096;
+
     /** Opens a file for reading and writing. With {@code create}, a missing file is created, but not its directory. */
     DiskFile open(Path file, boolean create) throws IOException;
+
+    /**
+     * Opens or creates a file for writes that bypass the page cache, if the file system allows it. Their positions,
+     * lengths and addresses in memory must be multiples of {@link #BLOCK_BYTES}. They still have to be flushed.
+     */
+    default DiskFile openDirect(Path file) throws IOException {
+        return open(file, true);
+    }
 
     boolean exists(Path path) throws IOException;
 

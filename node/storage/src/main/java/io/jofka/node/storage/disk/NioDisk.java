@@ -1,5 +1,6 @@
 package io.jofka.node.storage.disk;
 
+import java.nio.file.OpenOption;
 import io.jofka.node.common.Disk;
 import io.jofka.node.common.DiskFile;
 import java.io.Closeable;
@@ -64,6 +65,24 @@ public final class NioDisk implements Disk {
         } catch (IOException failure) {
             throw SystemErrors.translated(failure);
         }
+    }
+
+    @Override
+    public DiskFile openDirect(Path file) throws IOException {
+        DiskFile buffered = open(file, true);
+        DiskFile direct;
+        try {
+            if (BLOCK_BYTES % Files.getFileStore(file).getBlockSize() != 0) {
+                return buffered;
+            }
+            // by name, since the compiler warns of every use of this class
+            Object option = Class.forName("com.sun.nio.file.ExtendedOpenOption").getField("DIRECT").get(null);
+            direct = new NioFile(file, false, deletion, (OpenOption) option);
+        } catch (IOException | ReflectiveOperationException | UnsupportedOperationException unsupported) {
+            return buffered;
+        }
+        buffered.close();
+        return direct;
     }
 
     @Override

@@ -1,5 +1,9 @@
 package io.jofka.node.storage.disk;
 
+import java.util.HashSet;
+import java.util.Set;
+import java.util.Collections;
+import java.nio.file.OpenOption;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.jofka.node.common.DiskFile;
 import java.io.IOException;
@@ -28,7 +32,10 @@ import org.jspecify.annotations.Nullable;
  * opened before the first write.
  */
 final class NioFile implements DiskFile {
+    private static final Set<OpenOption> READ_WRITE = Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE);
+
     private final Path path;
+    private final Set<OpenOption> options;
 
     /** Identity of the file, since the path may refer to another file when it is reopened. */
     private final @Nullable Object identity;
@@ -41,16 +48,21 @@ final class NioFile implements DiskFile {
     private boolean closed;
 
     /** @param deletion is told when this file is opened and closed */
-    NioFile(Path path, boolean create, GradualDeletion deletion) throws IOException {
+    NioFile(Path path, boolean create, GradualDeletion deletion, OpenOption... more) throws IOException {
         this.path = path;
         this.deletion = deletion;
-        this.channel = create
-                ? FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE)
-                : FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        this.options = more.length == 0 ? READ_WRITE : with(READ_WRITE, more);
+        this.channel = FileChannel.open(path, create ? with(options, StandardOpenOption.CREATE) : options);
         this.identity = identity(path);
         if (identity != null) {
             deletion.opened(identity);
         }
+    }
+
+    private static Set<OpenOption> with(Set<OpenOption> some, OpenOption... more) {
+        Set<OpenOption> all = new HashSet<>(some);
+        Collections.addAll(all, more);
+        return all;
     }
 
     /** Null if there is no such file. */
@@ -235,7 +247,7 @@ final class NioFile implements DiskFile {
     private synchronized void reopen() throws IOException {
         requireOpen();
         if (!channel.isOpen()) {
-            FileChannel again = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
+            FileChannel again = FileChannel.open(path, options);
             requireSameFile(again);
             channel = again;
         }

@@ -47,6 +47,11 @@ public final class SlowDisk implements Disk {
     }
 
     @Override
+    public DiskFile openDirect(Path file) throws IOException {
+        return new SlowFile(inner.openDirect(file));
+    }
+
+    @Override
     public boolean exists(Path path) throws IOException {
         return inner.exists(path);
     }

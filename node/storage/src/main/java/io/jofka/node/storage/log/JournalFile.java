@@ -34,7 +34,8 @@ final class JournalFile implements Closeable {
     /** The file must be empty or missing. */
     JournalFile(LogContext context, String name, long journalId, JournalSizes sizes) throws IOException {
         this.emptyFrame = new JournalFrame(sizes.blockBytes(), sizes.blockBytes());
-        this.file = context.disk().open(context.root().resolve(name), true);
+        Path path = context.root().resolve(name);
+        this.file = sizes.blockBytes() == Disk.BLOCK_BYTES ? context.disk().openDirect(path) : context.disk().open(path, true);
         this.journalId = journalId;
         this.sizes = sizes;
         this.reserve = context.reserve();

@@ -1,5 +1,6 @@
 package io.jofka.node.storage.log;
 
+import io.jofka.node.common.Disk;
 import io.jofka.node.common.DiskFile;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.common.UuidBytes;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class JournalFrame {
     static final int MAX_BYTES = 4 << 20;
-    static final int BLOCK_BYTES = 4096;
+    static final int BLOCK_BYTES = Disk.BLOCK_BYTES;
 
     /** Every frame starts at a multiple of this. */
     static final int SECTOR_BYTES = 512;

@@ -58,6 +58,11 @@ record RetryingDisk(Disk inner, BooleanSupplier spare) implements Disk {
                 : sparing(() -> inner.open(file, false));
     }
 
+    @Override
+    public DiskFile openDirect(Path file) throws IOException {
+        return sparing(() -> inner.openDirect(file));
+    }
+
     /** The missing files of such a folder are damage like any other. Without {@code meta}, the disk may be unmounted. */
     private <T> T inFolder(@Nullable Path folder, Operation<T> operation) throws IOException {
         try {
