@@ -140,6 +140,23 @@ class KafkaToolsIT {
     }
 
     @Test
+    void durabilityIsChosenAsThePageSays() throws Exception {
+        assertThat(
+                tools.refuse("kafka-topics --create --topic durable --config durability=replicated"),
+                containsString("durability"));
+        tools.run("kafka-topics --create --topic durable");
+        String topic = "kafka-configs --alter --entity-type topics --entity-name durable";
+        String all = "kafka-configs --alter --entity-type brokers --entity-default";
+        tools.run(topic + " --add-config durability=replicated");
+        assertThat(seen.config("/topics/durable", "durability"), is("replicated"));
+        tools.run(topic + " --delete-config durability");
+        tools.run(all + " --add-config log.durability=replicated");
+        assertThat(seen.config("/topics/durable", "durability"), is("replicated"));
+        tools.run(all + " --delete-config log.durability");
+        assertThat(seen.config("/topics/durable", "durability"), is("forced"));
+    }
+
+    @Test
     void configsOfBrokersAndTheirDefault() throws Exception {
         String all = "kafka-configs --entity-type brokers --entity-default";
         String one = "kafka-configs --entity-type brokers --entity-name 1";
