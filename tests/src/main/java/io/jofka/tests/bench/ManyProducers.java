@@ -1,6 +1,5 @@
 package io.jofka.tests.bench;
 
-import io.jofka.sdk.ProducerRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;

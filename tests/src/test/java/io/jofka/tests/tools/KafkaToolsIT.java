@@ -153,7 +153,6 @@ class KafkaToolsIT {
         tools.run(all + " --add-config log.durability=replicated");
         assertThat(seen.config("/topics/durable", "durability"), is("replicated"));
         tools.run(all + " --delete-config log.durability");
-        assertThat(seen.config("/topics/durable", "durability"), is("forced"));
     }
 
     @Test

@@ -37,6 +37,9 @@ final class ReplicaFetchers {
     /** Partitions of a leader above which idle ones are fetched separately. */
     private static final int MANY = 100;
 
+    /** So many requests within {@link #QUIET_MS} are a load, under which even a few idle partitions are fetched separately. */
+    private static final int REQUESTS_UNDER_LOAD = 25;
+
     /** Time without records after which a partition is idle. */
     private static final int QUIET_MS = 1_000;
 
@@ -97,8 +100,8 @@ final class ReplicaFetchers {
     }
 
     /**
-     * The two threads that fetch from one node. If it leads many partitions here, most are idle for long: the quiet
-     * thread fetches these at intervals, so that the busy thread has few partitions to request again and again. A
+     * The two threads that fetch from one node. If it leads many partitions here, or some are under load, the quiet
+     * thread fetches the idle ones at intervals, so that the busy thread has few partitions to request again and again. A
      * partition with new records moves to the busy thread immediately.
      */
     private final class Leader {
@@ -106,6 +109,12 @@ final class ReplicaFetchers {
         private volatile CompletableFuture<@Nullable Void> changes = new CompletableFuture<>();
         private final Thread busy;
         private final Thread quiet;
+        private volatile long loadedUntilNanos = clock.nanos();
+
+        /** Only the busy thread uses these two. */
+        private int requests;
+
+        private long countedSinceNanos = clock.nanos();
 
         Leader(int node) {
             this.node = node;
@@ -165,6 +174,9 @@ final class ReplicaFetchers {
                     await(known, waitMs(LAST_PAUSE_MS));
                 } else {
                     Round round = round(node, asked, waitMs, known);
+                    if (asked.hasAppended()) {
+                        countRequest();
+                    }
                     waitMs = round == Round.IDLE ? idleWaitMs : WAIT_MS;
                     if (round == Round.FAILED) {
                         await(known, pauseMs);
@@ -180,12 +192,33 @@ final class ReplicaFetchers {
             }
         }
 
+        private void countRequest() {
+            if (++requests < REQUESTS_UNDER_LOAD) {
+                return;
+            }
+            long now = clock.nanos();
+            long quietNanos = TimeUnit.MILLISECONDS.toNanos(QUIET_MS);
+            if (now - countedSinceNanos < quietNanos) {
+                boolean began = !isLoaded();
+                loadedUntilNanos = now + quietNanos;
+                if (began) {
+                    changed();
+                }
+            }
+            requests = 0;
+            countedSinceNanos = now;
+        }
+
+        private boolean isLoaded() {
+            return loadedUntilNanos - clock.nanos() > 0;
+        }
+
         private void fetchQuiet() throws InterruptedException {
             CompletableFuture<@Nullable Void> never = new CompletableFuture<>();
             while (!stopped) {
                 CompletableFuture<@Nullable Void> known = changes;
                 List<FollowerReplica> more = led(false);
-                boolean many = more.size() > MANY;
+                boolean many = more.size() > MANY || isLoaded();
                 if (many) {
                     long since = clock.nanos() - TimeUnit.MILLISECONDS.toNanos(QUIET_MS);
                     if (more.stream()

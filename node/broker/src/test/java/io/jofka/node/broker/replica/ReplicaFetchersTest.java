@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.is;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.jofka.api.batch.BatchFields;
 import io.jofka.node.broker.replica.proto.ReplicaFetchRequest;
 import io.jofka.node.broker.replica.proto.ReplicaFetchResponse;
 import io.jofka.node.broker.replica.proto.ReplicaFetchResult;
@@ -15,6 +16,7 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicSettings;
 import io.jofka.node.sim.SimulatedClock;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.logging.Handler;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,8 +47,9 @@ final class ReplicaFetchersTest {
     private final ReplicaFetchers fetchers =
             new ReplicaFetchers(new UUID(1, 1), followers, store, new Leader(), clock, 10_000);
     private volatile int partitionWithRecords = -1;
+    private volatile int records = 1;
 
-    /** Has one record in one partition. */
+    /** Has records in one partition, and sends one at a time. */
     private final class Leader implements Network {
         @Override
         public CompletableFuture<byte[]> call(int node, Call call, byte[] request, int timeoutMs) {
@@ -61,9 +65,10 @@ final class ReplicaFetchersTest {
                 List<ReplicaPosition> positions = parsed.getPositionsList();
                 requested.add(positions);
                 for (ReplicaPosition position : positions) {
-                    boolean hasRecords = position.getPartition() == partitionWithRecords && position.getOffset() == 0;
+                    boolean hasRecords =
+                            position.getPartition() == partitionWithRecords && position.getOffset() < records;
                     answer.addParts(ReplicaFetchResult.newBuilder()
-                            .setBatches(hasRecords ? ByteString.copyFrom(Batches.of(1, "v")) : ByteString.EMPTY));
+                            .setBatches(hasRecords ? batchAt(position.getOffset()) : ByteString.EMPTY));
                 }
             } catch (InvalidProtocolBufferException e) {
                 bugs.add(e);
@@ -83,6 +88,12 @@ final class ReplicaFetchersTest {
         followers.close().join();
         assertThat(bugs, empty());
         kit.close();
+    }
+
+    private static ByteString batchAt(long offset) {
+        ByteBuffer batch = Batches.of(1, "v");
+        BatchFields.setBaseOffset(batch, batch.position(), offset);
+        return ByteString.copyFrom(batch);
     }
 
     private static void await(String what, BooleanSupplier condition) {
@@ -126,5 +137,26 @@ final class ReplicaFetchersTest {
                                 .anyMatch(round -> round.size() == 1
                                         && round.getFirst().getPartition() == 7
                                         && round.getFirst().getOffset() == 1));
+    }
+
+    @Test
+    void underLoadEvenAFewIdlePartitionsAreFetchedSeparately() {
+        follow(5);
+        await("all are in one request", () -> hasRequested(List.of(0, 1, 2, 3, 4)));
+        requested.clear();
+        clock.advanceMs(10_000);
+        records = Integer.MAX_VALUE;
+        partitionWithRecords = 3;
+        await("the idle partitions have a request of their own", () -> hasRequested(List.of(0, 1, 2, 4)));
+        await("the partition under load is fetched alone", () -> hasRequested(List.of(3)));
+    }
+
+    private boolean hasRequested(List<Integer> partitions) {
+        return requested.stream()
+                .map(round -> round.stream()
+                        .map(ReplicaPosition::getPartition)
+                        .sorted()
+                        .toList())
+                .anyMatch(partitions::equals);
     }
 }

@@ -1,6 +1,5 @@
 package io.jofka.node.storage.disk;
 
-import java.nio.file.OpenOption;
 import io.jofka.node.common.Disk;
 import io.jofka.node.common.DiskFile;
 import java.io.Closeable;
@@ -15,6 +14,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
@@ -76,7 +76,9 @@ public final class NioDisk implements Disk {
                 return buffered;
             }
             // by name, since the compiler warns of every use of this class
-            Object option = Class.forName("com.sun.nio.file.ExtendedOpenOption").getField("DIRECT").get(null);
+            Object option = Class.forName("com.sun.nio.file.ExtendedOpenOption")
+                    .getField("DIRECT")
+                    .get(null);
             direct = new NioFile(file, false, deletion, (OpenOption) option);
         } catch (IOException | ReflectiveOperationException | UnsupportedOperationException unsupported) {
             return buffered;

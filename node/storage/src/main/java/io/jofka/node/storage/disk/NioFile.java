@@ -1,9 +1,5 @@
 package io.jofka.node.storage.disk;
 
-import java.util.HashSet;
-import java.util.Set;
-import java.util.Collections;
-import java.nio.file.OpenOption;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.jofka.node.common.DiskFile;
 import java.io.IOException;
@@ -16,10 +12,14 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**

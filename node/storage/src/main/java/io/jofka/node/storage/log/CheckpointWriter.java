@@ -1,5 +1,6 @@
 package io.jofka.node.storage.log;
 
+import io.jofka.node.common.DiskFullException;
 import io.jofka.node.common.TopicPartition;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -62,6 +63,11 @@ final class CheckpointWriter {
             if (internals.truncations() == truncations && !internals.isDeleted()) {
                 try {
                     context.disk().deleteIfExists(internals.paths.file(LogPaths.TRUNCATED));
+                    // if it came back, recovery would not notice that records above it are missing
+                    context.disk().forceDirectory(internals.paths.directory());
+                } catch (DiskFullException shortage) {
+                    internals.markChanged();
+                    return;
                 } catch (IOException failure) {
                     throw context.health().broken("remove a marker", failure);
                 }

@@ -35,7 +35,9 @@ final class JournalFile implements Closeable {
     JournalFile(LogContext context, String name, long journalId, JournalSizes sizes) throws IOException {
         this.emptyFrame = new JournalFrame(sizes.blockBytes(), sizes.blockBytes());
         Path path = context.root().resolve(name);
-        this.file = sizes.blockBytes() == Disk.BLOCK_BYTES ? context.disk().openDirect(path) : context.disk().open(path, true);
+        this.file = sizes.blockBytes() == Disk.BLOCK_BYTES
+                ? context.disk().openDirect(path)
+                : context.disk().open(path, true);
         this.journalId = journalId;
         this.sizes = sizes;
         this.reserve = context.reserve();

@@ -2,6 +2,7 @@ package io.jofka.node.storage.log;
 
 import io.jofka.node.common.Disk;
 import io.jofka.node.common.DiskFile;
+import io.jofka.node.common.DiskFullException;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.storage.StorageFailure;
 import java.io.IOException;
@@ -74,6 +75,21 @@ final class JournalReplay {
         markEnds();
         report();
         JournalFile.emptyAll(disk, context.root());
+        if (!damage.isEmpty()) {
+            createMissingFiles();
+        }
+    }
+
+    /** Otherwise the start after the next crash would report them again. */
+    private void createMissingFiles() throws IOException {
+        try {
+            for (String name : JournalFile.NAMES) {
+                disk.open(context.root().resolve(name), true).close();
+            }
+            disk.forceDirectory(context.root());
+        } catch (DiskFullException full) {
+            LOG.log(System.Logger.Level.WARNING, "no space left to create the journal of " + context.root());
+        }
     }
 
     private List<String> oldestFirst() throws IOException {

@@ -35,6 +35,7 @@ final class JournalHistory {
 
     private LogDirectory directory;
     private boolean writing;
+    private boolean flushesFail;
 
     JournalHistory(long seed) {
         random = new SplittableRandom(seed);
@@ -51,9 +52,18 @@ final class JournalHistory {
     private LogDirectory open() {
         LogDirectory opened = kit.open();
         opened.journal().writer().leaveBackgroundTo(writer::add);
-        opened.pool().leaveBackgroundTo(flushes::add);
+        opened.pool().leaveBackgroundTo(work -> flushes.add(() -> runInBackground(work)));
         opened.pool().leaveFlushesTo(flushes::add);
         return opened;
+    }
+
+    /** A seal may meet a shortage, or the failing flushes at the end of a life. */
+    private void runInBackground(Runnable work) {
+        try {
+            work.run();
+        } catch (StorageFailure failure) {
+            assertThat(failure.getMessage(), failure.scope() == StorageFailure.Scope.FULL || flushesFail);
+        }
     }
 
     void run() {
@@ -87,6 +97,7 @@ final class JournalHistory {
         kit.disk.besides(null);
         int dice = random.nextInt(8);
         if (dice == 0) {
+            flushesFail = true;
             boolean ofJournal = random.nextBoolean();
             trace.add("flushes of " + (ofJournal ? "the journal" : "segments") + " fail");
             kit.disk.fail(SimulatedDisk.Operation.FORCE, ofJournal ? "journal." : LogPaths.LOG);
@@ -232,6 +243,7 @@ final class JournalHistory {
         flushes.clear();
         commits.clear();
         writing = false;
+        flushesFail = false;
         boolean powerFails = random.nextInt(3) > 0;
         end(powerFails);
         boolean damaged = random.nextInt(5) == 0 && damageJournal();
