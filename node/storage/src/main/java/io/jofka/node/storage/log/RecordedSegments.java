@@ -69,11 +69,17 @@ final class RecordedSegments {
                 .isPresent()) {
             return remembered;
         }
+        // the segment in which a truncation ended has been written again, whatever happened to it before
+        boolean reopened = names.contains(LogPaths.TRUNCATED)
+                && remembered
+                        .filter(entry -> entry.extent().endOffset() == checkpointed)
+                        .isPresent()
+                && checkpointed < next;
         return seal(base)
                 .filter(entry ->
                         entry.extent().sizeBytes() >= size && entry.extent().endOffset() <= next)
                 .or(() -> remembered.filter(
-                        entry -> !mayBeCompacted && entry.extent().sizeBytes() >= size));
+                        entry -> !mayBeCompacted && !reopened && entry.extent().sizeBytes() >= size));
     }
 
     /** The segments that covered the offsets between two files; empty unless there is a record of all of them. */

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -106,7 +107,8 @@ final class JournaledLog {
     void truncate() {
         long offset = random.nextLong(Math.max(log.logStartOffset(), log.logEndOffset() - 10), log.logEndOffset() + 1);
         offset = Math.max(offset, Math.min(log.integrity().compactedTo(), log.logEndOffset()));
-        replacing(offset);
+        // the log ends after its last record, which compaction may have left far below the offset
+        replacing(Math.max(log.logStartOffset(), Objects.requireNonNullElse(written.lowerKey(offset), -1L) + 1));
         log.truncateTo(offset);
         written.tailMap(log.logEndOffset()).clear();
         epoch++;
