@@ -230,7 +230,7 @@ class BrokerTest {
         TopicPartition u = topic("u", Map.of());
         BrokerKit kit = new BrokerKit(disk, images);
         kit.produce(t, "a");
-        disk.fail(Operation.FORCE, ".log");
+        disk.fail(Operation.FORCE, "journal");
         ProduceOutcome failed = kit.produce(t, "b");
         assertThat(failed, instanceOf(ProduceOutcome.Unknown.class));
         disk.heal();

@@ -46,7 +46,7 @@ class DamageSim {
 
     @Test
     void replicasRepairEachOther() {
-        Seeds seeds = Seeds.of(300, 1732, 1912, 8474, 17885);
+        Seeds seeds = Seeds.of(300, 427, 1732, 1912, 8474, 17885);
         Set<String> damaged = new TreeSet<>();
         seeds.forEach(seed -> {
             DamageHistory history = new DamageHistory(seed, UnaryOperator.identity());
