@@ -466,6 +466,9 @@ final class LogRecovery {
         }
         incomplete.forEach(segment -> LogScrub.inspect(log, segment));
         segments.forEach(new UnflushedRewriter(context)::unforcedEnd);
+        if (state != null && names.stream().anyMatch(name -> name.endsWith(LogPaths.JOURNAL_ID))) {
+            new UnflushedRewriter(context).journaledEnd(log, state);
+        }
         log.recovered();
         if (damagedAt < 0 && state != null && Math.min(trustedTo, state.endOffset()) > end) {
             // these offsets will be reused, so the checkpoint's information about them must not be trusted again

@@ -50,4 +50,26 @@ record UnflushedRewriter(LogContext context) {
             context.scans().give(buffer);
         }
     }
+
+    /**
+     * Flushes the segment that the checkpoint calls durable, perhaps because of the journal. If the frames with its bytes
+     * were damaged, no replay has flushed it, and after a kill those bytes are still in the page cache only.
+     */
+    void journaledEnd(LogInternals log, LogState state) {
+        Segment[] all = log.segments();
+        Segment segment = all[LogInternals.floor(all, state.forced().segmentBase())];
+        OpenFile file = segment.sizeBytes() == 0 ? null : context.files().acquire(segment);
+        if (file == null) {
+            return;
+        }
+        try {
+            if (!file.isMissing()) {
+                file.file().force();
+            }
+        } catch (IOException failure) {
+            throw segment.writeFailed("flush the journaled end", failure);
+        } finally {
+            file.release();
+        }
+    }
 }

@@ -29,7 +29,7 @@ class JournalSim {
 
     @Test
     void noAcknowledgedRecordIsLostAndNoRemovedOneReturns() {
-        Seeds.of(500, 876, 961, 3_224).forEach(JournalSim::run);
+        Seeds.of(500, 876, 961, 3_224, 8_012, 13_584).forEach(JournalSim::run);
     }
 
     private static void run(long seed) {
