@@ -56,6 +56,7 @@ class LimitsTest {
 
     private final Clock clock = new SystemClock();
     private final ConnectionGuard guard = new ConnectionGuard(SMALL, clock);
+    private final CountDownLatch admitted = new CountDownLatch(SMALL.maxConcurrentRequests());
     private final CountDownLatch release = new CountDownLatch(1);
     private final ScheduledExecutorService sweeper = Executors.newSingleThreadScheduledExecutor();
 
@@ -94,6 +95,7 @@ class LimitsTest {
 
     @SuppressWarnings("unused")
     private void await(ServerRequest request, ServerResponse response) throws InterruptedException {
+        admitted.countDown();
         assertThat(release.await(30, TimeUnit.SECONDS), is(true));
         response.send("released");
     }
@@ -314,10 +316,8 @@ class LimitsTest {
             write(socket, "GET /wait HTTP/1.1\r\nHost: localhost\r\n\r\n");
             waiting.add(socket);
         }
+        assertThat(admitted.await(20, TimeUnit.SECONDS), is(true));
         HttpResponse<String> answer = send(to("/hello"));
-        for (int tries = 0; answer.statusCode() == 200 && tries < 20; tries++) {
-            answer = send(to("/hello"));
-        }
         assertThat(answer.statusCode(), is(503));
         assertThat(answer.body(), containsString("\"OVERLOADED\""));
         assertThat(answer.headers().firstValue("Retry-After").orElse(""), is("1"));
