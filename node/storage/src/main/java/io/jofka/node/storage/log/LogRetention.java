@@ -107,7 +107,7 @@ final class LogRetention {
             if (failure.scope() != StorageFailure.Scope.FULL) {
                 throw failure;
             }
-            return deleteWithoutNote(all, due);
+            return deleteWithoutMarker(all, due);
         }
         long freed = remove(Arrays.asList(all).subList(0, due), kept);
         dropAborted();
@@ -120,13 +120,17 @@ final class LogRetention {
      * remaining files show where the log starts. This frees space for the marker, unless something else uses it.
      */
     @GuardedBy("log")
-    private long deleteWithoutNote(Segment[] all, int due) {
+    private long deleteWithoutMarker(Segment[] all, int due) {
         Segment[] kept = Arrays.copyOfRange(all, 1, all.length);
         if (kept.length == 0) {
             kept = new Segment[] {emptyFile(log)};
         }
-        noteDeletion(all[0]);
+        boolean noted = noteDeletion(all[0]);
         long freed = remove(List.of(all[0]), kept);
+        if (!noted) {
+            // the disk had no room even for a directory entry until now
+            var _ = noteDeletion(all[0]);
+        }
         LogFlusher.forceNames(log);
         return due > 1 ? freed + delete(due - 1) : freed;
     }
@@ -144,19 +148,21 @@ final class LogRetention {
         }
     }
 
-    /** Leaves an empty file, which takes no space, so that recovery does not take the segment for lost. */
-    private void noteDeletion(Segment segment) {
+    /** Leaves an empty file, so that recovery does not take the segment for lost; false if the disk is too full. */
+    private boolean noteDeletion(Segment segment) {
         try {
             log.context
                     .disk()
                     .open(log.paths.file(LogPaths.name(segment.baseOffset(), LogPaths.DELETED)), true)
                     .close();
             log.paths.forceDirectory();
+            return true;
         } catch (IOException failure) {
             StorageFailure outcome = log.paths.writeFailed("note the deletion of a segment", failure);
             if (outcome.scope() != StorageFailure.Scope.FULL) {
                 throw outcome;
             }
+            return false;
         }
     }
 

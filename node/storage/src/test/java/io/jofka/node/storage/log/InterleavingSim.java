@@ -26,6 +26,9 @@ class InterleavingSim {
     /** The power fails after retention has deleted unflushed records. */
     private static final long POWER_CUT_AFTER_RETENTION = 721;
 
+    /** Retention deletes a segment on a disk that has no room for another file. */
+    private static final long RETENTION_ON_A_FULL_DISK = 4142;
+
     private static final Logger QUIET = Logger.getLogger("io.jofka.node.storage");
 
     @BeforeAll
@@ -40,7 +43,7 @@ class InterleavingSim {
 
     @Test
     void noRecordIsLostWhenOperationsInterleave() {
-        Seeds.of(300, POWER_CUT_AFTER_RETENTION).forEach(InterleavingSim::run);
+        Seeds.of(300, POWER_CUT_AFTER_RETENTION, RETENTION_ON_A_FULL_DISK).forEach(InterleavingSim::run);
     }
 
     private static void run(long seed) {
