@@ -6,7 +6,6 @@ import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.shard.ShardAction;
 import io.jofka.node.shard.ShardMachine;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -20,11 +19,6 @@ import java.util.function.Consumer;
 public interface ShardKind<Q, R> {
     /** The topic whose partitions are the shards. A name that begins with {@code __jofka.} makes it internal. */
     String topic();
-
-    /** Configurations of the topic besides those that every sharded topic has. */
-    default Map<String, String> topicConfigs() {
-        return Map.of();
-    }
 
     /** What all nodes must support before the topic is used. Its first use raises the level. */
     default int metadataLevel() {

@@ -9,7 +9,6 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataServices;
 import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.metadata.PartitionImage;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +44,9 @@ public final class ShardedTopic<Q, R> implements AutoCloseable {
         this.metadata = metadata;
         this.kind = kind;
         // small segments: compaction skips the newest one, and a new coordinator loads everything that is left
-        Map<String, String> configs = new HashMap<>(Map.of(
+        Map<String, String> configs = Map.of(
+                "durability",
+                "forced",
                 "cleanup.policy",
                 "compact",
                 "segment.bytes",
@@ -55,8 +56,7 @@ public final class ShardedTopic<Q, R> implements AutoCloseable {
                 "min.cleanable.dirty.ratio",
                 "0.2",
                 "compression.type",
-                "producer"));
-        configs.putAll(kind.topicConfigs());
+                "producer");
         this.topic = new InternalTopic(
                 kind.topic(), shards, configs, metadata.images(), metadata.topics(), node.clock(), expectedBrokers);
         this.metrics = new CoordinatorMetrics(node.metrics(), kind.metrics(), kind.topic());

@@ -51,6 +51,8 @@ final class KeyTopic {
                 IdempotencyConfig.TOPIC,
                 config.shards(),
                 Map.of(
+                        "durability",
+                        "forced",
                         "cleanup.policy",
                         "delete",
                         RETENTION,

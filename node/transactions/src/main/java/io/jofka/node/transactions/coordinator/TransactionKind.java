@@ -26,7 +26,6 @@ import io.jofka.node.transactions.machine.TransactionRequest.Verify;
 import io.jofka.node.transactions.machine.TransactionSettings;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -126,11 +125,6 @@ record TransactionKind(
                         .execute(() -> obtain(count, log, result));
             }
         });
-    }
-
-    @Override
-    public Map<String, String> topicConfigs() {
-        return Map.of("durability", "forced");
     }
 
     /** Earlier versions could not read the groups once they have transactions. */
