@@ -5,6 +5,7 @@ import io.jofka.node.metadata.config.KafkaBrokerKeys;
 import io.jofka.node.metadata.config.NodeConfigKeys;
 import io.jofka.node.metadata.config.StartKeys;
 import io.jofka.node.settings.Settings;
+import io.jofka.node.storage.StorageConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -101,6 +102,11 @@ final class IneffectiveSettings {
             if (KafkaBrokerKeys.isSecurity(name) || name.equals(NodeConfigKeys.SECURITY_MODE)) {
                 unprotected.add(given);
             }
+        }
+        long journalBytes = settings.number("jofka.log.journal-size");
+        if (journalBytes > 0 && journalBytes < StorageConfig.SMALLEST_JOURNAL_BYTES) {
+            warnings.add("jofka.log.journal-size=" + journalBytes
+                    + " is below 16KiB, which turns the journal off; is a unit such as MiB missing?");
         }
         List<String> all = new ArrayList<>(warnings);
         if (!unprotected.isEmpty()) {

@@ -41,6 +41,14 @@ final class SettingsTest {
     }
 
     @Test
+    void aJournalSizeWithoutItsUnitIsReported() {
+        assertThat(
+                read(Map.of("jofka.log.journal-size", "256")).warnings(),
+                contains(containsString("turns the journal off")));
+        assertThat(read(Map.of("jofka.log.journal-size", "0")).warnings(), is(List.of()));
+    }
+
+    @Test
     void everyDefaultIsValidAndNothingCountsAsChanged() {
         assertThat(read(Map.of()).changed(), empty());
     }

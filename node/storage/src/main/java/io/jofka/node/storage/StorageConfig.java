@@ -37,6 +37,9 @@ public record StorageConfig(
     /** What one operation on a log may need at the same time, with some margin. */
     public static final int FEWEST_OPEN_FILES = 16;
 
+    /** Below this size, there is no journal. */
+    public static final int SMALLEST_JOURNAL_BYTES = 16 << 10;
+
     private static final int MOST_OPEN_FILES = 20_000;
 
     public StorageConfig {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -18,6 +19,8 @@ import java.util.concurrent.TimeUnit;
  * <p>Thread-safe. The queue holds each log at most once.
  */
 final class Journal {
+    private static final System.Logger LOG = System.getLogger(Journal.class.getName());
+
     private record Request(SegmentLog log, JournalLink.Piece piece, CompletableFuture<Long> done) {}
 
     private final LogContext context;
@@ -75,6 +78,28 @@ final class Journal {
             lapToCheck = accepting;
         }
         wake();
+    }
+
+    /**
+     * Flushes the logs whose entries a replay would miss, because somebody has deleted a file. Without a file of its own,
+     * the journal is not used again before the next start.
+     */
+    void checkFiles(List<SegmentLog> logs) {
+        Optional<String> deleted = accepting ? ring.deletedFile() : Optional.empty();
+        deleted.ifPresent(name -> {
+            synchronized (this) {
+                accepting = false;
+            }
+            String sentence = "A file of the journal was deleted; until the next start, each log is flushed by itself";
+            LOG.log(System.Logger.Level.ERROR, sentence + ": " + context.root().resolve(name));
+            context.events().publish("log.journal-damaged", sentence, Map.of("detail", name + " is missing"));
+        });
+        for (SegmentLog log : logs) {
+            if (log.internals().journal.detachIfIdIsDeleted()
+                    || (deleted.isPresent() && log.internals().isUnforced())) {
+                var _ = pool.forceSoon(log);
+            }
+        }
     }
 
     private void wake() {

@@ -79,6 +79,15 @@ final class JournalFile implements Closeable {
         file.close();
     }
 
+    /** A file that cannot be looked up is of no more use to a replay than one that is deleted. */
+    static boolean isMissing(Disk disk, Path path) {
+        try {
+            return !disk.exists(path);
+        } catch (IOException failure) {
+            return true;
+        }
+    }
+
     /** Durably empties the files that exist. All logs must have been flushed. */
     static void emptyAll(Disk disk, Path root) throws IOException {
         for (String name : NAMES) {

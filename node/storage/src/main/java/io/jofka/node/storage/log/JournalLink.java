@@ -108,6 +108,24 @@ final class JournalLink {
         }
     }
 
+    /** Returns true, and lets the journal take nothing more until the next flush, if somebody has deleted the id file. */
+    boolean detachIfIdIsDeleted() {
+        long current = id();
+        Disk disk = log.context.disk();
+        // the loss of the whole folder is damage, which is repaired
+        if (!used
+                || current == 0
+                || !JournalFile.isMissing(disk, log.paths.file(fileName(current)))
+                || JournalFile.isMissing(disk, log.paths.directory())) {
+            return false;
+        }
+        synchronized (this) {
+            boolean wasAttached = attached != null;
+            attached = null;
+            return wasAttached;
+        }
+    }
+
     private synchronized boolean isAttached(Segment segment) {
         return segment == attached;
     }

@@ -1,5 +1,6 @@
 package io.jofka.node.storage.log;
 
+import io.jofka.api.TextFiles;
 import io.jofka.node.common.Disk;
 import io.jofka.node.common.DiskFile;
 import io.jofka.node.common.DiskFullException;
@@ -8,6 +9,7 @@ import io.jofka.node.storage.StorageFailure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,23 +50,30 @@ final class JournalReplay {
 
     private final List<String> damage = new ArrayList<>();
 
+    /** The file that is being read or written, for the message of a failure. */
+    private Path current;
+
     JournalReplay(LogContext context, long journalId) {
         this.context = context;
+        this.current = context.root();
         this.disk = context.disk();
         this.journalId = journalId;
     }
 
-    /** Leaves the journal empty. */
+    /** Leaves the journal empty. If a file fails, the journal stays as it is: it may have the only copy of records. */
     void run() throws IOException {
         try {
             for (String name : oldestFirst()) {
-                try (DiskFile file = disk.open(context.root().resolve(name), false)) {
+                current = context.root().resolve(name);
+                try (DiskFile file = disk.open(current, false)) {
                     replay(name, file);
                 }
             }
             while (!open.isEmpty()) {
                 flushOldest();
             }
+        } catch (IOException failure) {
+            throw explained(failure);
         } finally {
             for (Optional<DiskFile> file : open.values()) {
                 if (file.isPresent()) {
@@ -78,6 +87,14 @@ final class JournalReplay {
         if (!damage.isEmpty()) {
             createMissingFiles();
         }
+    }
+
+    private IOException explained(IOException failure) {
+        String reason = TextFiles.reason(failure);
+        String advice = failure instanceof DiskFullException
+                ? "Free disk space, at most jofka.log.journal-size, and start again"
+                : "Repair or move that file and start again; docs/operate/damage.md says what is lost without it";
+        return new IOException("the journal cannot be replayed at " + current + ": " + reason + ". " + advice, failure);
     }
 
     /** Otherwise the start after the next crash would report them again. */
@@ -95,7 +112,8 @@ final class JournalReplay {
     private List<String> oldestFirst() throws IOException {
         Map<String, Long> laps = new TreeMap<>();
         for (String name : JournalFile.NAMES) {
-            try (DiskFile file = disk.open(context.root().resolve(name), false)) {
+            current = context.root().resolve(name);
+            try (DiskFile file = disk.open(current, false)) {
                 ByteBuffer start = ByteBuffer.allocate(JournalFrame.HEADER_BYTES);
                 file.read(start, 0);
                 JournalFrame.Stored first = JournalFrame.read(start.flip(), 0, journalId);
@@ -122,6 +140,7 @@ final class JournalReplay {
         for (long position = 0; position < size; ) {
             if (windowStart + window.limit() < Math.min(size, position + JournalFrame.MAX_BYTES)) {
                 windowStart = position;
+                current = context.root().resolve(name);
                 file.read(window.clear(), position);
                 window.flip();
             }
@@ -141,6 +160,10 @@ final class JournalReplay {
             position += frame.lengthBytes();
             expected = position;
         }
+        // a file grows past its first frame only after that is flushed
+        if (lap == 0 && size > JournalFrame.BLOCK_BYTES) {
+            damage.add(name + " has no valid frame");
+        }
     }
 
     private void apply(JournalFrame.Entry entry, ByteBuffer bytes) throws IOException {
@@ -159,6 +182,7 @@ final class JournalReplay {
         target.get().endOffset = Math.max(target.get().endOffset, entry.endOffset());
         target.get().hasHole |= file.isEmpty() || file.get().sizeBytes() < entry.position();
         if (file.isPresent()) {
+            current = paths.log(entry.segmentBase());
             // even if the file has these bytes: after a failed flush, they may be in the page cache only
             file.get().write(new ByteBuffer[] {bytes}, entry.position());
         }
@@ -172,8 +196,9 @@ final class JournalReplay {
             if (open.size() >= context.config().maxOpenFiles()) {
                 flushOldest();
             }
+            current = paths.log(baseOffset);
             try {
-                file = Optional.of(disk.open(paths.log(baseOffset), false));
+                file = Optional.of(disk.open(current, false));
             } catch (NoSuchFileException deleted) {
                 // a power failure must not bring it back without these bytes
                 disk.forceDirectory(paths.directory());
@@ -185,9 +210,11 @@ final class JournalReplay {
     }
 
     private void flushOldest() throws IOException {
-        Optional<DiskFile> oldest = open.pollFirstEntry().getValue();
-        if (oldest.isPresent()) {
-            try (DiskFile file = oldest.get()) {
+        Map.Entry<SegmentId, Optional<DiskFile>> oldest = open.pollFirstEntry();
+        current = new LogPaths(context, oldest.getKey().partition())
+                .log(oldest.getKey().baseOffset());
+        if (oldest.getValue().isPresent()) {
+            try (DiskFile file = oldest.getValue().get()) {
                 file.force();
             }
         }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -25,6 +26,7 @@ final class JournalRing {
     /** The current file, then the spare one; empty before the first use. */
     private final List<JournalFile> files = new ArrayList<>(2);
 
+    private volatile boolean created;
     private DirectoryMeta meta;
     private CompletableFuture<?> freeing = CompletableFuture.completedFuture(null);
     private long nextAttemptNanos;
@@ -67,7 +69,6 @@ final class JournalRing {
             return false;
         }
         long id = meta.journalId() != 0 ? meta.journalId() : context.newId();
-        boolean created = false;
         try {
             for (String name : JournalFile.NAMES) {
                 files.add(new JournalFile(context, name, id, sizes));
@@ -86,6 +87,14 @@ final class JournalRing {
             }
         }
         return created;
+    }
+
+    /** The name of a file that somebody has deleted while it is in use. Any thread may call this. */
+    Optional<String> deletedFile() {
+        return JournalFile.NAMES.stream()
+                .filter(name -> created
+                        && JournalFile.isMissing(context.disk(), context.root().resolve(name)))
+                .findFirst();
     }
 
     /** Ends a lap that began before this time, which limits what a start has to replay and keeps the files small. */
@@ -129,6 +138,7 @@ final class JournalRing {
 
     /** Closes the files; they stay on disk. */
     void close() {
+        created = false;
         for (JournalFile file : files) {
             try {
                 file.close();

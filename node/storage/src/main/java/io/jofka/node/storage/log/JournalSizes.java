@@ -1,12 +1,11 @@
 package io.jofka.node.storage.log;
 
+import io.jofka.node.storage.StorageConfig;
+
 /** The sizes that follow from the size of the whole journal. */
 record JournalSizes(long totalBytes) {
-    /** Below this size, there is no journal. */
-    private static final int MIN_BYTES = 16 << 10;
-
     boolean isEnabled() {
-        return totalBytes >= MIN_BYTES;
+        return totalBytes >= StorageConfig.SMALLEST_JOURNAL_BYTES;
     }
 
     /** A tiny journal, as in simulations, has small blocks. */

@@ -366,6 +366,7 @@ public final class LogDirectory implements AutoCloseable {
     private void tick(long everyMs) {
         while (!ends(everyMs)) {
             try {
+                journal.checkFiles(logs.opened());
                 journal.endOldLap();
                 flushOld();
                 checkpoint();

@@ -11,6 +11,7 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThanOrEqualTo;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.startsWith;
+import static org.hamcrest.Matchers.stringContainsInOrder;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.jofka.node.common.DiskFile;
@@ -29,6 +30,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class JournalTest {
     private static final LogConfig LARGE =
@@ -145,6 +148,67 @@ class JournalTest {
         kit.disk.deleteIfExists(FIRST_FILE);
         start();
         assertThat(kit.eventDetails, contains("log.journal-damaged journal.0 is missing"));
+        assertThat(LogKit.values(log), contains("first", "second"));
+    }
+
+    @Test
+    void aFileWithoutAValidFrameIsReported() throws IOException {
+        commit(log, "second");
+        kit.disk.kill();
+        try (DiskFile file = kit.disk.open(FIRST_FILE, false)) {
+            file.write(new ByteBuffer[] {ByteBuffer.allocate(2 * JournalFrame.BLOCK_BYTES)}, 0);
+        }
+
+        start();
+
+        assertThat(kit.eventDetails, contains("log.journal-damaged journal.0 has no valid frame"));
+    }
+
+    @Test
+    void aFileThatIsDeletedWhileItIsInUseIsReportedAndNoLongerTrusted() throws IOException {
+        commit(log, "second");
+        kit.disk.deleteIfExists(FIRST_FILE);
+
+        directory.journal().checkFiles(List.of((SegmentLog) log));
+
+        assertThat(kit.eventDetails, contains("log.journal-damaged journal.0 is missing"));
+        assertThat(unflushedBytes(), is(0L));
+        commit(log, "third");
+        assertThat(unflushedBytes(), is(0L));
+    }
+
+    @Test
+    void aDeletedIdFileIsCreatedAgain() throws IOException {
+        commit(log, "second");
+        Path folder = ((SegmentLog) log).internals().paths.directory();
+        for (String name : kit.disk.list(folder)) {
+            if (name.endsWith(LogPaths.JOURNAL_ID)) {
+                kit.disk.deleteIfExists(folder.resolve(name));
+            }
+        }
+        kit.disk.forceDirectory(folder);
+
+        directory.journal().checkFiles(List.of((SegmentLog) log));
+        commit(log, "third");
+        assertThat("the journal is still used", unflushedBytes(), greaterThan(0L));
+        losePower();
+        start();
+
+        assertThat(LogKit.values(log), contains("first", "second", "third"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"READ, journal.0", "WRITE, 00000000000000000000.log", "FORCE, 00000000000000000000.log"})
+    void aReplayThatFailsNamesTheFileAndLosesNothing(SimulatedDisk.Operation operation, String file) {
+        commit(log, "second");
+        losePower();
+        kit.disk.fail(operation, file);
+
+        StorageFailure failure = assertThrows(StorageFailure.class, this::start);
+
+        assertThat(failure.getMessage(), stringContainsInOrder("cannot be replayed at ", file, "start again"));
+        kit.disk.heal();
+        start();
         assertThat(LogKit.values(log), contains("first", "second"));
     }
 
