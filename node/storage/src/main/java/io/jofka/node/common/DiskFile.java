@@ -29,6 +29,11 @@ public interface DiskFile extends Closeable {
 
     void truncate(long sizeBytes) throws IOException;
 
+    /** Whether its path leads to another file by now. False if the file system cannot tell. */
+    default boolean isReplaced() throws IOException {
+        return false;
+    }
+
     @Override
     void close() throws IOException;
 }

@@ -431,7 +431,8 @@ public final class SimulatedDisk implements Disk {
         throw new NoSuchFileException(String.valueOf(parent));
     }
 
-    private @Nullable Object find(Path path) {
+    @Nullable
+    Object find(Path path) {
         Object at = root; // the path / itself is there
         for (Path part : path.toAbsolutePath().normalize()) {
             at = at instanceof SimulatedFolder folder ? folder.entries.get(part.toString()) : null;

@@ -33,6 +33,13 @@ final class SimulatedFile implements DiskFile {
     }
 
     @Override
+    public boolean isReplaced() {
+        synchronized (disk) {
+            return disk.find(path) instanceof SimulatedContent current && !current.equals(content);
+        }
+    }
+
+    @Override
     public long sizeBytes() throws IOException {
         synchronized (disk) {
             disk.letOthersRun();

@@ -75,6 +75,12 @@ final class NioFile implements DiskFile {
     }
 
     @Override
+    public boolean isReplaced() throws IOException {
+        Object current = identity(path);
+        return current != null && !current.equals(identity);
+    }
+
+    @Override
     public long sizeBytes() throws IOException {
         return uninterrupted(FileChannel::size);
     }

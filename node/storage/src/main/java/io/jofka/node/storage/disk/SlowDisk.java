@@ -142,6 +142,11 @@ public final class SlowDisk implements Disk {
         }
 
         @Override
+        public boolean isReplaced() throws IOException {
+            return file.isReplaced();
+        }
+
+        @Override
         public void truncate(long sizeBytes) throws IOException {
             file.truncate(sizeBytes);
         }

@@ -3,6 +3,7 @@ package io.jofka.node.storage.log;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.jofka.node.storage.StorageFailure;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -81,22 +82,24 @@ final class Journal {
     }
 
     /**
-     * Flushes the logs whose entries a replay would miss, because somebody has deleted a file. Without a file of its own,
+     * Flushes the logs whose entries a replay would miss, because somebody has deleted or replaced a file. Without a file of its own,
      * the journal is not used again before the next start.
      */
     void checkFiles(List<SegmentLog> logs) {
-        Optional<String> deleted = accepting ? ring.deletedFile() : Optional.empty();
-        deleted.ifPresent(name -> {
+        Optional<Path> lost = accepting ? ring.lostFile() : Optional.empty();
+        lost.ifPresent(file -> {
             synchronized (this) {
                 accepting = false;
             }
-            String sentence = "A file of the journal was deleted; until the next start, each log is flushed by itself";
-            LOG.log(System.Logger.Level.ERROR, sentence + ": " + context.root().resolve(name));
-            context.events().publish("log.journal-damaged", sentence, Map.of("detail", name + " is missing"));
+            String sentence =
+                    "A file of the journal was deleted or replaced; until the next start, each log is flushed by itself";
+            LOG.log(System.Logger.Level.ERROR, sentence + ": " + file);
+            context.events()
+                    .publish("log.journal-damaged", sentence, Map.of("detail", file.getFileName() + " is missing"));
         });
         for (SegmentLog log : logs) {
             if (log.internals().journal.detachIfIdIsDeleted()
-                    || (deleted.isPresent() && log.internals().isUnforced())) {
+                    || (lost.isPresent() && log.internals().isUnforced())) {
                 var _ = pool.forceSoon(log);
             }
         }

@@ -18,6 +18,8 @@ import java.util.Set;
 final class JournalFile implements Closeable {
     static final List<String> NAMES = List.of("journal.0", "journal.1");
 
+    private final Disk disk;
+    private final Path path;
     private final DiskFile file;
     private final long journalId;
     private final JournalSizes sizes;
@@ -34,7 +36,8 @@ final class JournalFile implements Closeable {
     /** The file must be empty or missing. */
     JournalFile(LogContext context, String name, long journalId, JournalSizes sizes) throws IOException {
         this.emptyFrame = new JournalFrame(sizes.blockBytes(), sizes.blockBytes());
-        Path path = context.root().resolve(name);
+        this.disk = context.disk();
+        this.path = context.root().resolve(name);
         this.file = sizes.blockBytes() == Disk.BLOCK_BYTES
                 ? context.disk().openDirect(path)
                 : context.disk().open(path, true);
@@ -51,6 +54,19 @@ final class JournalFile implements Closeable {
         position = sizes.blockBytes();
         sizeBytes = Math.max(sizeBytes, position);
         logs.clear();
+    }
+
+    Path path() {
+        return path;
+    }
+
+    /** Whether a replay would not find this file, because somebody has deleted or replaced it. Any thread may call this. */
+    boolean isLost() {
+        try {
+            return !disk.exists(path) || file.isReplaced();
+        } catch (IOException failure) {
+            return true;
+        }
     }
 
     Set<SegmentLog> logs() {
@@ -77,15 +93,6 @@ final class JournalFile implements Closeable {
     @Override
     public void close() throws IOException {
         file.close();
-    }
-
-    /** A file that cannot be looked up is of no more use to a replay than one that is deleted. */
-    static boolean isMissing(Disk disk, Path path) {
-        try {
-            return !disk.exists(path);
-        } catch (IOException failure) {
-            return true;
-        }
     }
 
     /** Durably empties the files that exist. All logs must have been flushed. */

@@ -110,19 +110,25 @@ final class JournalLink {
 
     /** Returns true, and lets the journal take nothing more until the next flush, if somebody has deleted the id file. */
     boolean detachIfIdIsDeleted() {
-        long current = id();
-        Disk disk = log.context.disk();
-        // the loss of the whole folder is damage, which is repaired
-        if (!used
-                || current == 0
-                || !JournalFile.isMissing(disk, log.paths.file(fileName(current)))
-                || JournalFile.isMissing(disk, log.paths.directory())) {
+        if (!used || !isIdDeleted(id())) {
             return false;
         }
         synchronized (this) {
             boolean wasAttached = attached != null;
             attached = null;
             return wasAttached;
+        }
+    }
+
+    /** The loss of the whole folder does not count: that is damage, which is repaired. */
+    private boolean isIdDeleted(long current) {
+        Disk disk = log.context.disk();
+        try {
+            return current != 0
+                    && !disk.exists(log.paths.file(fileName(current)))
+                    && disk.exists(log.paths.directory());
+        } catch (IOException failure) {
+            return true;
         }
     }
 

@@ -2,6 +2,7 @@ package io.jofka.node.storage.log;
 
 import io.jofka.node.common.DiskFullException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -26,7 +27,7 @@ final class JournalRing {
     /** The current file, then the spare one; empty before the first use. */
     private final List<JournalFile> files = new ArrayList<>(2);
 
-    private volatile boolean created;
+    private volatile List<JournalFile> inUse = List.of();
     private DirectoryMeta meta;
     private CompletableFuture<?> freeing = CompletableFuture.completedFuture(null);
     private long nextAttemptNanos;
@@ -78,23 +79,20 @@ final class JournalRing {
             // also if only one of the two copies is written, the next clean stop has to reset both
             meta = meta.withJournal(id);
             meta.store(context.disk(), context.root());
-            created = true;
+            inUse = List.copyOf(files);
         } catch (DiskFullException shortage) {
             nextAttemptNanos = context.clock().nanos() + RETRY_NANOS;
         } finally {
-            if (!created) {
+            if (inUse.isEmpty()) {
                 close();
             }
         }
-        return created;
+        return !inUse.isEmpty();
     }
 
-    /** The name of a file that somebody has deleted while it is in use. Any thread may call this. */
-    Optional<String> deletedFile() {
-        return JournalFile.NAMES.stream()
-                .filter(name -> created
-                        && JournalFile.isMissing(context.disk(), context.root().resolve(name)))
-                .findFirst();
+    /** See {@link JournalFile#isLost}. Any thread may call this. */
+    Optional<Path> lostFile() {
+        return inUse.stream().filter(JournalFile::isLost).map(JournalFile::path).findFirst();
     }
 
     /** Ends a lap that began before this time, which limits what a start has to replay and keeps the files small. */
@@ -138,7 +136,7 @@ final class JournalRing {
 
     /** Closes the files; they stay on disk. */
     void close() {
-        created = false;
+        inUse = List.of();
         for (JournalFile file : files) {
             try {
                 file.close();

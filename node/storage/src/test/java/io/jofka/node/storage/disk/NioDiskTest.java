@@ -49,6 +49,18 @@ class NioDiskTest {
     }
 
     @Test
+    void anOpenFileKnowsThatAnotherHasTakenItsPath() throws IOException {
+        Path path = folder.resolve("f");
+        try (DiskFile file = disk.openDirect(path)) {
+            assertThat(file.isReplaced(), is(false));
+
+            disk.rename(Files.copy(path, folder.resolve("copy")), path);
+
+            assertThat(file.isReplaced(), is(true));
+        }
+    }
+
+    @Test
     void buffersAreWrittenOneAfterTheOtherAtAPositionAndReadBack() throws IOException {
         Path path = folder.resolve("f");
         try (DiskFile file = disk.open(path, true)) {

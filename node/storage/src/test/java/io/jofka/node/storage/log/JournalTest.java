@@ -32,6 +32,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JournalTest {
     private static final LogConfig LARGE =
@@ -164,10 +165,14 @@ class JournalTest {
         assertThat(kit.eventDetails, contains("log.journal-damaged journal.0 has no valid frame"));
     }
 
-    @Test
-    void aFileThatIsDeletedWhileItIsInUseIsReportedAndNoLongerTrusted() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFileThatIsDeletedWhileItIsInUseIsReportedAndNoLongerTrusted(boolean replaced) throws IOException {
         commit(log, "second");
         kit.disk.deleteIfExists(FIRST_FILE);
+        if (replaced) {
+            kit.disk.open(FIRST_FILE, true).close();
+        }
 
         directory.journal().checkFiles(List.of((SegmentLog) log));
 
