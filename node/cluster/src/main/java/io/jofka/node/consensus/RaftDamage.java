@@ -2,6 +2,7 @@ package io.jofka.node.consensus;
 
 import java.lang.System.Logger.Level;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.record.internal.ControlRecordType;
@@ -35,6 +36,7 @@ final class RaftDamage {
     private volatile @Nullable Checked intact;
     private volatile @Nullable OffsetAndEpoch damagedSnapshot;
     private volatile long damagedOffset = -1;
+    private final AtomicLong replacements = new AtomicLong();
 
     /** @param writers write a snapshot in the place of an existing one */
     RaftDamage(RaftLog log, Function<OffsetAndEpoch, RawSnapshotWriter> writers, Time time) {
@@ -59,6 +61,7 @@ final class RaftDamage {
 
     /** Empty if it is damaged; the node that asked for it then starts over. */
     Optional<RawSnapshotReader> readSnapshot(OffsetAndEpoch id) {
+        long replacementsBefore = replacements.get();
         Optional<RawSnapshotReader> reader = log.readSnapshot(id);
         Checked last = intact;
         if (last != null && last.id().equals(id) && time.milliseconds() - last.atMs() < TRUSTED_MS) {
@@ -68,8 +71,12 @@ final class RaftDamage {
             intact = new Checked(id, time.milliseconds());
             return reader;
         }
-        if (log.latestSnapshotId().equals(Optional.of(id))) {
-            damagedSnapshot = id;
+        boolean isLatest = log.latestSnapshotId().equals(Optional.of(id));
+        synchronized (this) {
+            // a file that was replaced during the check says nothing about its successor
+            if (isLatest && replacements.get() == replacementsBefore) {
+                damagedSnapshot = id;
+            }
         }
         return Optional.empty();
     }
@@ -102,7 +109,10 @@ final class RaftDamage {
         }
         return Optional.of(new NotifyingRawSnapshotWriter(writers.apply(id), _ -> {
             log.onSnapshotFrozen(id);
-            damagedSnapshot = null;
+            synchronized (this) {
+                replacements.incrementAndGet();
+                damagedSnapshot = null;
+            }
         }));
     }
 
