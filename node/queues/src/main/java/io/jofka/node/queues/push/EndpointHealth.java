@@ -1,0 +1,52 @@
+package io.jofka.node.queues.push;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.jofka.node.queues.proto.PushStatus;
+import java.util.concurrent.TimeUnit;
+
+/** Counts the failures of an endpoint. After many in a row, single requests probe it, so that a backlog keeps its attempts. Thread-safe. */
+final class EndpointHealth {
+    private static final int FAILURES_BEFORE_PROBING = 10;
+    private static final long FIRST_PAUSE_MS = 250;
+    private static final int MAX_DOUBLINGS = 7;
+
+    @GuardedBy("this")
+    private final PushStatus.Builder status = PushStatus.newBuilder();
+
+    @GuardedBy("this")
+    private int probes;
+
+    @GuardedBy("this")
+    private long nextProbeNanos;
+
+    synchronized void succeeded(long nowMs) {
+        status.setFailures(0).setProbing(false).setLastSuccessMs(nowMs);
+        probes = 0;
+    }
+
+    /** Returns true if probing begins now. */
+    synchronized boolean failed(String error, long nowNanos) {
+        status.setFailures(status.getFailures() + 1)
+                .setLastError(error)
+                .setProbing(status.getFailures() >= FAILURES_BEFORE_PROBING);
+        nextProbeNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(FIRST_PAUSE_MS << Math.min(probes, MAX_DOUBLINGS));
+        return status.getFailures() == FAILURES_BEFORE_PROBING;
+    }
+
+    synchronized void probed() {
+        probes++;
+    }
+
+    synchronized boolean isProbeDue(long nowNanos) {
+        return nowNanos - nextProbeNanos >= 0;
+    }
+
+    /** @param why empty if requests may be sent */
+    synchronized void stopped(String why) {
+        status.setStopped(why);
+    }
+
+    synchronized PushStatus status() {
+        return status.build();
+    }
+}
