@@ -37,7 +37,6 @@
     <module>node/admin</module>
     <module>node/groups</module>
     <module>node/transactions</module>
-    <module>node/queues</module>
     <module>node/observe</module>
     <module>node</module>
     <module>tests</module>

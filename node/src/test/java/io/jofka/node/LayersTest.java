@@ -42,8 +42,7 @@ final class LayersTest {
             "groups.message",
             "groups.machine",
             "groups.streams",
-            "transactions.machine",
-            "queues.machine");
+            "transactions.machine");
 
     private static final String[] EDGES = packages(
             "rest",

@@ -38,7 +38,6 @@ class MainTest {
             "produce",
             "consume",
             "group",
-            "queue",
             "node",
             "raft",
             "config",

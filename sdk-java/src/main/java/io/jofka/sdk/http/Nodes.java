@@ -228,10 +228,6 @@ public final class Nodes implements AutoCloseable {
         }
     }
 
-    public boolean isClosed() {
-        return closed;
-    }
-
     @Override
     public void close() {
         closed = true;

@@ -10,8 +10,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -51,7 +49,6 @@ final class Connection implements Runnable, ClientConnection {
     private final boolean mustLogIn;
     private final ResponseWriter outbox;
     private final AtomicBoolean reported = new AtomicBoolean();
-    private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
     private final ReentrantLock waitLock = new ReentrantLock();
     private @Nullable Thread waiter;
     private volatile boolean draining;
@@ -99,7 +96,6 @@ final class Connection implements Runnable, ClientConnection {
             outbox.discardBurst();
             inbound.close();
             shared.ended(this);
-            closed.complete(true);
         }
     }
 
@@ -324,11 +320,6 @@ final class Connection implements Runnable, ClientConnection {
     @Override
     public String address() {
         return address;
-    }
-
-    @Override
-    public CompletionStage<?> closed() {
-        return closed;
     }
 
     @Override

@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,10 +64,6 @@ public final class ClusterRestore {
         List<GroupRestore> groups = possible.stream()
                 .map(group -> GroupRestore.check(admin, group, options.prefix(), obstacles))
                 .toList();
-        List<QueueRestore> queues = Stream.ofNullable(options.withGroups() ? backup.queues() : null)
-                .flatMap(List::stream)
-                .map(queue -> QueueRestore.check(admin, queue, options.prefix(), obstacles))
-                .toList();
         Optional<SavedAccess> access = checkAccess(files, options, obstacles);
         obstacles.throwIfAny();
         if (!options.isDryRun()) {
@@ -80,7 +75,6 @@ public final class ClusterRestore {
                 notes.add("The defaults of this cluster, such as retention, differ from those of the backup. " + pinned
                         + (pinned == 1 ? " topic keeps its" : " topics keep their") + " old values.");
             }
-            queues.forEach(queue -> queue.run(notes));
             access.ifPresent(missing -> missing.restore(admin));
         }
         if (backup.format() == 1) {

@@ -3,7 +3,6 @@ package io.jofka.node.records.produce;
 import io.jofka.api.batch.BadBatch;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.BatchSequence;
-import io.jofka.api.batch.DueTime;
 import io.jofka.api.batch.InflationLimits;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.RecordHeader;
@@ -81,14 +80,13 @@ record StoredRecords(FetchService log) {
     private static boolean isSame(LogRecord one, LogRecord other) {
         return Objects.equals(one.key(), other.key())
                 && Objects.equals(one.value(), other.value())
-                && stableHeaders(one).equals(stableHeaders(other));
+                && withoutTrace(one).equals(withoutTrace(other));
     }
 
-    /** Clients often send each attempt with a trace of its own, and a delay counts from each attempt. */
-    private static List<RecordHeader> stableHeaders(LogRecord one) {
+    /** Clients often send each attempt with a trace of its own. */
+    private static List<RecordHeader> withoutTrace(LogRecord one) {
         return one.headers().stream()
-                .filter(header ->
-                        !TraceHeaders.isTrace(header) && !header.name().equals(DueTime.HEADER))
+                .filter(header -> !TraceHeaders.isTrace(header))
                 .toList();
     }
 }

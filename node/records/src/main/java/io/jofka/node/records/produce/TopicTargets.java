@@ -20,10 +20,6 @@ import java.util.Map;
 public final class TopicTargets {
     private static final ConfigKey MAX_BYTES =
             TopicConfigKeys.table().key("max.message.bytes").orElseThrow();
-    private static final ConfigKey RETENTION =
-            TopicConfigKeys.table().key("retention.ms").orElseThrow();
-    private static final ConfigKey CLEANUP =
-            TopicConfigKeys.table().key("cleanup.policy").orElseThrow();
     private static final ConfigKey COMPRESSION =
             TopicConfigKeys.table().key("compression.type").orElseThrow();
 
@@ -31,7 +27,7 @@ public final class TopicTargets {
     private final EffectiveConfigs configs;
     private volatile Defaults defaults;
 
-    private record Defaults(long index, int maxBytes, Compression codec, long retentionMs) {}
+    private record Defaults(long index, int maxBytes, Compression codec) {}
 
     public TopicTargets(MetadataImages images, EffectiveConfigs configs) {
         this.images = images;
@@ -58,22 +54,14 @@ public final class TopicTargets {
                 topic,
                 topic.partitions().size(),
                 maxBytes == null ? otherwise.maxBytes() : bytes(maxBytes),
-                compression == null ? otherwise.codec() : codec(compression),
-                topic.configs().isEmpty() ? otherwise.retentionMs() : retentionMs(image, topic.configs()));
+                compression == null ? otherwise.codec() : codec(compression));
     }
 
     private Defaults resolve(ClusterImage image) {
         return new Defaults(
                 image.index(),
                 bytes(configs.topicValue(image, Map.of(), MAX_BYTES)),
-                codec(configs.topicValue(image, Map.of(), COMPRESSION)),
-                retentionMs(image, Map.of()));
-    }
-
-    private long retentionMs(ClusterImage image, Map<String, String> topicConfigs) {
-        long ms = Long.parseLong(
-                configs.topicValue(image, topicConfigs, RETENTION).strip());
-        return ms >= 0 && configs.topicValue(image, topicConfigs, CLEANUP).contains("delete") ? ms : Long.MAX_VALUE;
+                codec(configs.topicValue(image, Map.of(), COMPRESSION)));
     }
 
     /** The controller validated the value before storing it. */

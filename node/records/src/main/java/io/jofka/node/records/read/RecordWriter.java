@@ -11,16 +11,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Writes records as JSON objects. Belongs to one response; not thread-safe. */
-public record RecordWriter(JsonOut out, RecordFormat format, int maxDepth) {
+record RecordWriter(JsonOut out, RecordFormat format, int maxDepth) {
     /**
      * Writes one object. An empty {@code topic} and a null key are omitted; a null value is written as {@code null}.
      */
-    public void write(String topic, int partition, LogRecord record) {
-        begin(topic, partition, record).raw('}');
-    }
-
-    /** Like {@link #write}, but leaves the object open for more members. */
-    public JsonOut begin(String topic, int partition, LogRecord record) {
+    void write(String topic, int partition, LogRecord record) {
         out.raw('{');
         if (!topic.isEmpty()) {
             out.ascii("\"topic\":").string(topic).raw(',');
@@ -34,7 +29,7 @@ public record RecordWriter(JsonOut out, RecordFormat format, int maxDepth) {
         }
         value(record.value());
         headers(record.headers());
-        return out;
+        out.raw('}');
     }
 
     /** Writes a placeholder for corrupt records. */

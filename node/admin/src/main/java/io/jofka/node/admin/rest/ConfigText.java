@@ -1,4 +1,4 @@
-package io.jofka.node.rest.resource;
+package io.jofka.node.admin.rest;
 
 import io.jofka.api.Units;
 import io.jofka.node.controller.TopicAdmin.ConfigOp;
@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Converts configuration values from typed JSON to the text that is stored. */
-public final class ConfigText {
+final class ConfigText {
     private ConfigText() {}
 
     /** The values that are set. Null means the default and is omitted. */
-    public static Map<String, String> values(Map<String, @Nullable Object> given) {
+    static Map<String, String> values(Map<String, @Nullable Object> given) {
         Map<String, String> values = new LinkedHashMap<>();
         given.forEach((name, value) -> {
             if (value != null) {
@@ -26,7 +26,7 @@ public final class ConfigText {
     }
 
     /** Converts a merge patch to operations: a value sets the key, null deletes it. */
-    public static List<ConfigOp> ops(Map<String, @Nullable Object> patch) {
+    static List<ConfigOp> ops(Map<String, @Nullable Object> patch) {
         List<ConfigOp> ops = new ArrayList<>();
         patch.forEach((name, value) -> ops.add(
                 value == null
