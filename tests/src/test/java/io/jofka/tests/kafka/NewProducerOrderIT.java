@@ -62,6 +62,41 @@ class NewProducerOrderIT {
         }
     }
 
+    /** After OUT_OF_ORDER_SEQUENCE_NUMBER, the Java client may store its unacknowledged batches again under a new epoch. */
+    @Test
+    void batchesThatAreEarlyOrLateGetNoSequenceError() {
+        topic = "overtaken";
+        cluster.createTopic(topic, 1, 3, Map.of());
+        cluster.awaitInSync(topic, 3);
+        int leader = cluster.leader(1, topic, 0);
+        try (RawConnection former =
+                        new RawConnection(cluster.node(leader % 3 + 1).kafka());
+                RawConnection current = new RawConnection(cluster.node(leader).kafka())) {
+            String large = "{\"records\":[{\"value\":\"" + "x".repeat(1_000_000) + "\"}]}";
+            for (int i = 0; i < 70; i++) {
+                cluster.node(leader)
+                        .api()
+                        .post("/topics/overtaken/records", large)
+                        .orFail();
+            }
+            assertThat(error(send(former, 0)), is(Errors.NONE));
+            assertThat("early", error(send(current, 2)), is(Errors.NOT_LEADER_OR_FOLLOWER));
+            for (int sequence = 1; sequence < 120; sequence++) {
+                assertThat(error(send(current, sequence)), is(Errors.NONE));
+            }
+            for (int late = 0; late < 120; late += 7) {
+                assertThat(
+                        send(late % 2 == 0 ? former : current, late)
+                                .answer()
+                                .requiredAt("/responses/0/partitionResponses/0/baseOffset")
+                                .asInt(),
+                        is(70 + late));
+            }
+            assertThat(error(send(current, 121)), is(Errors.NOT_LEADER_OR_FOLLOWER));
+            assertThat("a real gap", error(send(current, 121)), is(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER));
+        }
+    }
+
     private RawConnection.Sent send(RawConnection connection, int sequence) {
         return send(connection, 4_000_000, sequence);
     }

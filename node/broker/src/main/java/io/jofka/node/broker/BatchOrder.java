@@ -89,11 +89,30 @@ public final class BatchOrder {
     private final SequencedMap<Failure, Long> failures = new LinkedHashMap<>();
     /** Where and when each batch that arrived directly was last held up, oldest first. */
     private final SequencedMap<End, Hold> held = new LinkedHashMap<>();
+    /** The batches that have found a gap in the sequences of their producer, oldest first. */
+    private final SequencedMap<End, Boolean> gaps = new LinkedHashMap<>();
+
     /** Counts failures and holds; it is their time. */
     private long events;
 
     public BatchOrder(BooleanSupplier severalBrokers) {
         this.severalBrokers = severalBrokers;
+    }
+
+    /**
+     * Whether a producer may be told that sequences are missing before this batch. It may then send all its unacknowledged
+     * batches again under a new epoch, even those that are stored. Between several brokers, a batch can overtake others, so
+     * only its retry proves a gap: all earlier batches have an outcome by then.
+     */
+    public synchronized boolean confirmsGap(TopicPartition partition, ByteBuffer batch) {
+        BatchHeader header = header(batch).orElse(null);
+        if (header == null || header.isTransactional() || !severalBrokers.getAsBoolean()) {
+            return true;
+        }
+        End end = new End(partition.topicId(), partition.partition(), header, header.lastSequence());
+        boolean isRetry = gaps.containsKey(end);
+        add(gaps, end, true);
+        return isRetry;
     }
 
     private synchronized void failed(TopicPartition partition, BatchHeader batch, long connection) {

@@ -6,9 +6,12 @@ import io.jofka.node.broker.AppendCheck;
 import io.jofka.node.broker.BatchOrder;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceService;
+import io.jofka.node.broker.ProduceService.Acks;
+import io.jofka.node.broker.ProduceService.ProduceOptions;
 import io.jofka.node.broker.replica.BatchValidation.Validated;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.partition.FirstSequence;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -104,6 +107,10 @@ final class LocalProduceService implements ProduceService {
                 int bytes = g.batches().remaining();
                 CompletableFuture<ProduceOutcome> future =
                         leader.append(g.batches(), g.headers(), options, deadlineNanos);
+                BatchHeader first = g.headers().getFirst();
+                if (options.first() == FirstSequence.ZERO && first.hasProducerId() && !first.isTransactional()) {
+                    future = future.thenApply(outcome -> LateRetry.resolve(leader, first, outcome));
+                }
                 if (future.isDone()) {
                     ended(leader, options, future.resultNow(), bytes, g.headers());
                 } else {

@@ -289,12 +289,21 @@ final class ProduceHandler {
             if (slot.hasFailed()) {
                 notStored(slot, check(call));
             }
-            answer.add(slot, images);
+            answer.add(slot.hasFailed() ? withConfirmedGap(slot) : slot, images);
         }
         if (request.acks() != 0) {
             return new HandlerReply.Now(answer.response());
         }
         answer.failure().ifPresent(reason -> call.client().disconnect("produce with acks=0 failed: " + reason));
         return HandlerReply.NONE;
+    }
+
+    /** See {@link BatchOrder#confirmsGap}. */
+    private Slot withConfirmedGap(Slot slot) {
+        return slot.outcome().resultNow() instanceof ProduceOutcome.Refused gap
+                        && gap.fault() == Fault.SEQUENCE_GAP
+                        && !order.confirmsGap(slot.target().orElseThrow(), slot.batches())
+                ? slot.with(refused(Fault.LEADER_NOT_AVAILABLE, gap.detail()))
+                : slot;
     }
 }
