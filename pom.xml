@@ -37,6 +37,7 @@
     <module>node/admin</module>
     <module>node/groups</module>
     <module>node/transactions</module>
+    <module>node/queues</module>
     <module>node/observe</module>
     <module>node</module>
     <module>tests</module>

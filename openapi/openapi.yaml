@@ -32,6 +32,7 @@ tags:
   - {name: Offsets, description: Offsets of partitions}
   - {name: Producers, description: "Idempotent producers"}
   - {name: Groups, description: "Consumer groups and their members"}
+  - {name: Queues, description: "Queues: workers receive and acknowledge single records"}
   - {name: Nodes, description: "The nodes of the cluster"}
   - {name: Raft, description: The Raft quorum that stores the cluster metadata}
   - {name: Reassignments, description: Moving replicas between nodes}
@@ -771,6 +772,163 @@ paths:
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/SeekRequest'}}}}
       responses:
         '200': {description: The membership with a new cursor, content: {application/json: {schema: {$ref: '#/components/schemas/Membership'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  # ---------------------------------------------------------------- queues
+  /api/v1/queues:
+    get:
+      operationId: listQueues
+      x-right: inside
+      tags: [Queues]
+      summary: List queues
+      parameters:
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/PageToken'}
+        - {name: complete, in: query, description: Fail with 403 instead of leaving out queues that the caller may not describe, schema: {type: boolean, default: false}}
+        - {name: namePrefix, in: query, description: Return only queues whose name starts with this prefix, schema: {type: string, maxLength: 249}}
+      responses:
+        '200': {description: "A page of queues, sorted by name", content: {application/json: {schema: {$ref: '#/components/schemas/QueuePage'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}:
+    parameters: [{$ref: '#/components/parameters/Queue'}]
+    get:
+      operationId: getQueue
+      x-right: describe group
+      tags: [Queues]
+      summary: Get a queue and count its records
+      responses:
+        '200': {description: "The queue", content: {application/json: {schema: {$ref: '#/components/schemas/QueueInfo'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      operationId: setQueue
+      x-right: alter-configs group, inside
+      tags: [Queues]
+      summary: Create or change a queue
+      description: |
+        A new queue starts at the earliest records, reads only committed ones, honours delays, backs off after failures and
+        keeps dead records. The caller must be allowed to read its topics, and to write to its dead-letter topic.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/QueueSpec'}}}}
+      responses:
+        '200': {description: "Changed", content: {application/json: {schema: {$ref: '#/components/schemas/QueueInfo'}}}}
+        '201': {description: "Created", content: {application/json: {schema: {$ref: '#/components/schemas/QueueInfo'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteQueue
+      x-right: delete group
+      tags: [Queues]
+      summary: Delete a queue with its configuration and push
+      responses:
+        '204': {description: "Deleted. The topics and their records stay"}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/receive:
+    parameters: [{$ref: '#/components/parameters/Queue'}]
+    post:
+      operationId: receiveRecords
+      x-right: read group, inside
+      tags: [Queues]
+      summary: Lock and return the next records
+      description: |
+        The acknowledgements in the request apply first. A record that is not acknowledged before its lock ends is delivered again.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ReceiveRequest'}}}}
+      responses:
+        '200': {description: "The records, which may be none", content: {application/json: {schema: {$ref: '#/components/schemas/ReceiveResult'}}}}
+        '207': {description: "The same, but some acknowledgements failed", content: {application/json: {schema: {$ref: '#/components/schemas/ReceiveResult'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/acknowledge:
+    parameters: [{$ref: '#/components/parameters/Queue'}]
+    post:
+      operationId: acknowledgeRecords
+      x-right: read group, inside
+      tags: [Queues]
+      summary: Accept, release or reject records, or extend their locks
+      description: |
+        A receipt is valid until its record is delivered again, redriven or reset. The request can be repeated.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/AcknowledgeRequest'}}}}
+      responses:
+        '200': {description: "All acknowledgements applied", content: {application/json: {schema: {$ref: '#/components/schemas/AcknowledgeResult'}}}}
+        '207': {description: "Some failed with `LOCK_LOST`", content: {application/json: {schema: {$ref: '#/components/schemas/AcknowledgeResult'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/records:
+    parameters: [{$ref: '#/components/parameters/Queue'}]
+    get:
+      operationId: listQueueRecords
+      x-right: read group, inside
+      tags: [Queues]
+      summary: List the records in one state without locking them
+      description: |
+        Of the records that were never delivered, only the next ones are listed. Read the topic to see all.
+      parameters:
+        - {name: state, in: query, description: The state of the records, schema: {type: string, enum: [ready, locked, delayed, dying, dead], default: ready}}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/PageToken'}
+        - {$ref: '#/components/parameters/Format'}
+        - {$ref: '#/components/parameters/KeyFormat'}
+        - {$ref: '#/components/parameters/ValueFormat'}
+        - {$ref: '#/components/parameters/MaxValueBytes'}
+      responses:
+        '200': {description: "A page of records", content: {application/json: {schema: {$ref: '#/components/schemas/QueueRecordPage'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/redrive:
+    parameters: [{$ref: '#/components/parameters/Queue'}]
+    post:
+      operationId: redriveRecords
+      x-right: read group, inside
+      tags: [Queues]
+      summary: Deliver dead records again
+      description: |
+        The records keep their offsets, and their delivery count starts at zero.
+      parameters:
+        - {$ref: '#/components/parameters/DryRun'}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/DeadRecords'}}}}
+      responses:
+        '200': {description: "The number of records", content: {application/json: {schema: {$ref: '#/components/schemas/RecordCount'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/discard:
+    parameters: [{$ref: '#/components/parameters/Queue'}]
+    post:
+      operationId: discardRecords
+      x-right: read group, inside
+      tags: [Queues]
+      summary: Forget dead records
+      parameters:
+        - {$ref: '#/components/parameters/DryRun'}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/DeadRecords'}}}}
+      responses:
+        '200': {description: "The number of records", content: {application/json: {schema: {$ref: '#/components/schemas/RecordCount'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/reset:
+    parameters: [{$ref: '#/components/parameters/Queue'}]
+    post:
+      operationId: resetQueue
+      x-right: read group, inside
+      tags: [Queues]
+      summary: Continue at other offsets
+      description: |
+        Forgets the delayed, released and dead records of the partitions. The queue must have no share consumers and no locked records.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/QueueReset'}}}}
+      responses:
+        '200': {description: "The queue", content: {application/json: {schema: {$ref: '#/components/schemas/QueueInfo'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/push:
+    parameters: [{$ref: '#/components/parameters/Queue'}]
+    put:
+      operationId: setQueuePush
+      x-right: alter-configs group, inside
+      tags: [Queues]
+      summary: Post the records of a queue to a webhook
+      description: |
+        The URL must be in `jofka.push.allow`. Requests are signed as Standard Webhooks 1.0 describes. The push runs with the
+        rights of the caller, who must be allowed to read the queue and its topics.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/PushSpec'}}}}
+      responses:
+        '200': {description: "The push. A new secret is shown only in this response", content: {application/json: {schema: {$ref: '#/components/schemas/Push'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteQueuePush
+      x-right: alter-configs group
+      tags: [Queues]
+      summary: Stop posting records
+      responses:
+        '204': {description: "Deleted"}
         default: {$ref: '#/components/responses/Problem'}
   # ---------------------------------------------------------------- nodes
   /api/v1/nodes:
@@ -1710,6 +1868,7 @@ components:
     Topic: {name: topic, in: path, required: true, description: Topic name, schema: {type: string, pattern: '^[a-zA-Z0-9._-]{1,249}$', minLength: 1, maxLength: 249}}
     Partition: {name: partition, in: path, required: true, description: Partition number, schema: {type: integer, format: int32, minimum: 0}}
     Group: {name: group, in: path, required: true, description: Group name, schema: {type: string, minLength: 1, maxLength: 249}}
+    Queue: {name: queue, in: path, required: true, description: Queue name, schema: {type: string, minLength: 1, maxLength: 249}}
     Member: {name: member, in: path, required: true, description: "Member name, chosen by the client", schema: {type: string, minLength: 1, maxLength: 249}}
     Node: {name: node, in: path, required: true, description: Node id, schema: {type: integer, format: int32, minimum: 0}}
     NodeOrDefault: {name: node, in: path, required: true, description: "Node id, or default for all nodes", schema: {type: string, pattern: '^(default|[0-9]{1,10})$'}}
@@ -2060,6 +2219,8 @@ components:
         partition: {type: integer, format: int32, minimum: 0}
         timestamp: {type: string, format: date-time, description: Defaults to the current time}
         timestampMs: {type: integer, format: int64, minimum: 0, maximum: 253402300799999, description: Milliseconds since 1970. Use instead of timestamp}
+        delayMs: {type: integer, format: int64, minimum: 0, maximum: 31622400000, description: "Queues deliver the record after this time. At most a year, and less than retention.ms"}
+        deliverAt: {type: string, format: date-time, description: "Use instead of delayMs"}
         topic: {type: string, description: "Ignored, so that records that were read can be sent again"}
         offset: {type: integer, format: int64, description: Ignored for the same reason}
       example: {key: o-17, value: {total: 12.5}, headers: [{name: src, value: web}]}
@@ -2471,6 +2632,181 @@ components:
         cursor: {type: string, maxLength: 65536}
         to: {type: string, maxLength: 64, description: "earliest, latest, an offset or a time (RFC 3339)"}
         partitions: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/TopicPartitions'}, description: Defaults to all partitions of the member}
+    # -------------------------------------------------------------- queues
+    QueueSpec:
+      type: object
+      properties:
+        topics: {type: array, minItems: 1, maxItems: 1000, items: {type: string}, description: "All topics of the queue. Required for a new one"}
+        configs: {$ref: '#/components/schemas/ConfigValues'}
+      example: {topics: [mails], configs: {share.delivery.count.limit: 3}}
+    QueueInfo:
+      type: object
+      required: [name, topics, ready, waitingForKey, locked, delayed, dying, dead, expired, oldestSeconds, paused, members, coordinator, configs]
+      properties:
+        name: {type: string}
+        topics: {type: array, items: {type: string}}
+        ready: {type: integer, format: int64, description: "Far behind the next record, this also counts delayed and aborted records and transaction markers"}
+        waitingForKey: {type: integer, format: int64, description: "Ready records that an earlier one with the same key holds up"}
+        locked: {type: integer, format: int64}
+        delayed: {type: integer, format: int64}
+        dying: {type: integer, format: int64, description: "Records that wait for their copy in the dead-letter topic"}
+        dead: {type: integer, format: int64}
+        expired: {type: integer, format: int64, description: "Records that retention has deleted before they were done"}
+        oldestSeconds: {type: integer, format: int64, description: "How long the next record has been ready"}
+        blocked: {type: string, description: "Why the queue cannot go on. Absent if it can"}
+        paused: {type: boolean}
+        members: {type: integer, format: int32, description: "Share consumers of the Kafka protocol"}
+        coordinator: {type: integer, format: int32, description: "The node that currently coordinates the queue"}
+        configs: {$ref: '#/components/schemas/StringValues'}
+        partitions: {type: array, items: {$ref: '#/components/schemas/QueuePartition'}, description: "Absent in lists"}
+        push: {$ref: '#/components/schemas/Push'}
+    QueuePartition:
+      type: object
+      required: [topic, partition, startOffset, lag]
+      properties:
+        topic: {type: string}
+        partition: {type: integer, format: int32}
+        startOffset: {type: integer, format: int64, description: "The lowest offset that is neither done nor dead"}
+        lag: {type: integer, format: int64, description: "The records from there on that are neither done nor dead"}
+    QueuePage:
+      type: object
+      required: [items, total]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/QueueInfo'}}
+        nextPageToken: {type: string}
+        total: {type: integer, format: int32}
+    ReceiveRequest:
+      type: object
+      properties:
+        maxRecords: {type: integer, format: int32, minimum: 1, maximum: 1000, description: "Defaults to 1"}
+        waitMs: {type: integer, format: int32, minimum: 0, maximum: 60000, description: "How long to wait for the first record. Defaults to 0"}
+        lockMs: {type: integer, format: int32, minimum: 1000, maximum: 43200000, description: "Defaults to share.record.lock.duration.ms"}
+        acks: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/Acknowledgement'}}
+        format: {type: string, enum: [auto, json, text, base64]}
+        keyFormat: {type: string, enum: [auto, json, text, base64]}
+        valueFormat: {type: string, enum: [auto, json, text, base64]}
+      example: {maxRecords: 10, waitMs: 20000}
+    ReceiveResult:
+      type: object
+      required: [records, results]
+      properties:
+        records: {type: array, items: {$ref: '#/components/schemas/ReceivedRecord'}}
+        results: {type: array, items: {$ref: '#/components/schemas/AcknowledgementResult'}, description: "One for each acknowledgement"}
+    ReceivedRecord:
+      type: object
+      required: [topic, partition, offset, receipt, deliveryCount, lockedUntil]
+      properties:
+        topic: {type: string}
+        partition: {type: integer, format: int32}
+        offset: {type: integer, format: int64}
+        timestampMs: {type: integer, format: int64, description: "Milliseconds since 1970"}
+        key: {description: A string or other JSON. Absent if null}
+        keyBase64: {type: string, format: byte}
+        value: {description: A string or other JSON}
+        valueBase64: {type: string, format: byte}
+        headers: {type: array, items: {$ref: '#/components/schemas/RecordHeader'}}
+        receipt: {type: string, description: "Names this delivery in acknowledgements"}
+        deliveryCount: {type: integer, format: int32, description: "1 for the first delivery"}
+        lockedUntil: {type: string, format: date-time}
+    Acknowledgement:
+      type: object
+      required: [receipt]
+      properties:
+        receipt: {type: string}
+        action: {type: string, enum: [accept, release, reject, extend], description: "Defaults to accept"}
+        delayMs: {type: integer, format: int64, minimum: 0, maximum: 31622400000, description: "With release: the delay. Defaults to the back-off of the queue"}
+        count: {type: boolean, description: "With release: false if the delivery does not count"}
+        lockMs: {type: integer, format: int32, minimum: 1000, maximum: 43200000, description: "With extend: the time from now"}
+        reason: {type: string, description: "With release and reject. Cut to 256 characters"}
+    AcknowledgeRequest:
+      type: object
+      required: [acks]
+      properties:
+        acks: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/Acknowledgement'}}
+    AcknowledgeResult:
+      type: object
+      required: [results]
+      properties:
+        results: {type: array, items: {$ref: '#/components/schemas/AcknowledgementResult'}, description: "In the order of the request"}
+    AcknowledgementResult:
+      type: object
+      properties:
+        problem: {$ref: '#/components/schemas/Problem'}
+    QueueRecord:
+      type: object
+      required: [topic, partition, offset, deliveryCount]
+      properties:
+        topic: {type: string}
+        partition: {type: integer, format: int32}
+        offset: {type: integer, format: int64}
+        timestampMs: {type: integer, format: int64, description: "Milliseconds since 1970"}
+        key: {description: A string or other JSON. Absent if null}
+        keyBase64: {type: string, format: byte}
+        value: {description: A string or other JSON}
+        valueBase64: {type: string, format: byte}
+        headers: {type: array, items: {$ref: '#/components/schemas/RecordHeader'}}
+        valueTruncated: {type: boolean, description: "Whether the value was truncated to maxValueBytes"}
+        valueSizeBytes: {type: integer, format: int32, description: "Size of the complete value"}
+        unreadable: {type: string, description: "Why key and value cannot be shown"}
+        deliveryCount: {type: integer, format: int32}
+        reason: {type: string, description: "Why the last delivery failed"}
+        lockedUntil: {type: string, format: date-time, description: "Of a locked record"}
+        deliverAt: {type: string, format: date-time, description: "Of a delayed record"}
+        since: {type: string, format: date-time, description: "When any other record entered its state"}
+    QueueRecordPage:
+      type: object
+      required: [records]
+      properties:
+        records: {type: array, items: {$ref: '#/components/schemas/QueueRecord'}}
+        nextPageToken: {type: string}
+    RecordAddress:
+      type: object
+      required: [topic, partition, offset]
+      properties:
+        topic: {type: string}
+        partition: {type: integer, format: int32, minimum: 0}
+        offset: {type: integer, format: int64, minimum: 0}
+    DeadRecords:
+      type: object
+      properties:
+        all: {type: boolean, description: "All dead records"}
+        records: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/RecordAddress'}, description: "These dead or dying records instead"}
+      example: {all: true}
+    RecordCount:
+      type: object
+      required: [records]
+      properties:
+        records: {type: integer, format: int64}
+    QueueReset:
+      type: object
+      properties:
+        to: {type: string, description: "For all partitions: earliest, latest or a time in RFC 3339"}
+        offsets: {type: array, maxItems: 10000, items: {$ref: '#/components/schemas/RecordAddress'}, description: "For single partitions instead. An offset outside of the log becomes its start or end"}
+      example: {to: earliest}
+    PushSpec:
+      type: object
+      description: Members that are absent keep their values. The defaults apply to a new push
+      required: [url]
+      properties:
+        url: {type: string, maxLength: 2000}
+        concurrency: {type: integer, format: int32, minimum: 1, maximum: 256, description: "Requests at the same time. Defaults to 16"}
+        timeoutMs: {type: integer, format: int32, minimum: 100, maximum: 120000, description: "Defaults to 15000"}
+        body: {type: string, enum: [value, record], description: "value (default): the value of the record; record: the whole record as JSON"}
+        rotateSecret: {type: boolean, description: "Replace the secret. The old one goes on signing for a day"}
+      example: {url: 'https://hooks.example.com/mail'}
+    Push:
+      type: object
+      required: [url, concurrency, timeoutMs, body, state, failures]
+      properties:
+        url: {type: string, description: "Without path and query unless the caller may configure the queue"}
+        concurrency: {type: integer, format: int32}
+        timeoutMs: {type: integer, format: int32}
+        body: {type: string}
+        secret: {type: string, description: "Only in the response that creates it"}
+        state: {type: string, description: "active, probing (the endpoint keeps failing) or stopped"}
+        failures: {type: integer, format: int32, description: "Requests that have failed in a row"}
+        lastError: {type: string, description: "Of the last request that failed, or why the push is stopped"}
+        lastSuccess: {type: string, format: date-time}
     # -------------------------------------------------------------- nodes
     Endpoint:
       type: object
@@ -2974,6 +3310,8 @@ components:
         partition: {type: integer, format: int32, minimum: 0}
         timestamp: {type: string, format: date-time, description: Defaults to the current time}
         timestampMs: {type: integer, format: int64, minimum: 0, maximum: 253402300799999, description: Milliseconds since 1970. Use instead of timestamp}
+        delayMs: {type: integer, format: int64, minimum: 0, maximum: 31622400000, description: "Queues deliver the record after this time. At most a year, and less than retention.ms"}
+        deliverAt: {type: string, format: date-time, description: "Use instead of delayMs"}
     GroupOffsetsInput:
       type: object
       description: Offsets of a group, as in TransactionOffsets

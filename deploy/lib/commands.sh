@@ -32,6 +32,7 @@ $(own_commands)
 Work with a running node or cluster (docs/use/cli.md; each command has --help):
   topic, group, node, raft, config    show and change them, for example: $me topic list
   produce, consume                    write and read records
+  queue                               create and inspect queues, and run a program for each record
   transaction                         show transactions, and abort those of producers that are gone
   streams                             show running stream-processing applications and their rows
   user, acl, quota                    manage users, what they may do, and how much
@@ -124,7 +125,7 @@ certificates() { run_tool boot.CertificateCommand '' "$@"; }
 
 is_cli_command() {
   case $1 in
-    topic|produce|consume|group|transaction|transactions|streams|node|raft|config|user|acl|quota|events|perf|completion|backup|restore) return 0 ;;
+    topic|produce|consume|group|queue|transaction|transactions|streams|node|raft|config|user|acl|quota|events|perf|completion|backup|restore) return 0 ;;
   esac
   return 1
 }

@@ -151,6 +151,17 @@ tests:
     promql_expr_test:
       - {expr: 'count by (alertname, group) (ALERTS{alertstate="firing"})', eval_time: 25m, exp_samples: [{labels: '{alertname="JofkaGroupLagGrows", group="slow"}', value: 1}]}
 
+  - name: a queue is blocked, records wait in another one, and a third one keeps up
+    interval: 1m
+    input_series:
+      - {series: 'jofka_queue_blocked{job="jofka", instance="a", queue="full"}', values: '0 1x9'}
+      - {series: 'jofka_queue_oldest_seconds{job="jofka", instance="a", queue="slow"}', values: '900+60x10'}
+      - {series: 'jofka_queue_oldest_seconds{job="jofka", instance="a", queue="fast"}', values: '2x10'}
+    promql_expr_test:
+      - expr: 'count by (alertname, queue) (ALERTS{alertstate="firing"})'
+        eval_time: 8m
+        exp_samples: [{labels: '{alertname="JofkaQueueBlocked", queue="full"}', value: 1}, {labels: '{alertname="JofkaQueueWaits", queue="slow"}', value: 1}]
+
   - name: a node restarts again and again, and another one once
     interval: 1m
     input_series:

@@ -147,6 +147,22 @@ groups:
             Its lag has grown for 15 minutes. Add consumers, up to the number of partitions, or delete the group if
             it is no longer used.
 
+      - alert: JofkaQueueBlocked
+        expr: max by (job, queue) (jofka_queue_blocked) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Queue {{ $labels.queue }} cannot go on"
+          description: The command "jofka queue describe" says why.
+
+      - alert: JofkaQueueWaits
+        expr: max by (job, queue) (jofka_queue_oldest_seconds) > 900
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Records of queue {{ $labels.queue }} wait for more than 15 minutes"
+          description: Start more workers, or check whether the queue is paused or its webhook fails.
+
       - alert: JofkaNodeRestarts
         expr: changes(process_start_time_seconds{job=~"jofka.*"}[30m]) > 2
         labels: {severity: warning}

@@ -28,6 +28,16 @@ with jofka.ApiClient(jofka.Configuration(host=host)) as client:
     groups.commit_offsets(group, "worker-1", jofka.CommitRequest(cursor=poll.cursor))
     groups.leave_group(group, "worker-1")
 
+    queues = jofka.QueuesApi(client)
+    queue = topic + "-jobs"
+    queues.set_queue(queue, jofka.QueueSpec(topics=[topic]))
+    jobs = queues.receive_records(queue, jofka.ReceiveRequest(max_records=10, wait_ms=5000)).records
+    queues.acknowledge_records(queue, jofka.AcknowledgeRequest(acks=[
+        jofka.Acknowledgement(receipt=jobs[0].receipt),
+        jofka.Acknowledgement(receipt=jobs[1].receipt, action="reject", reason="not JSON"),
+    ]))
+    print("worked", len(jobs), "dead", queues.get_queue(queue).dead)
+
     try:
         topics.get_topic("no-such-topic")
     except jofka.ApiException as error:

@@ -1,5 +1,5 @@
 // What an application does with the generated client. Arguments: the node's address, a topic to make.
-import { Configuration, GroupsApi, RecordsApi, ResponseError, TopicsApi, type Problem } from './client/index.js';
+import { Configuration, GroupsApi, QueuesApi, RecordsApi, ResponseError, TopicsApi, type Problem } from './client/index.js';
 
 declare const process: { argv: string[] };
 
@@ -27,6 +27,16 @@ console.log('polled', poll.records.length);
 // the next poll would commit these; who stops commits by hand
 await groups.commitOffsets({ ...me, commitRequest: { cursor: poll.cursor } });
 await groups.leaveGroup(me);
+
+const queues = new QueuesApi(configuration);
+const queue = `${topic}-jobs`;
+await queues.setQueue({ queue, queueSpec: { topics: [topic] } });
+const { records: jobs } = await queues.receiveRecords({ queue, receiveRequest: { maxRecords: 10, waitMs: 5000 } });
+await queues.acknowledgeRecords({
+  queue,
+  acknowledgeRequest: { acks: [{ receipt: jobs[0]!.receipt }, { receipt: jobs[1]!.receipt, action: 'reject', reason: 'not JSON' }] },
+});
+console.log('worked', jobs.length, 'dead', (await queues.getQueue({ queue })).dead);
 
 try {
   await topics.getTopic({ topic: 'no-such-topic' });

@@ -101,6 +101,20 @@ const group = createRoute({
   component: lazyRouteComponent(() => import('../groups/GroupScreen'), 'GroupScreen'),
 });
 
+const queues = createRoute({
+  getParentRoute: () => root,
+  path: '/queues',
+  validateSearch: texts('q', 'sort'),
+  component: lazyRouteComponent(() => import('../queues/QueuesScreen'), 'QueuesScreen'),
+});
+
+const queue = createRoute({
+  getParentRoute: () => root,
+  path: '/queues/$queue',
+  validateSearch: texts('state'),
+  component: lazyRouteComponent(() => import('../queues/QueueScreen'), 'QueueScreen'),
+});
+
 const transactions = createRoute({
   getParentRoute: () => root,
   path: '/transactions',
@@ -182,6 +196,8 @@ export const router = createRouter({
     topic.addChildren([topicHome, messages, partitions, partition, topicGroups, configuration, settings]),
     groups,
     group,
+    queues,
+    queue,
     transactions,
     transaction,
     streams,

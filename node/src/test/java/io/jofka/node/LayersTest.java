@@ -42,7 +42,8 @@ final class LayersTest {
             "groups.message",
             "groups.machine",
             "groups.streams",
-            "transactions.machine");
+            "transactions.machine",
+            "queues.machine");
 
     private static final String[] EDGES = packages(
             "rest",

@@ -10,12 +10,8 @@ import io.jofka.sdk.http.Nodes;
 import io.jofka.sdk.json.Json;
 import io.jofka.sdk.json.Problems;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Base64;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -73,7 +69,7 @@ final class EventTail<K, V> implements Tail<K, V> {
                 }
                 cursor = arrival.cursor();
                 if (!arrival.members().isEmpty()) {
-                    return record(arrival.members());
+                    return JsonRecord.read(config.topic(), arrival.members(), keys, values);
                 }
             }
             return null;
@@ -144,45 +140,6 @@ final class EventTail<K, V> implements Tail<K, V> {
             }
             default -> new Arrival(at, Map.of(), null);
         };
-    }
-
-    private ConsumerRecord<K, V> record(Map<String, @Nullable Object> members) {
-        List<Header> headers = new ArrayList<>(0);
-        if (members.get("headers") instanceof List<?> all) {
-            for (Object one : all) {
-                Map<String, @Nullable Object> header = Json.members(one);
-                Object text = header.get("value");
-                headers.add(new Header(
-                        String.valueOf(header.get("name")),
-                        text == null
-                                ? base64(header, "valueBase64")
-                                : text.toString().getBytes(StandardCharsets.UTF_8)));
-            }
-        }
-        return new ConsumerRecord<>(
-                config.topic(),
-                (int) number(members, "partition"),
-                number(members, "offset"),
-                number(members, "timestampMs"),
-                read(keys, base64(members, "keyBase64")),
-                read(values, base64(members, "valueBase64")),
-                headers);
-    }
-
-    private static long number(Map<String, @Nullable Object> members, String name) {
-        return members.get(name) instanceof Long number ? number : -1;
-    }
-
-    private static byte @Nullable [] base64(Map<String, @Nullable Object> members, String name) {
-        return members.get(name) instanceof String text ? Base64.getDecoder().decode(text) : null;
-    }
-
-    private static <T> @Nullable T read(Serde<T> serde, byte @Nullable [] bytes) {
-        try {
-            return bytes == null ? null : serde.fromBytes(ByteBuffer.wrap(bytes));
-        } catch (RuntimeException e) {
-            throw new DataException("Cannot deserialize a record: " + e.getMessage(), e);
-        }
     }
 
     @Override

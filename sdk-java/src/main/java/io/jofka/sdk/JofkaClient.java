@@ -91,6 +91,11 @@ public final class JofkaClient implements AutoCloseable {
         return new RecordConsumer<>(nodes, topics, admin, config.metrics(), settings, keys, values);
     }
 
+    /** Prepares a worker for a queue, which must exist. */
+    public <K, V> WorkerBuilder<K, V> worker(String queue, Serde<K> keys, Serde<V> values) {
+        return new WorkerBuilder<>(nodes, queue, keys, values);
+    }
+
     /** Follows a topic live, without a group. */
     public <K, V> Tail<K, V> tail(TailConfig what, Serde<K> keys, Serde<V> values) {
         return new EventTail<>(nodes, what, keys, values);

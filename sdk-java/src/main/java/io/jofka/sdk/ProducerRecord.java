@@ -1,5 +1,6 @@
 package io.jofka.sdk;
 
+import io.jofka.api.batch.DueTime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +37,11 @@ public record ProducerRecord<K, V>(
     /** Returns a copy with this timestamp. */
     public ProducerRecord<K, V> at(Instant time) {
         return new ProducerRecord<>(topic, partition, time, key, value, headers);
+    }
+
+    /** Returns a copy that queues deliver no earlier than at this time. Other consumers see it immediately. */
+    public ProducerRecord<K, V> deliverAt(Instant time) {
+        return with(DueTime.HEADER, Long.toString(time.toEpochMilli()));
     }
 
     /** Returns a copy with one more header. */

@@ -97,7 +97,7 @@ class OptionsIT {
 
     /** Deletes the topics and groups that have this in their names. */
     private static void remove(String name) {
-        for (String kind : List.of("/groups", "/topics")) {
+        for (String kind : List.of("/queues", "/groups", "/topics")) {
             node.api().get(kind).json().get("items").findValuesAsText("name").stream()
                     .filter(one -> one.contains(name))
                     .forEach(one -> node.api().delete(kind + "/" + one).orFail());
@@ -130,6 +130,15 @@ class OptionsIT {
         Files.writeString(folder.resolve("input"), input);
         // records without a key go to a random partition
         prepare(name, command.endsWith("produce") ? 1 : 2);
+        if (command.startsWith("queue ")) {
+            node.api()
+                    .put(
+                            "/queues/" + name + "-queue",
+                            "{\"topics\":[\"" + name + "\"],\"configs\":{\"queue.paused\":true}}")
+                    .orFail();
+            // waits until the coordinator has looked for records
+            node.api().post("/queues/" + name + "-queue/receive", "{}").orFail();
+        }
         proxy.take();
         Seen result = run((command + " " + arguments + " " + String.join(" ", options))
                 .replace("@", name)
@@ -147,7 +156,7 @@ class OptionsIT {
     /** Without times, ids, measured figures and the order of lines. */
     private static String lasting(String text) {
         return text.replaceAll(
-                        "(?m)^(<= |p50 |\\d{4}-).*\\R|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|\\d{4}-\\d\\d-\\d\\dT[0-9:.]+Z|\\d{13}| in [0-9.]+ .*|(?i)(index\"?|epoch|timeoutMs|after)[ :=]+\\d{2,}|password +\\S+",
+                        "(?m)^(<= |p50 |\\d{4}-).*\\R|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|\\d{4}-\\d\\d-\\d\\dT[0-9:.]+Z|\\d{13}| in [0-9.]+ .*|(?i)(index\"?|epoch|timeoutMs|after)[ :=]+\\d{2,}|(coordinator|oldest seconds) +\\d+|password +\\S+",
                         "")
                 .lines()
                 .sorted()

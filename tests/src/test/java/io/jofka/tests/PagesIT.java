@@ -31,7 +31,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PagesIT {
     /** By {@code ReadmeIT}, {@code SdkPagesIT} and {@code StreamsPageIT}, which also compare the output. */
     private static final Set<String> RUN_ELSEWHERE = Set.of(
-            "first-steps.md", "rest-produce.md", "rest-consume.md", "rest-transactions.md", "sdk.md", "streams.md");
+            "first-steps.md",
+            "rest-produce.md",
+            "rest-consume.md",
+            "rest-transactions.md",
+            "queues.md",
+            "sdk.md",
+            "streams.md");
 
     private static final String LAUNCHER = """
             #!/bin/bash

@@ -47,7 +47,8 @@ class ReadmeIT {
                 "docs/use/first-steps.md",
                 "docs/use/rest-produce.md",
                 "docs/use/rest-consume.md",
-                "docs/use/rest-transactions.md"
+                "docs/use/rest-transactions.md",
+                "docs/use/queues.md"
             })
     void everyCommandDoesWhatThePageSays(String page) throws IOException {
         assumeTrue(

@@ -21,6 +21,9 @@ class FaultCodesTest {
     private static final Map<Fault, Errors> OTHER_NAMES = new EnumMap<>(Map.ofEntries(
             Map.entry(Fault.UNAUTHENTICATED, Errors.SASL_AUTHENTICATION_FAILED),
             Map.entry(Fault.FORBIDDEN, Errors.TOPIC_AUTHORIZATION_FAILED),
+            Map.entry(Fault.UNKNOWN_QUEUE, Errors.GROUP_ID_NOT_FOUND),
+            Map.entry(Fault.NAME_IN_USE, Errors.GROUP_ID_NOT_FOUND),
+            Map.entry(Fault.LOCK_LOST, Errors.INVALID_RECORD_STATE),
             Map.entry(Fault.SEQUENCE_GAP, Errors.OUT_OF_ORDER_SEQUENCE_NUMBER),
             Map.entry(Fault.DUPLICATE_SEQUENCE, Errors.DUPLICATE_SEQUENCE_NUMBER),
             Map.entry(Fault.FENCED_PRODUCER, Errors.INVALID_PRODUCER_EPOCH),

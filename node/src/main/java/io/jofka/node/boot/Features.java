@@ -9,7 +9,8 @@ final class Features {
             io.jofka.node.records.Records.TYPE,
             io.jofka.node.admin.Admin.TYPE,
             io.jofka.node.groups.Groups.TYPE,
-            io.jofka.node.transactions.Transactions.TYPE);
+            io.jofka.node.transactions.Transactions.TYPE,
+            io.jofka.node.queues.Queues.TYPE);
 
     private Features() {}
 }

@@ -62,6 +62,7 @@ final class AccessMatrixTest {
             ApiKeys.PRODUCE, Set.of(ResourceType.TRANSACTIONAL_ID),
             ApiKeys.DESCRIBE_TRANSACTIONS, Set.of(ResourceType.TOPIC),
             ApiKeys.CONSUMER_GROUP_DESCRIBE, Set.of(ResourceType.TOPIC),
+            ApiKeys.SHARE_GROUP_DESCRIBE, Set.of(ResourceType.TOPIC),
             ApiKeys.DESCRIBE_CONFIGS, Set.of(ResourceType.GROUP),
             ApiKeys.ALTER_CONFIGS, Set.of(ResourceType.GROUP, ResourceType.CLUSTER),
             ApiKeys.INCREMENTAL_ALTER_CONFIGS, Set.of(ResourceType.GROUP, ResourceType.CLUSTER));

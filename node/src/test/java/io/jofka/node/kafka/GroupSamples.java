@@ -119,7 +119,7 @@ final class GroupSamples {
             case ADD_OFFSETS_TO_TXN ->
                 new AddOffsetsToTxnRequestData().setTransactionalId(topic).setGroupId(group);
             case TXN_OFFSET_COMMIT -> commit(group, topic, topicId);
-            default -> throw new IllegalStateException("no sample for " + key + ": add one");
+            default -> ShareSamples.of(key, group, topic, topicId);
         };
     }
 

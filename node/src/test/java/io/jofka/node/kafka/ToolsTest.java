@@ -83,7 +83,8 @@ final class ToolsTest {
         assertThat(answer.finalizedFeatures().find("group.version").maxVersionLevel(), is((short) 1));
         assertThat(answer.finalizedFeatures().find("transaction.version").maxVersionLevel(), is((short) 2));
         assertThat(answer.finalizedFeatures().find("streams.version").maxVersionLevel(), is((short) 1));
-        assertThat(answer.supportedFeatures(), hasSize(4));
+        assertThat(answer.finalizedFeatures().find("share.version").maxVersionLevel(), is((short) 2));
+        assertThat(answer.supportedFeatures(), hasSize(5));
     }
 
     @Test

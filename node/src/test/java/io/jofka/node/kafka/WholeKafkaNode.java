@@ -2,6 +2,7 @@ package io.jofka.node.kafka;
 
 import io.jofka.node.admin.TestAdmin;
 import io.jofka.node.groups.Groups;
+import io.jofka.node.queues.NoQueues;
 import io.jofka.node.records.kafka.RecordApis;
 import io.jofka.node.security.AccessPolicy.Enforcement;
 import io.jofka.node.security.Attestations;
@@ -38,6 +39,7 @@ final class WholeKafkaNode extends TestNode {
             TestAdmin.serve(platform, extensions);
             Groups.serve(platform, extensions, groups);
             Transactions.serveKafka(platform, extensions, transactions, groups);
+            NoQueues.serve(platform, extensions, groups);
         });
     }
 }

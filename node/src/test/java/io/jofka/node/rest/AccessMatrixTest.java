@@ -56,7 +56,8 @@ final class AccessMatrixTest {
                     "{\"principal\":\"User:bob\",\"resourceType\":\"topic\",\"resourceName\":\"t\",\"operation\":\"read\"}");
 
     /** Leave out what the caller may not see. */
-    private static final Set<String> LISTS = Set.of("listTopics", "listGroups", "listTransactions", "listStreams");
+    private static final Set<String> LISTS =
+            Set.of("listTopics", "listGroups", "listQueues", "listTransactions", "listStreams");
 
     private static final Map<String, String> NAMES = Map.of("topic", "t", "partition", "0", "node", "1", "user", "bob");
     private static final String ANN = basic("ann");

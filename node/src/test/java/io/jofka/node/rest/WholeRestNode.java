@@ -11,6 +11,7 @@ import io.jofka.node.lab.TestLabs;
 import io.jofka.node.live.LiveConfig;
 import io.jofka.node.live.LivePlane;
 import io.jofka.node.observe.Observe;
+import io.jofka.node.queues.NoQueues;
 import io.jofka.node.records.Records;
 import io.jofka.node.records.idempotency.IdempotencyConfig;
 import io.jofka.node.transactions.Transactions;
@@ -45,6 +46,7 @@ public final class WholeRestNode extends RestNode {
             TestAdmin.serve(platform, extensions);
             Groups.serve(platform, extensions, groups);
             Transactions.serveRest(platform, extensions, new ClusterCoordinators(groups, transactions), records);
+            NoQueues.serve(platform, extensions, groups);
             DemoLoads demo =
                     new DemoLoads(FakeCluster.NODE, new SystemClock(), live.events(), new NoNetwork(), List::of);
             Observe.serve(platform, extensions, live, demo, lab, new PrometheusRegistry());

@@ -16,6 +16,13 @@ final class Interruption {
     private final CountDownLatch requested = new CountDownLatch(1);
     private volatile Runnable wake = () -> {};
 
+    private volatile Duration extra = Duration.ZERO;
+
+    /** Gives the command more time to finish. */
+    void allow(Duration time) {
+        extra = time;
+    }
+
     /** Whether the command must stop. */
     boolean requested() {
         return requested.getCount() == 0;
@@ -45,7 +52,7 @@ final class Interruption {
         requested.countDown();
         wake.run();
         try {
-            if (!ended.await(MOMENT_SECONDS, TimeUnit.SECONDS)) {
+            if (!ended.await(MOMENT_SECONDS + extra.toSeconds(), TimeUnit.SECONDS)) {
                 System.err.println("jofka: stopped before the command was finished");
             }
         } catch (InterruptedException e) {

@@ -52,6 +52,7 @@ final class Main {
         COMMANDS.put("produce", ProduceCommand::new);
         COMMANDS.put("consume", ConsumeCommand::new);
         COMMANDS.put("group", GroupCommands::new);
+        COMMANDS.put("queue", QueueCommands::new);
         COMMANDS.put("transaction", TransactionCommands::new);
         COMMANDS.put("streams", StreamsCommands::new);
         COMMANDS.put("node", NodeCommands::new);

@@ -1,6 +1,7 @@
 package io.jofka.cli;
 
 import io.jofka.api.VisibleText;
+import io.jofka.api.model.QueueInfo;
 import io.jofka.sdk.json.Json;
 import java.io.PrintStream;
 import java.lang.reflect.RecordComponent;
@@ -61,8 +62,9 @@ final class Output {
         List<Map.Entry<String, String>> facts = new ArrayList<>();
         for (RecordComponent component : value.getClass().getRecordComponents()) {
             Object member = member(value, component);
-            boolean plain =
-                    !(member instanceof Record) && !(member instanceof Collection<?> items && holdsRecords(items));
+            boolean plain = !(member instanceof Record)
+                    && !(member instanceof Map && value instanceof QueueInfo)
+                    && !(member instanceof Collection<?> items && holdsRecords(items));
             if (member != null && plain && !member.toString().isEmpty()) {
                 facts.add(Map.entry(words(component.getName()), Column.shown(member)));
             }

@@ -34,7 +34,7 @@ final class RestoreCommand implements Callable<Integer> {
             names = "--prefix",
             defaultValue = "",
             paramLabel = "TEXT",
-            description = "Put this before the names of all topics and groups.")
+            description = "Put this before the names of all topics, groups and queues.")
     private String prefix = "";
 
     @Option(
@@ -55,7 +55,7 @@ final class RestoreCommand implements Callable<Integer> {
             description = "Restore only these topics and the offsets in them; * stands for any text. Can be repeated.")
     private List<String> topics = List.of();
 
-    @Option(names = "--no-groups", description = "Leave out the offsets of groups.")
+    @Option(names = "--no-groups", description = "Leave out queues and the offsets of groups.")
     private boolean withoutGroups;
 
     @Option(names = "--access", description = "Also add the users, ACLs and quotas that the cluster does not have.")

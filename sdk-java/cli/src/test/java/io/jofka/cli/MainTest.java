@@ -38,6 +38,7 @@ class MainTest {
             "produce",
             "consume",
             "group",
+            "queue",
             "node",
             "raft",
             "config",

@@ -14,6 +14,7 @@ import io.jofka.sdk.http.Nodes;
 public final class Admin {
     private final TopicAdmin topics;
     private final GroupAdmin groups;
+    private final QueueAdmin queues;
     private final NodeAdmin nodes;
     private final QuorumAdmin quorum;
     private final ReassignmentAdmin reassignments;
@@ -30,6 +31,7 @@ public final class Admin {
         Calls calls = new Calls(cluster);
         this.topics = new TopicAdmin(calls);
         this.groups = new GroupAdmin(calls);
+        this.queues = new QueueAdmin(calls);
         this.nodes = new NodeAdmin(calls);
         this.quorum = new QuorumAdmin(calls);
         this.reassignments = new ReassignmentAdmin(calls);
@@ -48,6 +50,10 @@ public final class Admin {
 
     public GroupAdmin groups() {
         return groups;
+    }
+
+    public QueueAdmin queues() {
+        return queues;
     }
 
     public NodeAdmin nodes() {

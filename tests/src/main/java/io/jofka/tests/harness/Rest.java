@@ -102,6 +102,10 @@ public final class Rest {
     }
 
     /** Sends a POST request with a JSON body. */
+    public Answer put(String path, String json) {
+        return send("PUT", path, BodyPublishers.ofString(json), Map.of("Content-Type", "application/json"));
+    }
+
     public Answer post(String path, String json) {
         return send("POST", path, BodyPublishers.ofString(json), Map.of("Content-Type", JSON_TYPE));
     }

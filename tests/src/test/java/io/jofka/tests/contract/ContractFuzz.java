@@ -54,6 +54,7 @@ final class ContractFuzz {
         values.know("partition", 0, 1);
         values.know("node", 1, nodes.size(), "1", "default");
         values.know("group", "g-1", "g/2 ü");
+        values.know("queue", "q-1", "q/2 ü");
         values.know("member", "m-1");
         values.know("sessionTimeoutMs", 30_000);
         values.know("assignor", "uniform", "range");

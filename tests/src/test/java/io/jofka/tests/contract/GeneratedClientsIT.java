@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -137,7 +138,10 @@ class GeneratedClientsIT {
         List<String> command = new ArrayList<>(program);
         command.add(node.rest().toString());
         command.add(topic);
-        assertThat(run(command, environment, CLIENTS), is(EXPECTED));
+        boolean worksAQueue = Set.of("python", "typescript").contains(topic);
+        assertThat(
+                run(command, environment, CLIENTS),
+                is(worksAQueue ? EXPECTED.replace("problem", "worked 2 dead 1\nproblem") : EXPECTED));
     }
 
     private static String run(List<String> command, Map<String, String> environment, Path folder) {

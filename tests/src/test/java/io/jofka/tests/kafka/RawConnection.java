@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** A connection that sends requests as they are written, without a client library's checks and retries. */
-final class RawConnection implements AutoCloseable {
+public final class RawConnection implements AutoCloseable {
     /** The only field of the answer to a request after which the server closed the connection. */
     static final String CLOSED = "connectionClosed";
 
@@ -29,7 +29,7 @@ final class RawConnection implements AutoCloseable {
     }
 
     /** @param address {@code host:port} */
-    RawConnection(String address) {
+    public RawConnection(String address) {
         String[] parts = address.split(":", -1);
         try {
             socket = new Socket(parts[0], Integer.parseInt(parts[1]));
@@ -41,7 +41,7 @@ final class RawConnection implements AutoCloseable {
     }
 
     /** Sends a request in the newest stable version, and returns the answer. */
-    ObjectNode call(ApiKeys api, String body) {
+    public ObjectNode call(ApiKeys api, String body) {
         return send(api, api.latestVersion(false), Json.read(body)).answer();
     }
 

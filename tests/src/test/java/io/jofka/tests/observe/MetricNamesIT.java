@@ -61,6 +61,7 @@ class MetricNamesIT {
             Rest api = node.api();
             // a group with a lag, and a garbage collection
             api.post("/demo", "{\"topic\":\"orders\"}").orFail();
+            api.put("/queues/jobs", "{\"topics\":[\"orders\"]}").orFail();
             String jcmd =
                     Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
             Commands.run(DEADLINE, List.of(jcmd, Long.toString(node.pid()), "GC.run"))

@@ -48,6 +48,10 @@ final class KafkaTools implements AutoCloseable {
             Map.entry("kafka-metadata-quorum", PACKAGE + "MetadataQuorumCommand"),
             Map.entry("kafka-producer-perf-test", PACKAGE + "ProducerPerformance"),
             Map.entry("kafka-reassign-partitions", PACKAGE + "reassign.ReassignPartitionsCommand"),
+            Map.entry("kafka-share-groups", PACKAGE + "consumer.group.ShareGroupCommand"),
+            Map.entry("kafka-console-share-consumer", PACKAGE + "consumer.ConsoleShareConsumer"),
+            Map.entry("kafka-share-consumer-perf-test", PACKAGE + "ShareConsumerPerformance"),
+            Map.entry("kafka-verifiable-share-consumer", PACKAGE + "VerifiableShareConsumer"),
             Map.entry("kafka-streams-application-reset", PACKAGE + "StreamsResetter"),
             Map.entry("kafka-topics", PACKAGE + "TopicCommand"),
             Map.entry("kafka-transactions", PACKAGE + "TransactionsCommand"));

@@ -30,7 +30,7 @@ public final class Admin implements NodeFeature {
     public Admin(Platform platform, Extensions extensions, PartitionDamage damage) {
         ClusterDenials denials =
                 new ClusterDenials(platform.nodeId(), platform.security().denials(), platform.net(), platform::nodeIds);
-        extensions.kafkaApis(AdminApis.of(platform, extensions::kafkaLevels));
+        extensions.kafkaApis(AdminApis.of(platform, extensions));
         extensions.resources(() -> List.of(
                 new TopicsResource(platform),
                 new TopicConfigsResource(platform),

@@ -3,6 +3,7 @@ package io.jofka.node.coordinator;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.shard.Topics;
+import io.jofka.node.shard.Topics.Topic;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
@@ -17,7 +18,7 @@ public class ClusterTopics implements Topics {
     }
 
     /** Whether this view holds for a newer image too: topics, partition counts, settings and ACLs are the same. */
-    boolean holdsFor(ClusterImage before, ClusterImage after) {
+    protected boolean holdsFor(ClusterImage before, ClusterImage after) {
         return after.allNodeConfigs().equals(image.allNodeConfigs())
                 && after.access().acls() == image.access().acls()
                 && after.changedTopics(before)

@@ -14,7 +14,6 @@ import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.shard.ClockReading;
 import io.jofka.node.shard.ShardMachine;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -135,31 +134,38 @@ public final class ShardCoordinators<Q, R> implements MetadataImages.Listener, A
         if (closed) {
             return;
         }
+        Optional<TopicImage> shards = after.topic(kind.topic());
+        boolean moved = !shards.equals(before.topic(kind.topic()));
+        // first, so that no coordinator acts on metadata that its successor may lack
+        if (moved) {
+            closeLost(after);
+        }
         if (!topics.holdsFor(before, after)) {
             topics = kind.topics(after, configs);
             coordinators.values().forEach(ShardCoordinator::wake);
         }
-        Optional<TopicImage> now = after.topic(kind.topic());
-        if (!now.equals(before.topic(kind.topic()))) {
-            updateLeadership(now);
+        if (moved) {
+            shards.ifPresent(this::startLed);
         }
     }
 
-    private void updateLeadership(Optional<TopicImage> shards) {
-        Map<TopicPartition, ShardCoordinator<Q, R>> lost = new HashMap<>(coordinators);
-        shards.ifPresent(topic -> {
-            for (PartitionImage partition : topic.partitions()) {
-                TopicPartition shard = new TopicPartition(topic.id(), partition.partition());
-                if (partition.leader() == self) {
-                    lost.remove(shard);
-                    coordinators.computeIfAbsent(shard, this::coordinator);
-                }
+    private void closeLost(ClusterImage image) {
+        Map.copyOf(coordinators).forEach((shard, coordinator) -> {
+            if (image.partition(shard)
+                    .filter(partition -> partition.leader() == self)
+                    .isEmpty()) {
+                coordinators.remove(shard);
+                coordinator.close();
             }
         });
-        lost.forEach((shard, coordinator) -> {
-            coordinators.remove(shard);
-            coordinator.close();
-        });
+    }
+
+    private void startLed(TopicImage shards) {
+        for (PartitionImage partition : shards.partitions()) {
+            if (partition.leader() == self) {
+                coordinators.computeIfAbsent(new TopicPartition(shards.id(), partition.partition()), this::coordinator);
+            }
+        }
     }
 
     private ShardCoordinator<Q, R> coordinator(TopicPartition shard) {

@@ -22,6 +22,9 @@ public final class MetadataLevel {
     /** What all nodes must support before requests with idempotency keys share producer ids. */
     public static final int KEY_EPOCHS = Feature.KEY_EPOCHS_LEVEL;
 
+    /** The level that queues need. */
+    public static final int QUEUES = Feature.QUEUES_LEVEL;
+
     private MetadataLevel() {}
 
     /** The highest level that this version supports. */

@@ -85,8 +85,11 @@ public sealed interface MetadataRecord {
         public static final int ADDRESS_RANGES_LEVEL = 6;
         /** From this level on, there may be tables of features. */
         public static final int TABLES_LEVEL = 7;
+        /** From this level on, there may be queues. Earlier versions could not coordinate them. */
+        static final int QUEUES_LEVEL = 8;
+
         /** The highest level that this version supports. */
-        static final int METADATA_LEVEL = TABLES_LEVEL;
+        static final int METADATA_LEVEL = QUEUES_LEVEL;
     }
 
     /** Sets a credential of a user; the first one creates the user. */

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * stream. Thread-safe. Outcomes are delivered on a thread of the connection, which must not be blocked.
  */
 final class CallStreams {
-    /** More than a node needs for long: followers keep two busy. */
-    private static final int MAX_IDLE = 16;
+    /** Followers keep two busy, and the workers of a queue one each; those get their responses together. */
+    private static final int MAX_IDLE = 64;
 
     private final Channel channel;
     private final ConcurrentLinkedDeque<Stream> idle = new ConcurrentLinkedDeque<>();

@@ -9,6 +9,7 @@ import io.jofka.node.groups.coordinator.AuditedGroups;
 import io.jofka.node.groups.coordinator.ConsumerGroups;
 import io.jofka.node.groups.coordinator.CoordinatorConfig;
 import io.jofka.node.groups.coordinator.GroupCoordination;
+import io.jofka.node.groups.coordinator.OtherGroups;
 import io.jofka.node.groups.kafka.GroupApis;
 import io.jofka.node.groups.message.GroupSettings;
 import io.jofka.node.groups.rest.GroupCalls;
@@ -124,6 +125,11 @@ public final class Groups implements NodeFeature {
 
     public CoordinatorConfig config() {
         return config;
+    }
+
+    /** Reserves the names of these groups, and lets Kafka's clients list and delete them. */
+    public void shareNamesWith(OtherGroups others) {
+        coordination.shareNamesWith(others);
     }
 
     public ConsumerGroups coordinators() {

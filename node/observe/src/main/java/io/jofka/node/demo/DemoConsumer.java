@@ -1,11 +1,7 @@
 package io.jofka.node.demo;
 
 import jakarta.json.Json;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonValue;
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 
 /** A member of a demo load's group. Confined to one thread. */
 final class DemoConsumer {
@@ -25,9 +21,7 @@ final class DemoConsumer {
      */
     DemoConsumer(DemoRun run, String member, boolean fromStart) {
         this.run = run;
-        String group =
-                URLEncoder.encode(run.plan.group(), StandardCharsets.UTF_8).replace("+", "%20");
-        this.path = "/api/v1/groups/" + group + "/members/demo-" + member;
+        this.path = "/api/v1/groups/" + run.plan.encodedGroup() + "/members/demo-" + member;
         this.join = Json.createObjectBuilder()
                 .add("topics", Json.createArrayBuilder().add(run.plan.topic()))
                 .add("sessionTimeoutMs", SESSION_MS)
@@ -56,23 +50,8 @@ final class DemoConsumer {
         }
         cursor = answer.body().getString("cursor");
         if (member) {
-            answer.body().getJsonArray("records").forEach(value -> read(value.asJsonObject()));
+            answer.body().getJsonArray("records").forEach(value -> run.read(value.asJsonObject()));
         }
-    }
-
-    private void read(JsonObject logRecord) {
-        if (!logRecord.containsKey("value")) {
-            return;
-        }
-        run.consumed.increment();
-        long number = -1;
-        JsonValue value = logRecord.getOrDefault("value", JsonValue.NULL);
-        if (value.getValueType() == JsonValue.ValueType.OBJECT
-                && run.id.equals(value.asJsonObject().getString("load", ""))) {
-            number = value.asJsonObject().getJsonNumber("n").longValue();
-        }
-        run.check.read(
-                logRecord.getInt("partition"), logRecord.getJsonNumber("offset").longValue(), number);
     }
 
     /** Leaves the group, so that the other members get its partitions immediately. */

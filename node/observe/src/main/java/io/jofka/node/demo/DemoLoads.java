@@ -96,7 +96,7 @@ public final class DemoLoads implements AutoCloseable {
             if (!topic.isGood() && !topic.code().equals("TOPIC_ALREADY_EXISTS")) {
                 return new Outcome.Refused(topic.code(), topic.problem());
             }
-            return new Outcome.Started(begin(plan, calls, topic.isGood()));
+            return new Outcome.Started(begin(plan, calls, topic.isGood(), DemoWorker.hasQueue(calls, plan)));
         } catch (IOException e) {
             return new Outcome.Refused("", "The node cannot call its own REST API: " + e.getMessage());
         } catch (InterruptedException e) {
@@ -124,14 +124,14 @@ public final class DemoLoads implements AutoCloseable {
         return calls.call("POST", "/api/v1/topics", spec, CALL_MS);
     }
 
-    private synchronized DemoLoad begin(DemoPlan plan, DemoClient calls, boolean fresh) {
+    private synchronized DemoLoad begin(DemoPlan plan, DemoClient calls, boolean fresh, boolean isQueue) {
         String id = self + "-" + ++started;
         DemoRun run = new DemoRun(id, self, plan, calls, clock);
         runs.add(run);
         if (runs.size() > MAX_KEPT) {
             runs.stream().filter(old -> !old.isRunning()).findFirst().ifPresent(runs::remove);
         }
-        run.start(fresh);
+        run.start(fresh, isQueue);
         events.publish(
                 "demo.started",
                 "Demo load " + id + " sends " + plan.recordsPerSecond() + " records/s to topic " + plan.topic(),

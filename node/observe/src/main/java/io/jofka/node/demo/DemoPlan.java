@@ -1,6 +1,8 @@
 package io.jofka.node.demo;
 
 import io.jofka.api.model.DemoSpec;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 
 /**
  * What a demo load does.
@@ -22,5 +24,9 @@ public record DemoPlan(
     DemoSpec spec() {
         return new DemoSpec(
                 topic, partitions, recordsPerSecond, valueBytes, keys, producers, consumers, group, ttlSeconds);
+    }
+
+    String encodedGroup() {
+        return URLEncoder.encode(group, StandardCharsets.UTF_8).replace("+", "%20");
     }
 }

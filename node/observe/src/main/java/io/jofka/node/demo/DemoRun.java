@@ -2,6 +2,8 @@ package io.jofka.node.demo;
 
 import io.jofka.api.model.DemoLoad;
 import io.jofka.node.common.Clock;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -54,13 +56,22 @@ final class DemoRun {
         this.acknowledgedNanos = new AtomicLong(clock.nanos());
     }
 
-    /** @param fresh whether the topic was created for this load */
-    void start(boolean fresh) {
+    /**
+     * @param fresh whether the topic was created for this load
+     * @param isQueue whether its group is a queue
+     */
+    void start(boolean fresh, boolean isQueue) {
         for (int i = 0; i < plan.producers(); i++) {
             DemoProducer producer = new DemoProducer(this, clock);
             threads.add(Thread.ofVirtual().name("demo-producer-" + i).unstarted(() -> repeat(producer::produce)));
         }
         for (int i = 0; i < plan.consumers(); i++) {
+            if (isQueue) {
+                threads.add(Thread.ofVirtual()
+                        .name("demo-worker-" + i)
+                        .unstarted(() -> repeat(new DemoWorker(this)::work)));
+                continue;
+            }
             DemoConsumer consumer = new DemoConsumer(this, id + "-" + i, fresh);
             threads.add(Thread.ofVirtual().name("demo-consumer-" + i).unstarted(() -> {
                 repeat(consumer::poll);
@@ -104,6 +115,22 @@ final class DemoRun {
         long since = now - acknowledgedNanos.getAndSet(now);
         longestNanos.accumulateAndGet(since, Math::max);
         acknowledged.add(records);
+    }
+
+    /** Counts and checks a record that a consumer has got. */
+    void read(JsonObject logRecord) {
+        if (!logRecord.containsKey("value")) {
+            return;
+        }
+        consumed.increment();
+        long number = -1;
+        JsonValue value = logRecord.getOrDefault("value", JsonValue.NULL);
+        if (value.getValueType() == JsonValue.ValueType.OBJECT
+                && id.equals(value.asJsonObject().getString("load", ""))) {
+            number = value.asJsonObject().getJsonNumber("n").longValue();
+        }
+        check.read(
+                logRecord.getInt("partition"), logRecord.getJsonNumber("offset").longValue(), number);
     }
 
     /** Ends the load; its members leave their group themselves. */

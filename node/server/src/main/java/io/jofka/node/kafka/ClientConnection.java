@@ -1,5 +1,6 @@
 package io.jofka.node.kafka;
 
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** The connection of a request, as seen by handlers. Thread-safe unless stated otherwise. */
@@ -27,6 +28,9 @@ public interface ClientConnection {
 
     /** Closes the connection. Produce requests with acks=0 have no other way to report an error. */
     void disconnect(String reason);
+
+    /** Completes when the connection has ended. Dependent stages must not block. */
+    CompletionStage<?> closed();
 
     /** Runs a wait that a graceful shutdown may interrupt. Call only on the handler's own thread. */
     <T> T interruptibly(Supplier<T> wait);

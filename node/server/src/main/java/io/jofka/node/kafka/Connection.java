@@ -10,6 +10,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -49,6 +51,7 @@ final class Connection implements Runnable, ClientConnection {
     private final boolean mustLogIn;
     private final ResponseWriter outbox;
     private final AtomicBoolean reported = new AtomicBoolean();
+    private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
     private final ReentrantLock waitLock = new ReentrantLock();
     private @Nullable Thread waiter;
     private volatile boolean draining;
@@ -96,6 +99,7 @@ final class Connection implements Runnable, ClientConnection {
             outbox.discardBurst();
             inbound.close();
             shared.ended(this);
+            closed.complete(true);
         }
     }
 
@@ -320,6 +324,11 @@ final class Connection implements Runnable, ClientConnection {
     @Override
     public String address() {
         return address;
+    }
+
+    @Override
+    public CompletionStage<?> closed() {
+        return closed;
     }
 
     @Override

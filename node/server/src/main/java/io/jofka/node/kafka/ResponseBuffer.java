@@ -8,11 +8,13 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageSizeAccumulator;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.apache.kafka.common.record.internal.BaseRecords;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encoded responses waiting to be written: one buffer of bytes, with slices of the log inserted at their positions.
@@ -74,19 +76,25 @@ final class ResponseBuffer {
         }
 
         private static int copied(ApiMessage body) {
-            if (!(body instanceof FetchResponseData fetch)) {
-                return 0;
-            }
             int bytes = 0;
-            for (var topic : fetch.responses()) {
-                for (var partition : topic.partitions()) {
-                    int size = partition.records() == null
-                            ? 0
-                            : partition.records().sizeInBytes();
-                    bytes += size < COPY_BELOW ? size : 0;
+            if (body instanceof FetchResponseData fetch) {
+                for (var topic : fetch.responses()) {
+                    for (var partition : topic.partitions()) {
+                        bytes += copied(partition.records());
+                    }
+                }
+            } else if (body instanceof ShareFetchResponseData fetch) {
+                for (var topic : fetch.responses()) {
+                    for (var partition : topic.partitions()) {
+                        bytes += copied(partition.records());
+                    }
                 }
             }
             return bytes;
+        }
+
+        private static int copied(@Nullable BaseRecords records) {
+            return records == null || records.sizeInBytes() >= COPY_BELOW ? 0 : records.sizeInBytes();
         }
     }
 

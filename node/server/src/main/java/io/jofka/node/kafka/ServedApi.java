@@ -21,7 +21,7 @@ public record ServedApi<T extends ApiMessage>(
         String notes,
         Optional<KafkaFeature> feature) {
     /** A feature of Kafka, such as streams.version, that is announced when all nodes support a metadata level. */
-    public record KafkaFeature(String name, int metadataLevel) {}
+    public record KafkaFeature(String name, int level, int metadataLevel) {}
 
     /** Decodes a request body. */
     @FunctionalInterface

@@ -19,7 +19,7 @@ import java.util.Set;
  * <ul>
  * <li>{@code none}: anyone may call it, also without a login;
  * <li>{@code login}: every user may call it;
- * <li>{@code read topic}: an operation on the resource that the address names, or on {@code cluster}. {@code or}
+ * <li>{@code read topic}: an operation on the resource that the address names (a queue is a group), or on {@code cluster}. {@code or}
  *     separates alternatives, and {@code any topic} means at least one topic;
  * <li>{@code inside}: the handler decides about what the body names, or what the response shows.
  * </ul>
@@ -120,7 +120,8 @@ public record OperationRight(boolean needsLogin, boolean isDecidedInside, List<L
                 .orElseThrow();
         return new Resource(
                 type,
-                Optional.ofNullable(names.get(parameter))
+                Optional.ofNullable(
+                                names.getOrDefault(parameter, type == ResourceType.GROUP ? names.get("queue") : null))
                         .orElseThrow(() -> new IllegalStateException("the address names no " + parameter)));
     }
 }

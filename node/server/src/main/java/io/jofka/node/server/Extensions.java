@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** What the features serve. They register it while they are created, on one thread. */
@@ -23,6 +24,7 @@ public final class Extensions {
     private final List<Supplier<List<Object>>> resources = new ArrayList<>();
     private final Map<String, HttpService> services = new LinkedHashMap<>();
     private final List<LossListener> lossListeners = new ArrayList<>();
+    private Function<String, List<String>> topicsOfGroups = _ -> List.of();
 
     public Extensions(Platform platform) {
         this.platform = platform;
@@ -52,6 +54,15 @@ public final class Extensions {
     /** Adds a service that handles everything below a path. */
     public void service(String path, HttpService service) {
         Invariant.check(services.put(path, service) == null, "%s is registered twice", path);
+    }
+
+    /** Names the topics whose records the configuration of a group can send elsewhere. */
+    public void topicsOfGroups(Function<String, List<String>> topics) {
+        topicsOfGroups = topics;
+    }
+
+    public List<String> topicsOfGroup(String group) {
+        return topicsOfGroups.apply(group);
     }
 
     public void beforeLoss(LossListener listener) {

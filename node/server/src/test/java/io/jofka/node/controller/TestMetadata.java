@@ -1,8 +1,12 @@
 package io.jofka.node.controller;
 
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.metadata.EffectiveConfigs;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /** Metadata services of which a test has only some. The others fail when they are used. */
 public final class TestMetadata {
@@ -27,7 +31,8 @@ public final class TestMetadata {
                 cluster,
                 quorum,
                 access,
-                unused(TableAdmin.class),
+                (_, _, _, _) -> CompletableFuture.completedFuture(new TopicAdmin.Answer<>(
+                        0, List.of(Outcome.refused(Fault.FEATURE_OFF, "The test has no tables.")))),
                 new MetadataHistory());
     }
 

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * thread-safe.
  */
 public final class BackupFolder {
-    static final int FORMAT = 2;
+    static final int FORMAT = 3;
     private static final String MANIFEST = "backup.json";
     private static final String ACCESS = "access.json";
     private static final String SUMS = "SHA256SUMS";

@@ -46,6 +46,7 @@ public final class ClusterBackup {
         Optional<SavedAccess> access = withAccess && selection.isAll() ? Optional.of(access()) : Optional.empty();
         // first, so that every record that a group has processed is in the backup
         List<SavedGroup> groups = groups();
+        List<Manifest.SavedQueue> queues = QueueRestore.save(admin, selection, notes);
         List<Topic> all = admin.topics().list().stream()
                 .filter(topic -> !topic.internal())
                 .toList();
@@ -64,17 +65,19 @@ public final class ClusterBackup {
                         BackupFolder.FORMAT,
                         Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
                         topics.stream().map(TopicBackup::saved).toList(),
-                        groups)
+                        groups,
+                        queues)
                 .select(selection);
         files.finish(manifest);
         return new BackupResult(manifest, notes, false);
     }
 
     private void checkVisibility(TopicSelection selection) throws IOException {
-        for (String list : selection.isAll() ? List.of("topics", "groups") : List.of("groups")) {
+        for (String list : selection.isAll() ? List.of("topics", "groups", "queues") : List.of("groups")) {
             ProblemException refusal = batches.probe(HttpRequest.get("/api/v1/" + list + "?limit=1&complete=true"))
                     .orElse(null);
             if (refusal == null
+                    || (list.equals("queues") && refusal.is(Fault.NOT_FOUND))
                     || (refusal.is(Fault.INVALID_PARAMETER)
                             && selection.isAll()
                             && admin.acls().list().isEmpty())) {

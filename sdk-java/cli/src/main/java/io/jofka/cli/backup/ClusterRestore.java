@@ -19,9 +19,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,17 +66,27 @@ public final class ClusterRestore {
         List<GroupRestore> groups = possible.stream()
                 .map(group -> GroupRestore.check(admin, group, options.prefix(), obstacles))
                 .toList();
+        Set<String> written = topics.stream()
+                .filter(TopicRestore::isWritten)
+                .map(TopicRestore::name)
+                .collect(Collectors.toSet());
+        List<QueueRestore> queues = Stream.ofNullable(options.withGroups() ? backup.queues() : null)
+                .flatMap(List::stream)
+                .map(queue -> QueueRestore.check(admin, queue, options.prefix(), written, obstacles))
+                .toList();
         Optional<SavedAccess> access = checkAccess(files, options, obstacles);
         obstacles.throwIfAny();
         if (!options.isDryRun()) {
             changed = true;
             copy(topics, progress.apply(backup.records()));
             groups.forEach(GroupRestore::run);
+            queues.forEach(queue -> queue.updateExisting(notes));
             long pinned = topics.stream().filter(TopicRestore::finish).count();
             if (pinned > 0) {
                 notes.add("The defaults of this cluster, such as retention, differ from those of the backup. " + pinned
                         + (pinned == 1 ? " topic keeps its" : " topics keep their") + " old values.");
             }
+            queues.forEach(queue -> queue.createMissing(notes));
             access.ifPresent(missing -> missing.restore(admin));
         }
         if (backup.format() == 1) {

@@ -1,15 +1,30 @@
 package io.jofka.cli.backup;
 
 import io.jofka.api.model.FetchPosition;
+import io.jofka.api.model.RecordAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The content of a backup, stored as {@code backup.json}. */
-public record Manifest(int format, String createdAt, List<SavedTopic> topics, List<SavedGroup> groups) {
+/**
+ * The content of a backup, stored as {@code backup.json}.
+ *
+ * @param queues null before format 3
+ */
+public record Manifest(
+        int format,
+        String createdAt,
+        List<SavedTopic> topics,
+        List<SavedGroup> groups,
+        @Nullable List<SavedQueue> queues) {
+    public Manifest(int format, String createdAt, List<SavedTopic> topics, List<SavedGroup> groups) {
+        this(format, createdAt, topics, groups, null);
+    }
+
     /**
      * A topic with its own configurations, and its partitions in order.
      *
@@ -30,6 +45,9 @@ public record Manifest(int format, String createdAt, List<SavedTopic> topics, Li
     /** The committed offsets of a group. */
     public record SavedGroup(String name, List<FetchPosition> offsets) {}
 
+    /** A queue with the lowest offset of each partition that is neither done nor dead. */
+    public record SavedQueue(String name, Map<String, String> configs, List<RecordAddress> offsets) {}
+
     /** Number of records in all topics. */
     public long records() {
         return topics.stream()
@@ -38,13 +56,23 @@ public record Manifest(int format, String createdAt, List<SavedTopic> topics, Li
                 .sum();
     }
 
-    /** Only the selected topics, and the offsets of groups in them. */
+    /** Only the selected topics, and the offsets of groups and queues in them. */
     Manifest select(Predicate<String> selection) {
         List<SavedTopic> selected =
                 topics.stream().filter(topic -> selection.test(topic.name())).toList();
         Set<String> names = selected.stream().map(SavedTopic::name).collect(Collectors.toSet());
+        List<SavedQueue> selectedQueues = Objects.requireNonNullElse(queues, List.<SavedQueue>of()).stream()
+                .map(queue -> new SavedQueue(
+                        queue.name(),
+                        queue.configs(),
+                        queue.offsets().stream()
+                                .filter(offset -> names.contains(offset.topic()))
+                                .toList()))
+                .filter(queue -> !queue.offsets().isEmpty())
+                .toList();
+        // earlier versions can restore a backup without queues
         return new Manifest(
-                format,
+                selectedQueues.isEmpty() ? Math.min(format, BackupFolder.FORMAT - 1) : format,
                 createdAt,
                 selected,
                 groups.stream()
@@ -54,6 +82,7 @@ public record Manifest(int format, String createdAt, List<SavedTopic> topics, Li
                                         .filter(offset -> names.contains(offset.topic()))
                                         .toList()))
                         .filter(group -> !group.offsets().isEmpty())
-                        .toList());
+                        .toList(),
+                selectedQueues.isEmpty() ? null : selectedQueues);
     }
 }

@@ -62,6 +62,7 @@ final class TopicRestore {
     private final Map<String, String> pinned;
 
     private int largestBatch;
+    private boolean lacksRecords;
 
     /**
      * @param wanted the topic as it will be
@@ -94,6 +95,11 @@ final class TopicRestore {
     /** Whether the topic is new, or comes from an interrupted restore. Other topics keep their configurations. */
     boolean isOurs() {
         return existing == null || sharedDefaults(existing) >>> TopicBackup.RETAINING.size() == 0;
+    }
+
+    /** Whether the restore creates the topic or adds records to it. */
+    boolean isWritten() {
+        return isOurs() || lacksRecords;
     }
 
     private static long sharedDefaults(Topic topic) {
@@ -139,6 +145,7 @@ final class TopicRestore {
         Map<Integer, Long> starts = client.offsets(name, "earliest");
         Map<Integer, Long> ends = client.offsets(name, "latest");
         for (int i = 0; i < partitions.size(); i++) {
+            lacksRecords |= ends.getOrDefault(i, 0L) < saved.partitions().get(i).endOffset();
             if (!partitions.get(i).isContinuable(starts.getOrDefault(i, 0L), ends.getOrDefault(i, 0L), isCompacted)) {
                 return false;
             }

@@ -18,6 +18,7 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.MetadataServices;
 import io.jofka.node.kafka.KafkaLimits;
 import io.jofka.node.kafka.ServedApi;
+import io.jofka.node.server.Extensions;
 import io.jofka.node.server.Platform;
 import java.util.List;
 import java.util.Map;
@@ -51,20 +52,21 @@ import org.apache.kafka.common.protocol.ApiKeys;
 /** The Kafka APIs that describe and change topics, configurations, nodes, users, ACLs and quotas. */
 public final class AdminApis {
     private final Platform platform;
+    private final Extensions extensions;
     private final MetadataServices metadata;
     private final MetadataImages images;
     private final KafkaLimits limits;
 
-    private AdminApis(Platform platform) {
+    private AdminApis(Platform platform, Extensions extensions) {
+        this.extensions = extensions;
         this.platform = platform;
         this.metadata = platform.metadata();
         this.images = platform.images();
         this.limits = platform.kafka().limits();
     }
 
-    /** @param levels the features of Kafka that the cluster announces */
-    public static List<ServedApi<?>> of(Platform platform, Supplier<Map<String, Short>> levels) {
-        return new AdminApis(platform).all(levels);
+    public static List<ServedApi<?>> of(Platform platform, Extensions extensions) {
+        return new AdminApis(platform, extensions).all(extensions::kafkaLevels);
     }
 
     private List<ServedApi<?>> all(Supplier<Map<String, Short>> levels) {
@@ -113,7 +115,7 @@ public final class AdminApis {
     private List<ServedApi<?>> configs() {
         BrokerLoggers loggers = new BrokerLoggers();
         IncrementalAlterConfigsHandler incremental = new IncrementalAlterConfigsHandler(
-                metadata, platform.kafka(), loggers, platform.security().audit());
+                metadata, platform.kafka(), loggers, platform.security().audit(), extensions::topicsOfGroup);
         KafkaConfigs texts = new KafkaConfigs(metadata.configs(), images);
         return List.of(
                 new ServedApi<DescribeConfigsRequestData>(

@@ -1,10 +1,12 @@
 package io.jofka.node.admin.kafka;
 
+import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.Resource;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.kafka.AccessDenied;
 import io.jofka.node.kafka.RequestContext;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -21,5 +23,10 @@ final class ConfigAccess {
         };
         boolean permitted = call.permits(resource, resource == ResourceType.CLUSTER ? Resource.CLUSTER.name() : name);
         return permitted ? Optional.empty() : Optional.of(AccessDenied.error(resource));
+    }
+
+    static boolean mayAll(RequestContext call, AclOperation operation, Stream<String> topics) {
+        return topics.allMatch(
+                topic -> call.client().access().mayDo(operation, new Resource(ResourceType.TOPIC, topic)));
     }
 }

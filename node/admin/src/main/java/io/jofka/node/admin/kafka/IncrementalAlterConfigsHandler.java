@@ -1,6 +1,7 @@
 package io.jofka.node.admin.kafka;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.access.AclOperation;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.ChangeAuthor;
 import io.jofka.node.controller.ClientChange;
@@ -18,6 +19,7 @@ import io.jofka.node.metadata.TopicNames;
 import io.jofka.node.metadata.config.ClientMetricsConfigs;
 import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.OtherBrokerKeys;
+import io.jofka.node.metadata.config.QueueConfigs;
 import io.jofka.node.security.ModeChange;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
@@ -44,7 +47,11 @@ import org.jspecify.annotations.Nullable;
  * immediately.
  */
 record IncrementalAlterConfigsHandler(
-        MetadataServices metadata, KafkaConfig node, BrokerLoggers loggers, Consumer<ClientChange> audit) {
+        MetadataServices metadata,
+        KafkaConfig node,
+        BrokerLoggers loggers,
+        Consumer<ClientChange> audit,
+        Function<String, List<String>> topicsOfGroup) {
     private static final System.Logger LOGGER = System.getLogger(IncrementalAlterConfigsHandler.class.getName());
     private static final Pattern NODE = Pattern.compile("[0-9]{0,10}");
 
@@ -64,6 +71,12 @@ record IncrementalAlterConfigsHandler(
                 add(response, resource, refusal.get(), refusal.get().message());
             } else if (!ModeChange.isAllowed(call.client().access().isSuperUser(), keys(resource))) {
                 add(response, resource, Errors.CLUSTER_AUTHORIZATION_FAILED, ModeChange.REFUSAL + ".");
+            } else if (!mayMoveRecords(resource, call)) {
+                add(
+                        response,
+                        resource,
+                        Errors.TOPIC_AUTHORIZATION_FAILED,
+                        "Configuring a queue needs the right to read its topics, and to write to its dead-letter topic.");
             } else if (problem.isPresent()) {
                 add(response, resource, problem.get().error(), problem.get().message());
             } else if (type(resource) == ConfigResource.Type.BROKER_LOGGER) {
@@ -77,6 +90,18 @@ record IncrementalAlterConfigsHandler(
         return metadata.topics()
                 .alterConfigs(changes, request.validateOnly(), timeoutMs)
                 .thenApply(altered -> answer(response, resources, altered.outcomes(), request.validateOnly()));
+    }
+
+    private boolean mayMoveRecords(AlterConfigsResource resource, RequestContext call) {
+        if (type(resource) != ConfigResource.Type.GROUP) {
+            return true;
+        }
+        Stream<String> written = resource.configs().stream()
+                .filter(config -> config.name().equals(QueueConfigs.DEAD_LETTER_TOPIC.name()))
+                .flatMap(config -> Stream.ofNullable(config.value()).map(String::strip))
+                .filter(topic -> !topic.isEmpty());
+        return ConfigAccess.mayAll(call, AclOperation.WRITE, written)
+                && ConfigAccess.mayAll(call, AclOperation.READ, topicsOfGroup.apply(resource.resourceName()).stream());
     }
 
     private static List<String> keys(AlterConfigsResource resource) {

@@ -25,6 +25,7 @@ import io.jofka.node.rest.Paging;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.resource.ConfigText;
 import io.jofka.node.rest.resource.MetadataChanges;
 import io.jofka.node.security.ModeChange;
 import io.jofka.node.server.Platform;

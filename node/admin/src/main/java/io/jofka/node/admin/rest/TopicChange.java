@@ -9,6 +9,7 @@ import io.jofka.node.controller.TopicAdmin.Growth;
 import io.jofka.node.controller.TopicAdmin.Resource;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.resource.ConfigText;
 import io.jofka.node.rest.resource.MetadataChanges;
 import java.util.List;
 import java.util.Objects;

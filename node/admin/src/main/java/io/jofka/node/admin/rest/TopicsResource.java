@@ -24,6 +24,7 @@ import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.rest.resource.ConfigText;
 import io.jofka.node.rest.resource.MetadataChanges;
 import io.jofka.node.server.Platform;
 import jakarta.ws.rs.Consumes;

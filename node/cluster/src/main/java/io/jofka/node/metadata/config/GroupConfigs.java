@@ -6,12 +6,9 @@ import static io.jofka.node.metadata.config.KeyRow.longAtLeast;
 import static io.jofka.node.metadata.config.KeyRow.row;
 
 import io.jofka.node.metadata.config.ConfigCheck.Any;
-import io.jofka.node.metadata.config.ConfigCheck.Matching;
-import io.jofka.node.metadata.config.ConfigCheck.OneOf;
 import io.jofka.node.metadata.config.ConfigCheck.Whole;
 import io.jofka.node.metadata.config.ConfigKey.ValueType;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * Configuration keys of groups, with the names of Kafka 4.4. Those with a constant have an effect.
@@ -79,39 +76,29 @@ public final class GroupConfigs {
     private static final String AT_ONCE = "No effect: partitions are assigned immediately.";
     private static final String TASKS_AT_ONCE = "No effect: tasks are assigned immediately.";
     private static final String ONE_ASSIGNOR = "No effect: there is one assignor, which keeps tasks where they are.";
-    private static final String NO_SHARE_GROUPS = "No effect: share groups are not supported.";
-    private static final Pattern RESET = Pattern.compile(
-            "latest|earliest|by_duration:P(?=.)(\\d+D)?(T(?=.)(\\d+H)?(\\d+M)?(\\d+(\\.\\d+)?S)?)?",
-            Pattern.CASE_INSENSITIVE);
 
     private static final ConfigTable TABLE = new ConfigTable(List.of(
             SESSION_TIMEOUT,
             HEARTBEAT_INTERVAL,
             intAtLeast("consumer.assignment.interval.ms", "1000", 0).accepted(AT_ONCE),
             flag("consumer.assignor.offload.enable", "true").accepted(AT_ONCE),
-            flag("errors.deadletterqueue.copy.record.enable", "false").accepted(NO_SHARE_GROUPS),
-            row("errors.deadletterqueue.topic.name", ValueType.STRING, "", new Any("any text"))
-                    .accepted(NO_SHARE_GROUPS),
-            intAtLeast("share.assignment.interval.ms", "1000", 0).accepted(NO_SHARE_GROUPS),
-            flag("share.assignor.offload.enable", "true").accepted(NO_SHARE_GROUPS),
-            row(
-                            "share.auto.offset.reset",
-                            ValueType.STRING,
-                            "latest",
-                            new Matching(RESET, "latest, earliest or by_duration:PnDTnHnMn.nS"))
-                    .accepted(NO_SHARE_GROUPS),
-            intAtLeast("share.delivery.count.limit", "5", 2).accepted(NO_SHARE_GROUPS),
-            intAtLeast("share.heartbeat.interval.ms", "5000", 1).accepted(NO_SHARE_GROUPS),
-            row(
-                            "share.isolation.level",
-                            ValueType.STRING,
-                            "read_uncommitted",
-                            new OneOf(List.of("read_committed", "read_uncommitted")))
-                    .accepted(NO_SHARE_GROUPS),
-            intAtLeast("share.partition.max.record.locks", "2000", 100).accepted(NO_SHARE_GROUPS),
-            intAtLeast("share.record.lock.duration.ms", "30000", 1_000).accepted(NO_SHARE_GROUPS),
-            flag("share.renew.acknowledge.enable", "true").accepted(NO_SHARE_GROUPS),
-            intAtLeast("share.session.timeout.ms", "45000", 1).accepted(NO_SHARE_GROUPS),
+            QueueConfigs.COPY_RECORD,
+            QueueConfigs.DEAD_LETTER_TOPIC,
+            QueueConfigs.BACKOFF,
+            QueueConfigs.DELAYS,
+            QueueConfigs.KEEP_DEAD,
+            QueueConfigs.ORDER,
+            QueueConfigs.PAUSED,
+            intAtLeast("share.assignment.interval.ms", "1000", 0).accepted(AT_ONCE),
+            flag("share.assignor.offload.enable", "true").accepted(AT_ONCE),
+            QueueConfigs.OFFSET_RESET,
+            QueueConfigs.MAX_DELIVERIES,
+            QueueConfigs.HEARTBEAT_INTERVAL,
+            QueueConfigs.ISOLATION,
+            QueueConfigs.MAX_LOCKS,
+            QueueConfigs.LOCK_DURATION,
+            QueueConfigs.RENEW,
+            QueueConfigs.SESSION_TIMEOUT,
             RECOVERY_LAG,
             intAtLeast("streams.assignment.interval.ms", "1000", 0).accepted(TASKS_AT_ONCE),
             row("streams.assignor.name", ValueType.STRING, "sticky", new Any("any text"))

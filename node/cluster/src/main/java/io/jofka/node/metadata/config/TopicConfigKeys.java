@@ -58,8 +58,7 @@ public final class TopicConfigKeys {
                             "When a write with acks=all is acknowledged: 'forced' after every in-sync replica has flushed it"
                                     + " to disk, 'replicated' after it is in the page cache of each (Kafka's level)."),
             flag("errors.deadletterqueue.group.enable", "false")
-                    .accepted(
-                            "No effect: share groups, which write undeliverable records to the topic, are not supported."),
+                    .honoured("Whether queues may use the topic as their dead-letter topic."),
             row("file.delete.delay.ms", ValueType.LONG, "60000", ANY_TIME)
                     .defaultFrom("log.segment.delete.delay.ms")
                     .accepted(

@@ -86,4 +86,9 @@ public final class AuditedGroups implements ConsumerGroups {
     public OptionalInt coordinatorEpoch(String group) {
         return service.coordinatorEpoch(group);
     }
+
+    @Override
+    public OtherGroups others() {
+        return service.others();
+    }
 }

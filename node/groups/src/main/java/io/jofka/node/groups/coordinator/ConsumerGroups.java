@@ -40,6 +40,11 @@ public interface ConsumerGroups {
      */
     OptionalInt coordinatorEpoch(String group);
 
+    /** The groups that another feature coordinates. */
+    default OtherGroups others() {
+        return OtherGroups.NONE;
+    }
+
     /** Finds the current coordinator of the group. Creates the offsets topic on first use. */
     CompletableFuture<ShardLocation> coordinator(String group, int timeoutMs);
 }

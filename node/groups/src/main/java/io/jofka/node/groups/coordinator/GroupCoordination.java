@@ -1,5 +1,6 @@
 package io.jofka.node.groups.coordinator;
 
+import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.replica.Broker;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.NodeContext;
@@ -26,6 +27,7 @@ public final class GroupCoordination implements ConsumerGroups, AutoCloseable {
     private final ShardedTopic<GroupRequest<?>, GroupRecord> offsets;
     private final ShardClient<GroupRequest<?>> client;
     private final ShardRouter<GroupRequest<?>> router;
+    private volatile OtherGroups others = OtherGroups.NONE;
 
     /** @param expectedBrokers see {@link io.jofka.node.broker.InternalTopic} */
     public GroupCoordination(
@@ -66,6 +68,15 @@ public final class GroupCoordination implements ConsumerGroups, AutoCloseable {
         this.router = offsets.router(client);
     }
 
+    public void shareNamesWith(OtherGroups groups) {
+        others = groups;
+    }
+
+    @Override
+    public OtherGroups others() {
+        return others;
+    }
+
     /** Starts to coordinate the shards that this node leads. */
     public void start() {
         router.start();
@@ -74,6 +85,10 @@ public final class GroupCoordination implements ConsumerGroups, AutoCloseable {
     @Override
     @SuppressWarnings("unchecked") // a machine returns the answer type of the request
     public <A extends GroupAnswer> CompletableFuture<Outcome<A>> ask(GroupRequest<A> request, int timeoutMs) {
+        if (others.has(request.group())) {
+            return CompletableFuture.completedFuture(Outcome.refused(
+                    Fault.GROUP_ID_NOT_FOUND, "Group " + request.group() + " is a queue, not a consumer group."));
+        }
         return router.ask(request, timeoutMs).thenApply(outcome -> (Outcome<A>) outcome);
     }
 

@@ -1,9 +1,12 @@
 package io.jofka.node.groups.kafka;
 
 import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.groups.coordinator.OtherGroups;
 import io.jofka.node.groups.message.GroupRequest.DeleteGroup;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
+import io.jofka.node.kafka.handler.GroupErrors;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DeleteGroupsResponseData;
@@ -24,12 +27,15 @@ record DeleteGroupsHandler(GroupService service) {
     }
 
     private CompletableFuture<DeletableGroupResult> delete(String group, RequestContext call) {
-        return call.permits(ResourceType.GROUP, group)
-                ? service.groups()
-                        .ask(new DeleteGroup(group), GroupService.TIMEOUT_MS)
-                        .thenApply(outcome ->
-                                result(group, GroupService.map(outcome, _ -> Errors.NONE, (error, detail) -> error)))
-                : CompletableFuture.completedFuture(result(group, Errors.GROUP_AUTHORIZATION_FAILED));
+        if (!call.permits(ResourceType.GROUP, group)) {
+            return CompletableFuture.completedFuture(result(group, Errors.GROUP_AUTHORIZATION_FAILED));
+        }
+        OtherGroups others = service.groups().others();
+        CompletableFuture<? extends Outcome<?>> deleted = others.has(group)
+                ? others.delete(group)
+                : service.groups().ask(new DeleteGroup(group), GroupService.TIMEOUT_MS);
+        return deleted.thenApply(outcome ->
+                result(group, outcome instanceof Outcome.Refused<?> no ? GroupErrors.of(no.fault()) : Errors.NONE));
     }
 
     private static DeletableGroupResult result(String group, Errors error) {

@@ -33,7 +33,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 public final class GroupApis {
     private static final int MARGIN_MS = 10_000;
     private static final ServedApi.KafkaFeature STREAMS =
-            new ServedApi.KafkaFeature("streams.version", MetadataLevel.STREAMS_GROUPS);
+            new ServedApi.KafkaFeature("streams.version", 1, MetadataLevel.STREAMS_GROUPS);
 
     private GroupApis() {}
 

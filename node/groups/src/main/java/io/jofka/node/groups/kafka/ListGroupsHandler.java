@@ -1,12 +1,16 @@
 package io.jofka.node.groups.kafka;
 
 import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.groups.coordinator.OtherGroups;
 import io.jofka.node.groups.message.GroupAnswer.Listed;
 import io.jofka.node.groups.message.GroupRequest.ListGroups;
 import io.jofka.node.kafka.HandlerReply;
 import io.jofka.node.kafka.RequestContext;
+import io.jofka.node.kafka.handler.GroupErrors;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
@@ -18,20 +22,26 @@ record ListGroupsHandler(GroupService service) {
     HandlerReply handle(ListGroupsRequestData request, RequestContext call) {
         return new HandlerReply.Later(service.groups()
                 .listHere(new ListGroups(Set.of(), Set.of()), GroupService.TIMEOUT_MS)
-                .thenApply(outcome -> new HandlerReply.Now(GroupService.map(
-                        outcome,
-                        listing -> new ListGroupsResponseData()
-                                .setGroups(listing.groups().stream()
-                                        .filter(group -> matches(request, group)
-                                                && call.shows(ResourceType.GROUP, group.group()))
-                                        .map(ListGroupsHandler::listed)
-                                        .toList()),
-                        (error, detail) -> new ListGroupsResponseData().setErrorCode(error.code())))));
+                .thenCombine(
+                        service.groups().others().listHere(),
+                        (own, others) -> own.flatMap(listing -> others.map(more -> Stream.concat(
+                                        listing.groups().stream().map(ListGroupsHandler::listed),
+                                        more.stream().map(ListGroupsHandler::listed))
+                                .filter(group ->
+                                        matches(request, group) && call.shows(ResourceType.GROUP, group.groupId()))
+                                .toList())))
+                .thenApply(outcome -> new HandlerReply.Now(
+                        switch (outcome) {
+                            case Outcome.Ok<List<ListedGroup>> ok -> new ListGroupsResponseData().setGroups(ok.value());
+                            case Outcome.Refused<?> no ->
+                                new ListGroupsResponseData()
+                                        .setErrorCode(GroupErrors.of(no.fault()).code());
+                        })));
     }
 
-    private static boolean matches(ListGroupsRequestData request, Listed group) {
-        return matches(request.statesFilter().stream().map(String::trim).toList(), GroupNames.of(group.state()))
-                && matches(request.typesFilter(), GroupNames.of(group.type()));
+    private static boolean matches(ListGroupsRequestData request, ListedGroup group) {
+        return matches(request.statesFilter().stream().map(String::trim).toList(), group.groupState())
+                && matches(request.typesFilter(), group.groupType());
     }
 
     private static boolean matches(List<String> wanted, String word) {
@@ -44,5 +54,13 @@ record ListGroupsHandler(GroupService service) {
                 .setProtocolType(group.protocolType())
                 .setGroupState(GroupNames.of(group.state()))
                 .setGroupType(GroupNames.of(group.type()));
+    }
+
+    private static ListedGroup listed(OtherGroups.Entry group) {
+        return new ListedGroup()
+                .setGroupId(group.name())
+                .setProtocolType(group.type())
+                .setGroupState(GroupNames.of(group.state()))
+                .setGroupType(group.type());
     }
 }

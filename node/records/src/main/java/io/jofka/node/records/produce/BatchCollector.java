@@ -1,6 +1,7 @@
 package io.jofka.node.records.produce;
 
 import io.jofka.api.batch.BatchBuilder;
+import io.jofka.api.batch.DueTime;
 import io.jofka.api.batch.RecordHeader;
 import io.jofka.api.fault.Fault;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ public final class BatchCollector {
     public void add(RecordFields record, RecordLocation location, RecordErrors errors) {
         trace.forEach(record::headerIfAbsent);
         int partition = partitionOf(record, location, errors);
-        if (partition < 0) {
+        if (partition < 0 || !addDueTime(record, location, errors)) {
             return;
         }
         long time = record.timestampMs < 0 ? nowMs : record.timestampMs;
@@ -81,6 +82,27 @@ public final class BatchCollector {
             return;
         }
         slot(into, index, time);
+    }
+
+    /** Returns false if the delay is invalid. */
+    private boolean addDueTime(RecordFields record, RecordLocation location, RecordErrors errors) {
+        if (record.delayMs < 0 && record.deliverAtMs < 0) {
+            return true;
+        }
+        long delayMs = record.delayMs >= 0 ? record.delayMs : record.deliverAtMs - nowMs;
+        String pointer = location.pointer(record.delayMs >= 0 ? "/delayMs" : "/deliverAt");
+        if (delayMs > DueTime.MAX_DELAY_MS || delayMs >= target.retentionMs()) {
+            errors.add(
+                    Fault.INVALID_RECORD,
+                    pointer,
+                    delayMs > DueTime.MAX_DELAY_MS
+                            ? "A delay must not be longer than a year."
+                            : "The record would be deleted before it is due: retention.ms of topic '"
+                                    + target.topic().name() + "' is " + target.retentionMs() + ".");
+            return false;
+        }
+        record.header(DueTime.HEADER, DueTime.value(nowMs + delayMs));
+        return true;
     }
 
     private int partitionOf(RecordFields record, RecordLocation location, RecordErrors errors) {

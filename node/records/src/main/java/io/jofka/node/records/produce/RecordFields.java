@@ -23,6 +23,11 @@ public final class RecordFields {
     /** -1 if not specified. */
     long timestampMs;
 
+    /** When queues may deliver the record; both are -1 if not specified. */
+    long delayMs;
+
+    long deliverAtMs;
+
     private @Nullable List<RecordHeader> headers;
     private int headerBytes;
 
@@ -32,6 +37,8 @@ public final class RecordFields {
         topic = "";
         partition = -1;
         timestampMs = -1;
+        delayMs = -1;
+        deliverAtMs = -1;
         headers = null;
         headerBytes = 0;
     }

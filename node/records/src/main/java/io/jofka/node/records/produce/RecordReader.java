@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecordReader {
     /** 31 December 9999, the latest time that RFC 3339 can represent. */
-    static final long MAX_TIMESTAMP_MS = 253_402_300_799_999L;
+    public static final long MAX_TIMESTAMP_MS = 253_402_300_799_999L;
 
     private static final int KEY = 1;
     private static final int KEY_BASE64 = 2;
@@ -30,12 +30,14 @@ public final class RecordReader {
     private static final int NAME = 256;
     private static final int TOPIC = 512;
     private static final int OFFSET = 1_024;
+    private static final int DELAY_MS = 2_048;
+    private static final int DELIVER_AT = 4_096;
 
     /** Returned instead of a number for null, or after reporting a fault. */
     private static final long ABSENT = Long.MIN_VALUE;
 
     private static final String RECORD_MEMBERS =
-            "key, keyBase64, value, valueBase64, headers, timestamp, timestampMs, partition";
+            "key, keyBase64, value, valueBase64, headers, timestamp, timestampMs, partition, delayMs, deliverAt";
 
     private final DataLimits limits;
     private final boolean withTopics;
@@ -79,6 +81,7 @@ public final class RecordReader {
         } while (json.more('}'));
         exclusive(seen, KEY | KEY_BASE64, "key and keyBase64", location, errors);
         exclusive(seen, VALUE | VALUE_BASE64, "value and valueBase64", location, errors);
+        exclusive(seen, DELAY_MS | DELIVER_AT, "delayMs and deliverAt", location, errors);
         exclusive(seen, TIMESTAMP | TIMESTAMP_MS, "timestamp and timestampMs", location, errors);
     }
 
@@ -104,7 +107,15 @@ public final class RecordReader {
             }
             case KEY_BASE64 -> into.key = base64(json, location, "/keyBase64", errors);
             case VALUE_BASE64 -> into.value = base64(json, location, "/valueBase64", errors);
-            case TIMESTAMP -> into.timestampMs = timestamp(json, location, errors);
+            case TIMESTAMP -> into.timestampMs = timestamp(json, location, "/timestamp", errors);
+            case DELIVER_AT -> into.deliverAtMs = timestamp(json, location, "/deliverAt", errors);
+            case DELAY_MS -> {
+                long ms = number(json, body, location, "/delayMs", Fault.INVALID_RECORD, errors);
+                if (ms != ABSENT && ms < 0) {
+                    errors.add(Fault.INVALID_RECORD, location.pointer("/delayMs"), "A delay must not be negative.");
+                }
+                into.delayMs = Math.max(-1, ms);
+            }
             case TIMESTAMP_MS -> {
                 long ms = number(json, body, location, "/timestampMs", Fault.INVALID_TIMESTAMP, errors);
                 into.timestampMs = checkedTime(ms, location, "/timestampMs", errors);
@@ -140,11 +151,13 @@ public final class RecordReader {
             case 3 -> json.tokenIs("key") ? KEY : 0;
             case 5 -> json.tokenIs("value") ? VALUE : json.tokenIs("topic") ? TOPIC : 0;
             case 6 -> json.tokenIs("offset") ? OFFSET : 0;
-            case 7 -> json.tokenIs("headers") ? HEADERS : 0;
+            case 7 -> json.tokenIs("headers") ? HEADERS : json.tokenIs("delayMs") ? DELAY_MS : 0;
             case 9 ->
                 json.tokenIs("partition")
                         ? PARTITION
-                        : json.tokenIs("keyBase64") ? KEY_BASE64 : json.tokenIs("timestamp") ? TIMESTAMP : 0;
+                        : json.tokenIs("keyBase64")
+                                ? KEY_BASE64
+                                : json.tokenIs("timestamp") ? TIMESTAMP : json.tokenIs("deliverAt") ? DELIVER_AT : 0;
             case 11 -> json.tokenIs("valueBase64") ? VALUE_BASE64 : json.tokenIs("timestampMs") ? TIMESTAMP_MS : 0;
             default -> 0;
         };
@@ -206,26 +219,27 @@ public final class RecordReader {
         return ms;
     }
 
-    private static long timestamp(JsonScanner json, RecordLocation location, RecordErrors errors) {
+    private static long timestamp(JsonScanner json, RecordLocation location, String member, RecordErrors errors) {
         int first = json.peek();
         if (first != '"') {
             json.value();
             if (first != 'n') {
                 errors.add(
                         Fault.INVALID_TIMESTAMP,
-                        location.pointer("/timestamp"),
-                        "The time must be a string in RFC 3339 format; use timestampMs for a number.");
+                        location.pointer(member),
+                        "The time must be a string in RFC 3339 format; use "
+                                + (member.equals("/timestamp") ? "timestampMs" : "delayMs") + " for a number.");
             }
             return -1;
         }
         json.string();
         try {
             long ms = Instant.parse(JsonText.string(json.text())).toEpochMilli();
-            return checkedTime(ms, location, "/timestamp", errors);
+            return checkedTime(ms, location, member, errors);
         } catch (DateTimeException | ArithmeticException notTime) {
             errors.add(
                     Fault.INVALID_TIMESTAMP,
-                    location.pointer("/timestamp"),
+                    location.pointer(member),
                     "The time must be in RFC 3339 format, for example 2026-01-01T00:00:00Z.");
             return -1;
         }

@@ -3,6 +3,7 @@ package io.jofka.node.records.produce;
 import io.jofka.api.batch.BadBatch;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.BatchSequence;
+import io.jofka.api.batch.DueTime;
 import io.jofka.api.batch.InflationLimits;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.RecordHeader;
@@ -80,13 +81,14 @@ record StoredRecords(FetchService log) {
     private static boolean isSame(LogRecord one, LogRecord other) {
         return Objects.equals(one.key(), other.key())
                 && Objects.equals(one.value(), other.value())
-                && withoutTrace(one).equals(withoutTrace(other));
+                && stableHeaders(one).equals(stableHeaders(other));
     }
 
-    /** Clients often send each attempt with a trace of its own. */
-    private static List<RecordHeader> withoutTrace(LogRecord one) {
+    /** Clients often send each attempt with a trace of its own, and a delay counts from each attempt. */
+    private static List<RecordHeader> stableHeaders(LogRecord one) {
         return one.headers().stream()
-                .filter(header -> !TraceHeaders.isTrace(header))
+                .filter(header ->
+                        !TraceHeaders.isTrace(header) && !header.name().equals(DueTime.HEADER))
                 .toList();
     }
 }

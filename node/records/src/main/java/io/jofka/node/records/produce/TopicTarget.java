@@ -9,9 +9,10 @@ import io.jofka.node.rest.ProblemException;
  * The topic of a produce request, with settings from a single metadata image.
  *
  * @param maxMessageBytes maximum batch size, the effective {@code max.message.bytes} of the topic
+ * @param retentionMs after which records are deleted; {@link Long#MAX_VALUE} if never
  * @param codec compression of batches that this node builds
  */
-public record TopicTarget(TopicImage topic, int partitions, int maxMessageBytes, Compression codec) {
+public record TopicTarget(TopicImage topic, int partitions, int maxMessageBytes, Compression codec, long retentionMs) {
     /** Responds with 404 if the topic does not have this partition. */
     public void requirePartition(int partition) {
         if (partition < 0 || partition >= partitions) {

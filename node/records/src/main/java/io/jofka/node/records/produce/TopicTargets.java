@@ -20,6 +20,10 @@ import java.util.Map;
 public final class TopicTargets {
     private static final ConfigKey MAX_BYTES =
             TopicConfigKeys.table().key("max.message.bytes").orElseThrow();
+    private static final ConfigKey RETENTION =
+            TopicConfigKeys.table().key("retention.ms").orElseThrow();
+    private static final ConfigKey CLEANUP =
+            TopicConfigKeys.table().key("cleanup.policy").orElseThrow();
     private static final ConfigKey COMPRESSION =
             TopicConfigKeys.table().key("compression.type").orElseThrow();
 
@@ -27,7 +31,7 @@ public final class TopicTargets {
     private final EffectiveConfigs configs;
     private volatile Defaults defaults;
 
-    private record Defaults(long index, int maxBytes, Compression codec) {}
+    private record Defaults(long index, int maxBytes, Compression codec, long retentionMs) {}
 
     public TopicTargets(MetadataImages images, EffectiveConfigs configs) {
         this.images = images;
@@ -54,14 +58,22 @@ public final class TopicTargets {
                 topic,
                 topic.partitions().size(),
                 maxBytes == null ? otherwise.maxBytes() : bytes(maxBytes),
-                compression == null ? otherwise.codec() : codec(compression));
+                compression == null ? otherwise.codec() : codec(compression),
+                topic.configs().isEmpty() ? otherwise.retentionMs() : retentionMs(image, topic.configs()));
     }
 
     private Defaults resolve(ClusterImage image) {
         return new Defaults(
                 image.index(),
                 bytes(configs.topicValue(image, Map.of(), MAX_BYTES)),
-                codec(configs.topicValue(image, Map.of(), COMPRESSION)));
+                codec(configs.topicValue(image, Map.of(), COMPRESSION)),
+                retentionMs(image, Map.of()));
+    }
+
+    private long retentionMs(ClusterImage image, Map<String, String> topicConfigs) {
+        long ms = Long.parseLong(
+                configs.topicValue(image, topicConfigs, RETENTION).strip());
+        return ms >= 0 && configs.topicValue(image, topicConfigs, CLEANUP).contains("delete") ? ms : Long.MAX_VALUE;
     }
 
     /** The controller validated the value before storing it. */

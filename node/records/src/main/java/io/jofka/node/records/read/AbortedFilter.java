@@ -15,12 +15,12 @@ import java.util.Set;
  * Detects batches of aborted transactions within one fetched range (KIP-98), like Kafka's consumer. Call for every
  * batch in offset order. Not thread-safe.
  */
-final class AbortedFilter {
+public final class AbortedFilter {
     private final List<AbortedTransaction> waiting;
     private final Set<Long> aborting = new HashSet<>(0);
     private int next;
 
-    AbortedFilter(List<AbortedTransaction> aborted) {
+    public AbortedFilter(List<AbortedTransaction> aborted) {
         if (aborted.size() > 1) {
             waiting = new ArrayList<>(aborted);
             waiting.sort(Comparator.comparingLong(AbortedTransaction::firstOffset));
@@ -30,7 +30,7 @@ final class AbortedFilter {
     }
 
     /** Whether the batch belongs to an aborted transaction or is the marker that ends one. */
-    boolean excludes(BatchReader reader) {
+    public boolean excludes(BatchReader reader) {
         BatchHeader batch = reader.header();
         while (next < waiting.size() && waiting.get(next).firstOffset() <= batch.lastOffset()) {
             aborting.add(waiting.get(next).producerId());

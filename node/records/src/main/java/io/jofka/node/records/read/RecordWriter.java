@@ -11,11 +11,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Writes records as JSON objects. Belongs to one response; not thread-safe. */
-record RecordWriter(JsonOut out, RecordFormat format, int maxDepth) {
+public record RecordWriter(JsonOut out, RecordFormat format, int maxDepth) {
     /**
      * Writes one object. An empty {@code topic} and a null key are omitted; a null value is written as {@code null}.
      */
-    void write(String topic, int partition, LogRecord record) {
+    public void write(String topic, int partition, LogRecord record) {
+        begin(topic, partition, record).raw('}');
+    }
+
+    /** Like {@link #write}, but leaves the object open for more members. */
+    public JsonOut begin(String topic, int partition, LogRecord record) {
         out.raw('{');
         if (!topic.isEmpty()) {
             out.ascii("\"topic\":").string(topic).raw(',');
@@ -29,7 +34,7 @@ record RecordWriter(JsonOut out, RecordFormat format, int maxDepth) {
         }
         value(record.value());
         headers(record.headers());
-        out.raw('}');
+        return out;
     }
 
     /** Writes a placeholder for corrupt records. */

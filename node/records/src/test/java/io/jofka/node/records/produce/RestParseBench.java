@@ -42,7 +42,11 @@ public class RestParseBench {
     private static final long TIME_MS = 1_700_000_000_000L;
     private static final JsonFactory JACKSON = new JsonFactory();
     private static final TopicTarget TARGET = new TopicTarget(
-            new TopicImage("bench", new UUID(1, 2), false, List.of(), Map.of(), 0, 0), 1, 1 << 20, Compression.NONE);
+            new TopicImage("bench", new UUID(1, 2), false, List.of(), Map.of(), 0, 0),
+            1,
+            1 << 20,
+            Compression.NONE,
+            Long.MAX_VALUE);
 
     @Param({"100", "1024"})
     int valueBytes = 100;

@@ -38,7 +38,7 @@ final class ApiVersionsHandler {
         apis.stream()
                 .filter(api -> isAnnounced(api, images))
                 .flatMap(api -> api.feature().stream())
-                .forEach(feature -> levels.put(feature.name(), (short) 1));
+                .forEach(feature -> levels.put(feature.name(), (short) feature.level()));
         return levels;
     }
 

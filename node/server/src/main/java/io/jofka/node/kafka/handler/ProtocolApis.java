@@ -38,7 +38,7 @@ public final class ProtocolApis {
                 ApiVersionsHandler::read,
                 versions::handle,
                 "announces exactly this table, and the features metadata.version, group.version,"
-                        + " transaction.version and streams.version of Kafka 4.4"));
+                        + " transaction.version, streams.version and share.version of Kafka 4.4"));
         return new ApiTable(apis);
     }
 

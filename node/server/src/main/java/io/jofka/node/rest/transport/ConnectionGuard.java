@@ -6,6 +6,7 @@ import io.helidon.webserver.http.Filter;
 import io.helidon.webserver.http.FilterChain;
 import io.helidon.webserver.http.RoutingRequest;
 import io.helidon.webserver.http.RoutingResponse;
+import io.helidon.webserver.http.ServerRequest;
 import io.jofka.node.common.Clock;
 import io.jofka.node.rest.transport.WatchedConnection.State;
 import java.io.IOException;
@@ -92,11 +93,20 @@ public final class ConnectionGuard implements Filter {
         }
         // Do not access the content here: that would create it before the filter is set, and the filter would never be
         // used.
+        request.context().register(connection);
         boolean lines = isStream(request.headers().first(HeaderNames.CONTENT_TYPE));
         request.streamFilter(body -> connection.watch(body, lines ? 0 : minBodyRate));
         chain.proceed();
         // The web server discards the rest of the body, which must arrive as quickly as headers.
         connection.enter(request.content().consumed() ? State.IDLE : State.HEAD);
+    }
+
+    /** Whether the client of an HTTP/1.1 request has closed its connection. Call after the body was read. */
+    public static boolean hasClientLeft(ServerRequest request) {
+        return request.context()
+                .get(WatchedConnection.class)
+                .filter(connection -> connection.isClosedByClient(request.isSecure()))
+                .isPresent();
     }
 
     private static boolean isStream(Optional<String> mediaTypes) {

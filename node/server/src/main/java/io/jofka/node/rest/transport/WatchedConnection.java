@@ -3,6 +3,8 @@ package io.jofka.node.rest.transport;
 import io.jofka.node.common.Clock;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.TimeUnit;
 
@@ -55,6 +57,27 @@ final class WatchedConnection {
     void endResponses() throws IOException {
         channel.shutdownOutput();
         enter(State.HEAD);
+    }
+
+    /**
+     * Looks without reading. Call on the connection's own thread.
+     *
+     * @param encrypted with TLS, the client announces the end with a message
+     */
+    boolean isClosedByClient(boolean encrypted) {
+        try {
+            boolean readable;
+            channel.configureBlocking(false);
+            try (Selector selector = Selector.open()) {
+                channel.register(selector, SelectionKey.OP_READ);
+                readable = selector.selectNow() > 0;
+            } finally {
+                channel.configureBlocking(true);
+            }
+            return readable && (encrypted || channel.socket().getInputStream().available() == 0);
+        } catch (IOException failure) {
+            return !channel.isOpen();
+        }
     }
 
     /** Whether the client has exceeded a time limit. */

@@ -44,6 +44,10 @@ record MemberCalls(GroupCalls groups, MetadataImages images, StartPositions star
 
     /** Joins or rejoins the group. The returned session has no positions. */
     MemberSession join(MemberId memberId, Subscription subscription, Client client) {
+        if (groups.groups().others().has(memberId.group())) {
+            throw new ProblemException(
+                    Fault.NAME_IN_USE, "Group '" + memberId.group() + "' is a queue, not a consumer group.");
+        }
         ConsumerBeat beat = ask(
                 memberId,
                 new ConsumerHeartbeat(

@@ -1,4 +1,4 @@
-package io.jofka.node.admin.rest;
+package io.jofka.node.rest.resource;
 
 import io.jofka.api.Units;
 import io.jofka.node.controller.TopicAdmin.ConfigOp;
@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Converts configuration values from typed JSON to the text that is stored. */
-final class ConfigText {
+public final class ConfigText {
     private ConfigText() {}
 
     /** The values that are set. Null means the default and is omitted. */
-    static Map<String, String> values(Map<String, @Nullable Object> given) {
+    public static Map<String, String> values(Map<String, @Nullable Object> given) {
         Map<String, String> values = new LinkedHashMap<>();
         given.forEach((name, value) -> {
             if (value != null) {
@@ -26,7 +26,7 @@ final class ConfigText {
     }
 
     /** Converts a merge patch to operations: a value sets the key, null deletes it. */
-    static List<ConfigOp> ops(Map<String, @Nullable Object> patch) {
+    public static List<ConfigOp> ops(Map<String, @Nullable Object> patch) {
         List<ConfigOp> ops = new ArrayList<>();
         patch.forEach((name, value) -> ops.add(
                 value == null

@@ -1,0 +1,23 @@
+package io.jofka.api.model;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The webhook of a queue.
+ *
+ * @param secret only in the response that creates it
+ * @param state {@code active}, {@code probing} while the endpoint fails, or {@code stopped}
+ * @param failures requests that have failed in a row
+ * @param lastError of the last request that failed, or why it is stopped
+ */
+public record Push(
+        String url,
+        int concurrency,
+        int timeoutMs,
+        String body,
+        @Nullable String secret,
+        String state,
+        int failures,
+        @Nullable String lastError,
+        @Nullable Instant lastSuccess) {}

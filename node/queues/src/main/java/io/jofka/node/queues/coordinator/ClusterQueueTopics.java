@@ -1,0 +1,38 @@
+package io.jofka.node.queues.coordinator;
+
+import io.jofka.node.coordinator.ClusterTopics;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.queues.machine.QueueTopics;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The topics and queues of a cluster image. Immutable. */
+final class ClusterQueueTopics extends ClusterTopics implements QueueTopics {
+    private final ClusterImage image;
+    private final QueueCatalog catalog;
+    private final QueueCatalog.Rows rows;
+
+    ClusterQueueTopics(ClusterImage image, QueueCatalog catalog) {
+        super(image);
+        this.image = image;
+        this.catalog = catalog;
+        this.rows = catalog.rows(image);
+    }
+
+    @Override
+    protected boolean holdsFor(ClusterImage before, ClusterImage after) {
+        return after.table(QueueCatalog.TABLE).revision() == revision() && super.holdsFor(before, after);
+    }
+
+    @Override
+    public long revision() {
+        return rows.table().revision();
+    }
+
+    @Override
+    public Optional<Defined> queue(long id) {
+        return Optional.ofNullable(rows.names().get(id))
+                .map(name -> new Defined(
+                        name, Objects.requireNonNull(rows.byName().get(name)), catalog.settings(image, name)));
+    }
+}

@@ -1,0 +1,125 @@
+package io.jofka.node.queues.coordinator;
+
+import com.google.protobuf.ByteString;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.FeatureTable;
+import io.jofka.node.metadata.NamedConfigs;
+import io.jofka.node.metadata.config.ConfigKey;
+import io.jofka.node.metadata.config.QueueConfigs;
+import io.jofka.node.queues.machine.QueueSettings;
+import io.jofka.node.queues.proto.Definition;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The definitions and configurations of all queues, from the metadata. Thread-safe. */
+public final class QueueCatalog {
+    static final String TABLE = "queues";
+
+    private static final int CATCH_UP_MS = 1_000;
+
+    /** The rows of one revision. */
+    record Rows(FeatureTable table, NavigableMap<String, Definition> byName, Map<Long, String> names) {}
+
+    private final MetadataImages images;
+    private final EffectiveConfigs configs;
+    private volatile Rows last = new Rows(FeatureTable.EMPTY, new TreeMap<>(), Map.of());
+
+    QueueCatalog(MetadataImages images, EffectiveConfigs configs) {
+        this.images = images;
+        this.configs = configs;
+    }
+
+    Rows rows(ClusterImage image) {
+        FeatureTable table = image.table(TABLE);
+        Rows known = last;
+        if (known.table().revision() != table.revision()) {
+            known = new Rows(table, new TreeMap<>(), new HashMap<>());
+            for (Map.Entry<String, ByteString> row : table.rows().entrySet()) {
+                Definition definition =
+                        QueueKind.parse(Definition.parser(), row.getValue().toByteArray());
+                known.byName().put(row.getKey(), definition);
+                known.names().put(definition.getId(), row.getKey());
+            }
+            last = known;
+        }
+        return known;
+    }
+
+    /** Sorted by name. */
+    public List<QueueRef> all() {
+        return rows(images.current()).byName().entrySet().stream()
+                .map(row -> new QueueRef(row.getKey(), row.getValue()))
+                .toList();
+    }
+
+    /** As far as this node knows. */
+    public Optional<QueueRef> known(String name) {
+        return Optional.ofNullable(rows(images.current()).byName().get(name)).map(found -> new QueueRef(name, found));
+    }
+
+    /** Also finds a queue that another node has just created. May block. */
+    public Optional<QueueRef> find(String name) {
+        return known(name).or(() -> {
+            try {
+                return images.catchUp(CATCH_UP_MS) ? known(name) : Optional.empty();
+            } catch (InterruptedException stopping) {
+                Thread.currentThread().interrupt();
+                return Optional.empty();
+            }
+        });
+    }
+
+    /** Like {@link #find}, or throws a problem. */
+    public QueueRef get(String name) {
+        return find(name)
+                .orElseThrow(() -> new ProblemException(
+                        Fault.UNKNOWN_QUEUE, "Queue '" + Parameters.shown(name) + "' does not exist."));
+    }
+
+    public String value(String queue, ConfigKey key) {
+        return value(images.current(), queue, key);
+    }
+
+    private String value(ClusterImage image, String queue, ConfigKey key) {
+        return configs.groupValue(image, queue, key).orElse(key.defaultValue()).strip();
+    }
+
+    /** The keys that are set for this name. */
+    public Map<String, String> ownConfigs(String queue) {
+        return images.current().nodeConfigs(NamedConfigs.GROUP.key(queue));
+    }
+
+    public QueueSettings settings(String queue) {
+        return settings(images.current(), queue);
+    }
+
+    QueueSettings settings(ClusterImage image, String queue) {
+        Function<ConfigKey, String> value = key -> value(image, queue, key);
+        return new QueueSettings(
+                value.apply(QueueConfigs.ISOLATION).equals("read_committed"),
+                Integer.parseInt(value.apply(QueueConfigs.LOCK_DURATION)),
+                Integer.parseInt(value.apply(QueueConfigs.MAX_DELIVERIES)),
+                Integer.parseInt(value.apply(QueueConfigs.MAX_LOCKS)),
+                Stream.of(value.apply(QueueConfigs.BACKOFF).split(",", -1))
+                        .filter(ms -> !ms.isBlank())
+                        .map(ms -> Long.valueOf(ms.strip()))
+                        .toList(),
+                Boolean.parseBoolean(value.apply(QueueConfigs.DELAYS)),
+                Boolean.parseBoolean(value.apply(QueueConfigs.KEEP_DEAD)),
+                value.apply(QueueConfigs.ORDER).equals("key"),
+                Boolean.parseBoolean(value.apply(QueueConfigs.PAUSED)),
+                value.apply(QueueConfigs.DEAD_LETTER_TOPIC),
+                Integer.parseInt(value.apply(QueueConfigs.SESSION_TIMEOUT)));
+    }
+}

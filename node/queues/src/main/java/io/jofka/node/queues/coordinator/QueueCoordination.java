@@ -1,0 +1,247 @@
+package io.jofka.node.queues.coordinator;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.FetchService;
+import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.coordinator.ShardClient;
+import io.jofka.node.coordinator.ShardKind;
+import io.jofka.node.coordinator.ShardLocation;
+import io.jofka.node.coordinator.ShardRouter;
+import io.jofka.node.coordinator.ShardedTopic;
+import io.jofka.node.queues.machine.Ids;
+import io.jofka.node.queues.machine.QueueAction;
+import io.jofka.node.queues.machine.QueueRecord;
+import io.jofka.node.queues.proto.Copied;
+import io.jofka.node.queues.proto.Describe;
+import io.jofka.node.queues.proto.Description;
+import io.jofka.node.queues.proto.PartitionProgress;
+import io.jofka.node.queues.proto.PushStatus;
+import io.jofka.node.queues.proto.Reply;
+import io.jofka.node.queues.proto.Request;
+import io.jofka.node.queues.proto.Scan;
+import io.jofka.node.rest.Problem;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.server.Platform;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** This node's access to all queues of the cluster, and its part in coordinating them. Thread-safe. */
+public final class QueueCoordination implements AutoCloseable {
+    /** Long enough for a coordinator to fail and its successor to start. */
+    public static final int PATIENCE_MS = 15_000;
+
+    private static final System.Logger LOG = System.getLogger(QueueCoordination.class.getName());
+
+    private final Platform platform;
+    private final Executor threads = Executors.newThreadPerTaskExecutor(
+            Thread.ofVirtual().name("jofka-queue-", 0).factory());
+    private final QueueCatalog catalog;
+    private final QueueReader reader;
+    private final ScanCalls scans;
+    private final DeadLetters deadLetters;
+    private final QueueMonitor monitor;
+    private final ShardedTopic<Request, QueueRecord> shards;
+    private final ShardRouter<Request> router;
+    private volatile Function<String, Optional<PushStatus>> pushes = _ -> Optional.empty();
+
+    /** Creates the topic of the shards. */
+    public interface Shards {
+        ShardedTopic<Request, QueueRecord> of(ShardKind<Request, QueueRecord> kind);
+    }
+
+    /** @param local reads the partitions that this node leads */
+    public QueueCoordination(Platform platform, FetchService local, Shards topic, int maxOpenRecords) {
+        this.platform = platform;
+        this.catalog = new QueueCatalog(platform.images(), platform.metadata().configs());
+        this.reader = new QueueReader(platform.partitions().fetch(), platform.images(), platform.clock());
+        this.scans = new ScanCalls(platform, local, threads);
+        this.deadLetters = new DeadLetters(platform, catalog, reader);
+        this.monitor = new QueueMonitor(platform.node());
+        QueueKind kind = new QueueKind(catalog, new NodeLimits(maxOpenRecords), this::carryOut);
+        this.shards = topic.of(kind);
+        this.router = shards.router(new ShardClient<>(platform.nodeId(), platform.net(), kind, this::askHere));
+    }
+
+    public void start() {
+        router.start();
+        platform.images().onChange((_, _) -> monitor.retain(this::isHere));
+    }
+
+    private void carryOut(QueueAction action, Consumer<Request> result) {
+        switch (action) {
+            case QueueAction.ScanLogs(String name, long queue, Scan scan) ->
+                scans.scan(
+                        scan,
+                        found -> result.accept(Request.newBuilder()
+                                .setName(name)
+                                .setQueue(queue)
+                                .setScanned(found)
+                                .build()));
+            case QueueAction.CopyDead copy ->
+                threads.execute(() -> result.accept(Request.newBuilder()
+                        .setName(copy.name())
+                        .setQueue(copy.queue())
+                        .setCopied(copy(copy))
+                        .build()));
+            case QueueAction.Report(String name, Description counts) -> {
+                if (isHere(name)) {
+                    monitor.report(name, counts);
+                }
+            }
+        }
+    }
+
+    /** The queue copies nothing more until it has a result. */
+    private Copied copy(QueueAction.CopyDead action) {
+        try {
+            return deadLetters.copy(action);
+        } catch (RuntimeException bug) {
+            LOG.log(System.Logger.Level.ERROR, "Dead records of " + action.name() + " cannot be copied", bug);
+            return Copied.newBuilder()
+                    .setProblem("Copying to the dead-letter topic has failed; see the log.")
+                    .build();
+        }
+    }
+
+    private CompletableFuture<Outcome<?>> askHere(TopicPartition shard, Request request, int timeoutMs) {
+        CompletableFuture<Outcome<?>> answer = shards.here().ask(shard, request, timeoutMs);
+        Optional<PushStatus> push = request.hasDescribe() ? pushes.apply(request.getName()) : Optional.empty();
+        return push.isEmpty()
+                ? answer
+                : answer.thenApply(outcome -> outcome.map(value -> {
+                    Reply reply = (Reply) value;
+                    return reply.toBuilder()
+                            .setDescription(reply.getDescription().toBuilder().setPush(push.get()))
+                            .build();
+                }));
+    }
+
+    /** Adds the state of the webhooks that this node calls to descriptions. */
+    public void describePushes(Function<String, Optional<PushStatus>> statuses) {
+        pushes = statuses;
+    }
+
+    /** Sends a request to the coordinator, and repeats it while that moves. The future never fails. */
+    public CompletableFuture<Outcome<Reply>> begin(Request.Builder request) {
+        return router.ask(request.build(), request.getExchange().getWaitMs() + PATIENCE_MS)
+                .thenApply(outcome -> outcome.map(Reply.class::cast));
+    }
+
+    /** Waits for the reply, or throws a problem. Records that are locked too late for the caller are given back. */
+    public Reply ask(Request.Builder request) {
+        CompletableFuture<Outcome<Reply>> answer = begin(request);
+        try {
+            return value(answer.get());
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            var _ = answer.thenAccept(late -> giveBack(request, late));
+            throw new ProblemException(Fault.SHUTTING_DOWN, "The node is shutting down.");
+        } catch (ExecutionException bug) {
+            throw new IllegalStateException("a request to a coordinator must have an outcome", bug.getCause());
+        }
+    }
+
+    private void giveBack(Request.Builder request, Outcome<Reply> late) {
+        if (late instanceof Outcome.Ok<Reply>(Reply reply) && request.hasExchange() && reply.getRangesCount() > 0) {
+            Undelivered all = new Undelivered(request.getExchange().getLockId());
+            reply.getRangesList().forEach(range -> all.giveBack(range, range.getFirst()));
+            var _ = begin(request.setExchange(all.exchange()));
+        }
+    }
+
+    public static <T> T value(Outcome<T> outcome) {
+        return switch (outcome) {
+            case Outcome.Ok<T>(T value) -> value;
+            case Outcome.Refused<T>(Fault fault, String detail, String pointer) -> {
+                Problem problem = Problem.of(fault, detail.endsWith(".") ? detail : detail + ".");
+                throw new ProblemException(pointer.isEmpty() ? problem : problem.at(pointer));
+            }
+        };
+    }
+
+    /** Runs work that blocks on another thread; a problem that it throws becomes a refusal. */
+    public <T> CompletableFuture<Outcome<T>> inBackground(Supplier<T> work) {
+        return CompletableFuture.supplyAsync(() -> attempt(work), threads);
+    }
+
+    public static <T> Outcome<T> attempt(Supplier<T> work) {
+        try {
+            return new Outcome.Ok<>(work.get());
+        } catch (ProblemException refusal) {
+            return Outcome.refused(
+                    refusal.problem().fault(),
+                    refusal.problem().detail(),
+                    refusal.problem().errors().stream()
+                            .map(Problem.Pointer::pointer)
+                            .findFirst()
+                            .orElse(""));
+        }
+    }
+
+    public CompletableFuture<Outcome<Description>> describe(QueueRef queue) {
+        return begin(queue.request().setDescribe(Describe.getDefaultInstance()))
+                .thenApply(outcome -> outcome.map(Reply::getDescription));
+    }
+
+    /** Asks the leader how many records a partition has beyond the end that the coordinator knows. May block. */
+    public long unseen(PartitionProgress progress, boolean readCommitted) {
+        TopicPartition partition = Ids.of(progress.getPartition());
+        boolean hasLeader = platform.images()
+                .current()
+                .partition(partition)
+                .filter(known -> known.leader() >= 0)
+                .isPresent();
+        return hasLeader
+                        && platform.partitions().offsets().offsets(partition, -1)
+                                instanceof Outcome.Ok<PartitionOffsets>(PartitionOffsets now)
+                ? Math.max(0, (readCommitted ? now.lastStableOffset() : now.highWatermark()) - progress.getEnd())
+                : 0;
+    }
+
+    /** Raises the metadata level and creates the topic of the shards, on first use. Throws a problem if it cannot. */
+    void prepare(String queue) {
+        if (shards.locate(queue, PATIENCE_MS).join() instanceof ShardLocation.Nowhere(Fault fault, String detail)) {
+            throw new ProblemException(fault, detail);
+        }
+    }
+
+    /** -1 if it has none at the moment. */
+    public int coordinator(String queue) {
+        return shards.coordinator(queue);
+    }
+
+    /** Whether the queue exists and this node coordinates it. */
+    public boolean isHere(String queue) {
+        return coordinator(queue) == platform.nodeId() && catalog.known(queue).isPresent();
+    }
+
+    /** Never 0, which stands for no lock. */
+    public long newLockId() {
+        return platform.node().random().nextLong() | 1;
+    }
+
+    public QueueCatalog catalog() {
+        return catalog;
+    }
+
+    public QueueReader reader() {
+        return reader;
+    }
+
+    public DeadLetters deadLetters() {
+        return deadLetters;
+    }
+
+    @Override
+    public void close() {
+        shards.close();
+    }
+}

@@ -1,0 +1,247 @@
+package io.jofka.node.queues.coordinator;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.jofka.api.batch.BadBatch;
+import io.jofka.api.batch.BatchBuilder;
+import io.jofka.api.batch.BatchHeader;
+import io.jofka.api.batch.BatchReader;
+import io.jofka.api.batch.BatchSequence;
+import io.jofka.api.batch.Compression;
+import io.jofka.api.batch.InflationLimits;
+import io.jofka.api.batch.LogRecord;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.FetchService;
+import io.jofka.node.broker.FetchService.FetchOutcome;
+import io.jofka.node.common.Clock;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.queues.proto.Range;
+import io.jofka.node.storage.StorageFailure;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Reads single records from any node. It keeps the last batches for a moment, since workers take the records of a batch
+ * one by one. Thread-safe; blocks.
+ */
+public final class QueueReader {
+    static final InflationLimits INFLATION = InflationLimits.defaults();
+
+    private static final int MIN_FETCH_BYTES = 32 << 10;
+    private static final int MAX_FETCH_BYTES = 1 << 20;
+    private static final int MAX_CACHED_BYTES = 16 << 20;
+    private static final int MAX_CACHED_CHUNKS = 128;
+    private static final int RECORD_BYTES = 160;
+    private static final long CACHED_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /** What is at an offset. */
+    public sealed interface Found {
+        record Present(LogRecord record, int sizeBytes) implements Found {}
+
+        /** Compaction has removed the record. */
+        record Removed() implements Found {}
+
+        /** Retention has deleted the record. */
+        record Expired() implements Found {}
+
+        record Undecodable(String why) implements Found {}
+
+        record Unavailable(Fault fault, String detail) implements Found {}
+    }
+
+    /**
+     * What is at the offsets from {@code first} to before {@code next}.
+     *
+     * @param records sorted by offset
+     * @param otherwise what is at the offsets between them
+     */
+    private record Chunk(
+            TopicPartition partition,
+            int leaderEpoch,
+            long readNanos,
+            long first,
+            long next,
+            List<LogRecord> records,
+            Found otherwise,
+            long bytes) {
+        boolean has(TopicPartition other, long offset) {
+            return offset >= first && offset < next && partition.equals(other);
+        }
+
+        Found at(long offset) {
+            int low = 0;
+            int high = records.size() - 1;
+            while (low <= high) {
+                int middle = (low + high) >>> 1;
+                LogRecord record = records.get(middle);
+                if (record.offset() == offset) {
+                    return new Found.Present(record, sizeOf(record));
+                }
+                low = record.offset() < offset ? middle + 1 : low;
+                high = record.offset() > offset ? middle - 1 : high;
+            }
+            return otherwise;
+        }
+    }
+
+    private final FetchService log;
+    private final MetadataImages images;
+    private final Clock clock;
+
+    @GuardedBy("this")
+    private final ArrayDeque<Chunk> newestFirst = new ArrayDeque<>();
+
+    @GuardedBy("this")
+    private long cachedBytes;
+
+    QueueReader(FetchService log, MetadataImages images, Clock clock) {
+        this.log = log;
+        this.images = images;
+        this.clock = clock;
+    }
+
+    /** Reads the records of one request, which waits only once for a partition that is unavailable. Not thread-safe. */
+    public final class Cursor {
+        private final Map<TopicPartition, Chunk> last = new HashMap<>(4);
+
+        public Found read(TopicPartition partition, Range range, long offset) {
+            Chunk chunk = last.get(partition);
+            if (chunk == null || !chunk.has(partition, offset)) {
+                last.values().removeIf(known -> !known.records().isEmpty());
+                chunk = chunk(partition, offset, Math.clamp(range.getBytes(), MIN_FETCH_BYTES, MAX_FETCH_BYTES));
+                last.put(partition, chunk);
+            }
+            return chunk.at(offset);
+        }
+    }
+
+    public Cursor cursor() {
+        return new Cursor();
+    }
+
+    private Chunk chunk(TopicPartition partition, long offset, int maxBytes) {
+        int epoch = images.current()
+                .partition(partition)
+                .map(PartitionImage::leaderEpoch)
+                .orElse(-1);
+        long nowNanos = clock.nanos();
+        synchronized (this) {
+            for (Chunk chunk : newestFirst) {
+                if (chunk.has(partition, offset)
+                        && chunk.leaderEpoch() == epoch
+                        && nowNanos - chunk.readNanos() < CACHED_NANOS) {
+                    return chunk;
+                }
+            }
+        }
+        Chunk chunk = fetch(
+                new Chunk(partition, epoch, nowNanos, offset, offset, List.of(), new Found.Removed(), 0), maxBytes);
+        if (chunk.records().size() > 1 && chunk.bytes() <= MAX_CACHED_BYTES / 2) {
+            keep(chunk);
+        }
+        return chunk;
+    }
+
+    private synchronized void keep(Chunk chunk) {
+        newestFirst.addFirst(chunk);
+        cachedBytes += chunk.bytes();
+        while (cachedBytes > MAX_CACHED_BYTES
+                || newestFirst.size() > MAX_CACHED_CHUNKS
+                || chunk.readNanos() - newestFirst.getLast().readNanos() > CACHED_NANOS) {
+            cachedBytes -= newestFirst.removeLast().bytes();
+        }
+    }
+
+    /** Reads whole batches from an offset on. The caller closes the slice. */
+    public static FetchOutcome fetch(FetchService log, TopicPartition partition, long offset, int maxBytes) {
+        List<FetchService.FetchPosition> position =
+                List.of(new FetchService.FetchPosition(partition, offset, maxBytes));
+        return log.fetch(new FetchService.FetchRequest(
+                        position, 0, maxBytes, 0, FetchService.Isolation.READ_UNCOMMITTED))
+                .getFirst();
+    }
+
+    /** What a fetch without batches says about the record at its offset. */
+    public static Found absent(FetchOutcome outcome, long offset) {
+        return switch (outcome) {
+            case FetchOutcome.Data data when offset < data.offsets().highWatermark() -> new Found.Removed();
+            case FetchOutcome.Refused refused
+            when refused.fault() != Fault.OFFSET_OUT_OF_RANGE ->
+                new Found.Unavailable(refused.fault(), refused.detail());
+            case FetchOutcome.Refused refused when offset < refused.offsets().logStartOffset() -> new Found.Expired();
+            case FetchOutcome _ ->
+                new Found.Unavailable(
+                        Fault.LEADER_NOT_AVAILABLE, "The leader does not have offset " + offset + " yet.");
+        };
+    }
+
+    private Chunk fetch(Chunk empty, int maxBytes) {
+        FetchOutcome outcome = fetch(log, empty.partition(), empty.first(), maxBytes);
+        try {
+            if (outcome instanceof FetchOutcome.Data data && !data.slice().isEmpty()) {
+                return decode(empty, data.slice().toBuffer());
+            }
+            Found absent = absent(outcome, empty.first());
+            return filled(
+                    empty,
+                    absent instanceof Found.Unavailable ? Long.MAX_VALUE : empty.first() + 1,
+                    List.of(),
+                    absent,
+                    0);
+        } catch (StorageFailure | BadBatch failure) {
+            Found damaged = new Found.Unavailable(Fault.RECORDS_DAMAGED, String.valueOf(failure.getMessage()));
+            return filled(empty, Long.MAX_VALUE, List.of(), damaged, 0);
+        } finally {
+            FetchOutcome.close(List.of(outcome));
+        }
+    }
+
+    private static Chunk decode(Chunk empty, ByteBuffer batches) {
+        List<LogRecord> records = new ArrayList<>();
+        long next = empty.first();
+        long bytes = batches.remaining();
+        for (BatchReader batch : BatchSequence.of(batches, INFLATION)) {
+            BatchHeader header = batch.header();
+            if (next > empty.first() && bytes > 2L * MAX_FETCH_BYTES) {
+                break;
+            }
+            try {
+                for (LogRecord record : header.isControl() ? List.<LogRecord>of() : batch.toList()) {
+                    records.add(record);
+                    bytes += RECORD_BYTES + (header.compression() == Compression.NONE ? 0 : sizeOf(record));
+                }
+                next = header.nextOffset();
+            } catch (BadBatch failure) {
+                if (next == empty.first() && header.baseOffset() <= next) {
+                    Found undecodable = new Found.Undecodable(String.valueOf(failure.getMessage()));
+                    return filled(empty, header.nextOffset(), List.of(), undecodable, 0);
+                }
+                next = header.baseOffset();
+                break;
+            }
+        }
+        return filled(empty, next, records, new Found.Removed(), bytes);
+    }
+
+    private static Chunk filled(Chunk empty, long next, List<LogRecord> records, Found otherwise, long bytes) {
+        return new Chunk(
+                empty.partition(),
+                empty.leaderEpoch(),
+                empty.readNanos(),
+                empty.first(),
+                next,
+                records,
+                otherwise,
+                bytes);
+    }
+
+    private static int sizeOf(LogRecord record) {
+        return (int) BatchBuilder.upperBound(record.key(), record.value(), record.headers());
+    }
+}

@@ -1,0 +1,66 @@
+package io.jofka.node.queues.coordinator;
+
+import io.jofka.node.queues.proto.Ack;
+import io.jofka.node.queues.proto.Exchange;
+import io.jofka.node.queues.proto.Range;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Collects what a node has to tell the coordinator about records that it has locked but does not deliver. Not thread-safe. */
+public final class Undelivered {
+    /** So that other partitions are served while one is unavailable. */
+    private static final int RETRY_MS = 1_000;
+
+    private final long lockId;
+    private final List<Ack> acks = new ArrayList<>(0);
+
+    public Undelivered(long lockId) {
+        this.lockId = lockId;
+    }
+
+    /** Gives back the records of a range from an offset on. */
+    public void giveBack(Range range, long from) {
+        acks.add(ack(range, from, last(range), Ack.Action.GIVE_BACK).build());
+    }
+
+    /** Handles a record that was not found, and returns the next offset of its range to look at. */
+    public long absent(Range range, long offset, QueueReader.Found found) {
+        Ack.Builder ack = switch (found) {
+            case QueueReader.Found.Unavailable _ ->
+                ack(range, offset, last(range), Ack.Action.GIVE_BACK).setDurationMs(RETRY_MS);
+            case QueueReader.Found.Expired _ -> ack(range, offset, offset, Ack.Action.EXPIRE);
+            case QueueReader.Found.Undecodable(String why) ->
+                ack(range, offset, offset, Ack.Action.REJECT)
+                        .setReason(Deliveries.reason("The record cannot be decoded. " + why));
+            case QueueReader.Found.Removed _ -> ack(range, offset, offset, Ack.Action.ACCEPT);
+            case QueueReader.Found.Present _ -> throw new IllegalArgumentException("the record is there");
+        };
+        acks.add(ack.build());
+        return ack.getLast() + 1;
+    }
+
+    public static long last(Range range) {
+        return range.getFirst() + range.getCount() - 1;
+    }
+
+    private Ack.Builder ack(Range range, long first, long last, Ack.Action action) {
+        return Ack.newBuilder()
+                .setPartition(range.getPartition())
+                .setFirst(first)
+                .setLast(last)
+                .setAction(action)
+                .setLockId(lockId);
+    }
+
+    Exchange.Builder exchange() {
+        return Exchange.newBuilder().addAllAcks(acks);
+    }
+
+    /** If the coordinator does not get it, the locks expire. */
+    public CompletableFuture<?> send(QueueCoordination queues, QueueRef queue) {
+        return acks.isEmpty()
+                ? CompletableFuture.completedFuture(true)
+                : queues.begin(queue.request().setExchange(exchange()));
+    }
+}

@@ -1,0 +1,158 @@
+package io.jofka.node.queues.machine;
+
+import io.jofka.node.queues.proto.Exchange;
+import io.jofka.node.queues.proto.Partition;
+import io.jofka.node.queues.proto.Span;
+import io.jofka.node.queues.proto.State;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Locks records for one request: those that were taken before, then new ones. Partitions take turns. */
+final class Acquisition {
+    private final QueueState queue;
+    private final Exchange request;
+    private final @Nullable Set<Partition> wanted;
+    private final long nowMs;
+    private final Run.Lock lock;
+    private final List<Run> locked = new ArrayList<>();
+    private int recordsLeft;
+    private long bytesLeft;
+
+    private Acquisition(QueueState queue, Exchange request, long nowMs) {
+        this.queue = queue;
+        this.request = request;
+        this.wanted = request.getPartitionsCount() == 0 ? null : new HashSet<>(request.getPartitionsList());
+        this.nowMs = nowMs;
+        this.lock = new Run.Lock(request.getLockId(), request.getHolder(), request.getNode());
+        this.recordsLeft = request.getMaxRecords();
+        this.bytesLeft = request.getMaxBytes();
+    }
+
+    /** Returns what it has locked, which may be nothing. */
+    static List<Run> of(QueueState queue, Exchange request, long nowMs) {
+        Acquisition acquisition = new Acquisition(queue, request, nowMs);
+        if (!queue.settings().paused()) {
+            if (request.getPrefersNew()) {
+                acquisition.inTurns(acquisition::lockNew);
+            }
+            acquisition.inTurns(acquisition::lockOpen);
+            acquisition.inTurns(acquisition::lockNew);
+        }
+        if (!acquisition.locked.isEmpty()) {
+            PartitionState served = acquisition.locked.getFirst().partition;
+            queue.turns.remove(served);
+            queue.turns.addLast(served);
+        }
+        return acquisition.locked;
+    }
+
+    /** Whether a request for all partitions would get a record. */
+    static boolean isPossible(QueueState queue) {
+        for (PartitionState partition : queue.turns) {
+            if (partition.locked < queue.settings().maxLocks()
+                    && (!partition.available.isEmpty() || (!partition.spans.isEmpty() && queue.hasRoom()))) {
+                return !queue.settings().paused();
+            }
+        }
+        return false;
+    }
+
+    /** Opens the next records as long as they have to wait for their time or their key, so that they hold up no others. */
+    static void setAside(QueueState queue, PartitionState partition, long nowMs) {
+        for (Span span = partition.spans.peekFirst(); span != null; span = partition.spans.peekFirst()) {
+            boolean delayed = span.getDueMs() > nowMs;
+            boolean waits = delayed || (span.getKeyHash() != 0 && partition.firstWithKey(span.getKeyHash()) != null);
+            if (!waits || !queue.hasRoom()) {
+                return;
+            }
+            Run run = partition.take(partition.leftOf(span));
+            run.state = delayed ? State.DELAYED : State.READY;
+            run.timeMs = delayed ? span.getDueMs() : run.timeMs;
+            queue.open.add(run);
+            queue.moved(partition);
+        }
+    }
+
+    private void inTurns(Consumer<PartitionState> step) {
+        for (PartitionState partition : queue.turns) {
+            if (isFull()) {
+                return;
+            } else if (wanted == null || wanted.contains(partition.message)) {
+                step.accept(partition);
+            }
+        }
+    }
+
+    private boolean isFull() {
+        return recordsLeft <= 0 || (bytesLeft <= 0 && !locked.isEmpty());
+    }
+
+    private int locksLeft(PartitionState partition) {
+        return queue.settings().maxLocks() - partition.locked;
+    }
+
+    private void lockOpen(PartitionState partition) {
+        while (!isFull() && locksLeft(partition) > 0 && !partition.available.isEmpty()) {
+            Run next = partition.available.first();
+            // alone, so that a record that crashes its worker takes no others with it
+            boolean isLastAttempt = next.deliveries > 0
+                    && next.deliveries + 1 >= queue.settings().maxDeliveries();
+            if (isLastAttempt && !locked.isEmpty()) {
+                return;
+            }
+            int count = isLastAttempt ? 1 : Math.min(recordsLeft, locksLeft(partition));
+            Run run = queue.open.part(next, next.first, next.first + count - 1);
+            queue.open.change(run, () -> lock(run));
+            locked.add(run);
+            recordsLeft = isLastAttempt ? 0 : recordsLeft;
+        }
+    }
+
+    private void lockNew(PartitionState partition) {
+        setAside(queue, partition, nowMs);
+        while (!isFull() && locksLeft(partition) > 0 && !partition.spans.isEmpty() && queue.hasRoom()) {
+            Span span = partition.spans.getFirst();
+            int left = partition.leftOf(span);
+            int count = Math.min(request.getWholeBatches() ? left : Math.min(left, recordsLeft), locksLeft(partition));
+            Run run = partition.take(count);
+            lock(run);
+            Run before = locked.isEmpty() ? null : locked.getLast();
+            if (before != null && continues(before, run)) {
+                queue.open.change(before, () -> {
+                    before.count += run.count;
+                    before.bytes += run.bytes;
+                });
+            } else {
+                queue.open.add(run);
+                locked.add(run);
+            }
+            queue.moved(partition);
+            setAside(queue, partition, nowMs);
+        }
+    }
+
+    private static boolean continues(Run before, Run run) {
+        return before.partition == run.partition
+                && before.end() == run.first
+                && before.deliveries == run.deliveries
+                && before.reason.isEmpty()
+                && before.keyHash == 0
+                && run.keyHash == 0;
+    }
+
+    private void lock(Run run) {
+        run.state = State.LOCKED;
+        run.lock = lock;
+        run.deliveries++;
+        run.timeMs = nowMs
+                + (request.getLockMs() > 0
+                        ? request.getLockMs()
+                        : queue.settings().lockMs());
+        recordsLeft -= run.count;
+        bytesLeft -= run.bytes;
+    }
+}

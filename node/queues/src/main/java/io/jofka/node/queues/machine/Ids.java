@@ -1,0 +1,55 @@
+package io.jofka.node.queues.machine;
+
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.queues.proto.Offset;
+import io.jofka.node.queues.proto.Partition;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.UUID;
+
+/** Converts partitions to and from messages, and hashes keys and members. */
+public final class Ids {
+    /** The order in which records are listed. */
+    public static final Comparator<TopicPartition> ORDER =
+            Comparator.comparing(TopicPartition::topicId).thenComparingInt(TopicPartition::partition);
+
+    private Ids() {}
+
+    public static Partition message(UUID topic, int partition) {
+        return Partition.newBuilder()
+                .setTopicHigh(topic.getMostSignificantBits())
+                .setTopicLow(topic.getLeastSignificantBits())
+                .setPartition(partition)
+                .build();
+    }
+
+    public static Partition message(TopicPartition partition) {
+        return message(partition.topicId(), partition.partition());
+    }
+
+    public static TopicPartition of(Partition message) {
+        return new TopicPartition(new UUID(message.getTopicHigh(), message.getTopicLow()), message.getPartition());
+    }
+
+    public static Offset offset(TopicPartition partition, long offset) {
+        return Offset.newBuilder()
+                .setPartition(message(partition))
+                .setOffset(offset)
+                .build();
+    }
+
+    /** FNV-1a with 64 bits, never 0. Hashes are stored, so this must not change. */
+    public static long hash(ByteBuffer bytes) {
+        long hash = 0xcbf2_9ce4_8422_2325L;
+        for (int i = bytes.position(); i < bytes.limit(); i++) {
+            hash = (hash ^ (bytes.get(i) & 0xff)) * 0x100_0000_01b3L;
+        }
+        return hash == 0 ? 1 : hash;
+    }
+
+    /** Stands for a member in its locks. */
+    public static long holder(String member) {
+        return hash(ByteBuffer.wrap(member.getBytes(StandardCharsets.UTF_8)));
+    }
+}

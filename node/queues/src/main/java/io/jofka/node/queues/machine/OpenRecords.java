@@ -1,0 +1,222 @@
+package io.jofka.node.queues.machine;
+
+import io.jofka.node.common.Invariant;
+import io.jofka.node.queues.proto.State;
+import io.jofka.node.queues.proto.StoredKey;
+import io.jofka.node.queues.proto.StoredValue;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The records of a queue that were taken and are not done, with their indexes. Each run is stored under a slot number.
+ * Numbers are reused, so that the log never has more keys than the queue has had runs at one time.
+ */
+final class OpenRecords {
+    final TreeSet<Run> locks = new TreeSet<>(Run.BY_TIME);
+    final TreeSet<Run> delays = new TreeSet<>(Run.BY_TIME);
+    final TreeSet<Run> dying = new TreeSet<>(Run.BY_TIME);
+
+    private final long[] counts = new long[State.DEAD_VALUE + 1];
+    private final Map<Long, Integer> runsByLock = new HashMap<>();
+    private final BitSet usedSlots = new BitSet();
+    private final BitSet storedSlots = new BitSet();
+
+    /** What the next records have to say about each slot; null if it is free. */
+    private final Map<Integer, @Nullable Run> changed = new TreeMap<>();
+
+    private int lowestFreeSlot;
+    private long heapBytes;
+
+    long count(State state) {
+        return counts[state.getNumber()];
+    }
+
+    long count() {
+        return counts[0] + counts[1] + counts[2] + counts[3] + counts[4];
+    }
+
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    boolean hasLock(long lockId) {
+        return runsByLock.containsKey(lockId);
+    }
+
+    /** Adds a run that the log has. */
+    void restore(Run run) {
+        storedSlots.set(run.slot);
+        insert(run);
+    }
+
+    /** Whether a run of the log contradicts the position or the restored runs of its partition. */
+    static boolean conflicts(Run run) {
+        return run.end() > run.partition.position
+                || !between(run.partition, run.first, run.end() - 1).isEmpty()
+                || (run.state == State.LOCKED && run.partition.lockedKeys.contains(run.keyHash));
+    }
+
+    /** Deletes a run of the log instead of restoring it. */
+    void drop(int slot) {
+        storedSlots.set(slot);
+        changed.put(slot, null);
+    }
+
+    void add(Run run) {
+        run.slot = usedSlots.nextClearBit(lowestFreeSlot);
+        lowestFreeSlot = run.slot + 1;
+        insert(run);
+        changed.put(run.slot, run);
+    }
+
+    private void insert(Run run) {
+        usedSlots.set(run.slot);
+        Invariant.check(run.partition.open.add(run), "offset %s is open twice", run.first);
+        index(run);
+    }
+
+    void remove(Run run) {
+        unindex(run);
+        run.partition.open.remove(run);
+        offerKey(run);
+        usedSlots.clear(run.slot);
+        lowestFreeSlot = Math.min(lowestFreeSlot, run.slot);
+        changed.put(run.slot, null);
+    }
+
+    /** Changes the fields of a run. */
+    void change(Run run, Runnable change) {
+        changeInMemory(run, change);
+        changed.put(run.slot, run);
+    }
+
+    /** For a change that the next coordinator makes by itself. */
+    void changeInMemory(Run run, Runnable change) {
+        unindex(run);
+        change.run();
+        index(run);
+    }
+
+    /** Returns the part of a run that lies between these offsets, as a run of its own. */
+    Run part(Run run, long first, long last) {
+        Run part = run.first < first ? split(run, first) : run;
+        if (part.end() - 1 > last) {
+            var _ = split(part, last + 1);
+        }
+        return part;
+    }
+
+    private Run split(Run run, long at) {
+        unindex(run);
+        Run rest = run.cut(at);
+        index(run);
+        changed.put(run.slot, run);
+        add(rest);
+        return rest;
+    }
+
+    /** The runs that have offsets between these two. */
+    static List<Run> between(PartitionState partition, long first, long last) {
+        List<Run> runs = new ArrayList<>(2);
+        for (Run run : partition.from(first)) {
+            if (run.first > last) {
+                break;
+            }
+            runs.add(run);
+        }
+        return runs;
+    }
+
+    private void index(Run run) {
+        count(run, 1);
+        PartitionState partition = run.partition;
+        switch (run.state) {
+            case READY -> {
+                if (run.keyHash == 0) {
+                    partition.available.add(run);
+                }
+            }
+            case LOCKED -> {
+                locks.add(run);
+                runsByLock.merge(run.lock.id(), 1, Integer::sum);
+                Invariant.check(
+                        run.keyHash == 0 || partition.lockedKeys.add(run.keyHash),
+                        "the key of offset %s is locked twice",
+                        run.first);
+            }
+            case DELAYED -> delays.add(run);
+            case DYING -> dying.add(run);
+            case DEAD, UNRECOGNIZED -> {}
+        }
+        if (run.keyHash != 0 && run.isUnfinished()) {
+            partition.byKey.add(run);
+        }
+        offerKey(run);
+    }
+
+    private void unindex(Run run) {
+        count(run, -1);
+        switch (run.state) {
+            case READY -> run.partition.available.remove(run);
+            case LOCKED -> {
+                locks.remove(run);
+                runsByLock.computeIfPresent(run.lock.id(), (_, runs) -> runs == 1 ? null : runs - 1);
+                run.partition.lockedKeys.remove(run.keyHash);
+            }
+            case DELAYED -> delays.remove(run);
+            case DYING -> dying.remove(run);
+            case DEAD, UNRECOGNIZED -> {}
+        }
+        if (run.keyHash != 0) {
+            run.partition.byKey.remove(run);
+        }
+    }
+
+    private void count(Run run, int sign) {
+        int records = sign * run.count;
+        counts[run.state.getNumber()] += records;
+        heapBytes += (long) sign * run.heapBytes();
+        run.partition.readyRuns += run.state == State.READY ? sign : 0;
+        run.partition.locked += run.state == State.LOCKED ? records : 0;
+        run.partition.unfinished += run.isUnfinished() ? records : 0;
+    }
+
+    /** Of the records with one key, only the lowest unfinished one is available, and only while none is locked. */
+    private static void offerKey(Run changedRun) {
+        PartitionState partition = changedRun.partition;
+        Run first = changedRun.keyHash == 0 ? null : partition.firstWithKey(changedRun.keyHash);
+        if (first == null) {
+            return;
+        }
+        Run second = partition.byKey.higher(first);
+        if (second != null && second.keyHash == first.keyHash) {
+            partition.available.remove(second);
+        }
+        if (first.state == State.READY && !partition.lockedKeys.contains(first.keyHash)) {
+            partition.available.add(first);
+        } else {
+            partition.available.remove(first);
+        }
+    }
+
+    /** Adds the records that store the changes since the last call. */
+    void store(long queue, List<QueueRecord> into) {
+        changed.forEach((slot, run) -> {
+            if (run != null || storedSlots.get(slot)) {
+                storedSlots.set(slot, run != null);
+                into.add(new QueueRecord(
+                        StoredKey.newBuilder().setQueue(queue).setSlot(slot).build(),
+                        run == null
+                                ? null
+                                : StoredValue.newBuilder().setRun(run.stored()).build()));
+            }
+        });
+        changed.clear();
+    }
+}

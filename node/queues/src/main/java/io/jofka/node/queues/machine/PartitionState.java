@@ -1,0 +1,145 @@
+package io.jofka.node.queues.machine;
+
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.queues.proto.Partition;
+import io.jofka.node.queues.proto.Position;
+import io.jofka.node.queues.proto.Span;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A partition as one queue sees it. Records below the position are open or done. From there to the scan offset, they are
+ * known as spans, and the rest is unknown.
+ */
+final class PartitionState {
+    private static final int FIRST_WINDOW = 16;
+
+    final TopicPartition id;
+    final Partition message;
+
+    /** Kept by {@link OpenRecords}: all open records, and those that can be locked now. */
+    final TreeSet<Run> open = new TreeSet<>(Run.BY_OFFSET);
+
+    final TreeSet<Run> available = new TreeSet<>(Run.BY_OFFSET);
+
+    /** The unfinished records that have a key, and the keys with a locked record. */
+    final TreeSet<Run> byKey = new TreeSet<>(Run.BY_KEY);
+
+    final Set<Long> lockedKeys = new HashSet<>();
+    int locked;
+    int readyRuns;
+    long unfinished;
+
+    long position;
+    int epoch = -1;
+    long expired;
+    long since;
+    boolean isStored;
+
+    /** The first one may begin below the position. */
+    final ArrayDeque<Span> spans = new ArrayDeque<>();
+
+    long spanRecords;
+    long scanOffset;
+    int scanEpoch = -1;
+
+    /** Of the scan in progress; 0 if there is none. */
+    long scanNumber;
+
+    boolean wasScanned;
+
+    /** How many spans it keeps. Grows while they are used up, so that a queue without workers needs little memory. */
+    int window = FIRST_WINDOW;
+
+    /** As of the last scan. */
+    long end;
+
+    String problem = "";
+
+    PartitionState(TopicPartition id) {
+        this.id = id;
+        this.message = Ids.message(id);
+    }
+
+    /** Forgets what was scanned, and the scan in progress. */
+    void scanAgain() {
+        spans.clear();
+        spanRecords = 0;
+        scanOffset = position;
+        scanEpoch = epoch;
+        scanNumber = 0;
+        wasScanned = false;
+    }
+
+    /** The first record of a span that is not taken. */
+    long firstOf(Span span) {
+        return Math.max(position, span.getFirst());
+    }
+
+    int leftOf(Span span) {
+        return (int) (span.getFirst() + span.getCount() - firstOf(span));
+    }
+
+    /** Moves the position past records of the first span, and returns them. */
+    Run take(int count) {
+        Span span = spans.getFirst();
+        Run run = new Run(this, firstOf(span), span.getKeyHash());
+        run.count = count;
+        run.bytes = (int) ((long) span.getBytes() * count / span.getCount());
+        run.timeMs = Math.max(span.getTimestampMs(), span.getDueMs());
+        if (count == leftOf(span)) {
+            spans.removeFirst();
+        }
+        spanRecords -= count;
+        position = run.end();
+        epoch = span.getEpoch();
+        return run;
+    }
+
+    /** The lowest unfinished record with this key. */
+    @Nullable
+    Run firstWithKey(long keyHash) {
+        Run first = byKey.ceiling(new Run(this, Long.MIN_VALUE, keyHash));
+        return first != null && first.keyHash == keyHash ? first : null;
+    }
+
+    /** The runs that have offsets from {@code offset} on. */
+    NavigableSet<Run> from(long offset) {
+        Run probe = new Run(this, offset, 0);
+        Run before = open.floor(probe);
+        return open.tailSet(before != null && before.end() > offset ? before : probe, true);
+    }
+
+    /** The lowest offset that is neither done nor dead. */
+    long start() {
+        return unfinished == 0
+                ? position
+                : open.stream().filter(Run::isUnfinished).findFirst().orElseThrow().first;
+    }
+
+    /** Records that were never taken. Those that were not scanned count by their offsets. */
+    long backlog() {
+        return spanRecords + Math.max(0, end - scanOffset);
+    }
+
+    Position stored() {
+        return Position.newBuilder()
+                .setOffset(position)
+                .setEpoch(epoch)
+                .setExpired(expired)
+                .setSince(since)
+                .build();
+    }
+
+    void restore(Position stored) {
+        position = stored.getOffset();
+        epoch = stored.getEpoch();
+        expired = stored.getExpired();
+        since = stored.getSince();
+        scanAgain();
+    }
+}

@@ -1,0 +1,19 @@
+package io.jofka.node.queues.machine;
+
+import io.jofka.node.queues.proto.Description;
+import io.jofka.node.queues.proto.Range;
+import io.jofka.node.queues.proto.Scan;
+import io.jofka.node.shard.ShardAction;
+import java.util.List;
+
+/** What a queue needs done outside of its shard. */
+public sealed interface QueueAction extends ShardAction {
+    /** Finds new records. Each position must get one result. */
+    record ScanLogs(String name, long queue, Scan scan) implements QueueAction {}
+
+    /** Copies records to the dead-letter topic, and reports the result once. */
+    record CopyDead(String name, long queue, List<Range> ranges) implements QueueAction {}
+
+    /** Publishes the metrics of a queue; repeated every {@link QueueMachine#TICK_MS}. */
+    record Report(String name, Description description) implements QueueAction {}
+}

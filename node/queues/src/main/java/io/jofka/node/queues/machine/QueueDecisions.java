@@ -1,0 +1,173 @@
+package io.jofka.node.queues.machine;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.queues.proto.AckResult;
+import io.jofka.node.queues.proto.Copied;
+import io.jofka.node.queues.proto.Exchange;
+import io.jofka.node.queues.proto.Offset;
+import io.jofka.node.queues.proto.Partition;
+import io.jofka.node.queues.proto.Range;
+import io.jofka.node.queues.proto.Reply;
+import io.jofka.node.queues.proto.Request;
+import io.jofka.node.queues.proto.State;
+import io.jofka.node.shard.ClockReading;
+import io.jofka.node.shard.Effects;
+import io.jofka.node.shard.Topics;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+
+/** Decides the requests about one queue, and does what is due. */
+final class QueueDecisions<T> {
+    private static final int MAX_COPIES = 500;
+
+    final QueueState queue;
+    final Receivers<T> receivers;
+
+    /** When {@link #advance} has something to do next. Changes only there. */
+    long deadlineMs;
+
+    private final LongSupplier scanNumbers;
+    private long nextTickMs;
+    private boolean isCopying;
+    private boolean copiedSome;
+    private String copyProblem = "";
+
+    QueueDecisions(QueueState queue, LongSupplier scanNumbers) {
+        this.queue = queue;
+        this.receivers = new Receivers<>(queue);
+        this.scanNumbers = scanNumbers;
+    }
+
+    /** {@link #advance} has to follow. */
+    void decide(T ticket, Request request, ClockReading now, Topics topics, List<Effects.Reply<T>> replies) {
+        Acknowledgements acks = new Acknowledgements(queue, now.wallMs());
+        Administration admin = new Administration(queue, now.wallMs());
+        Reply.Builder reply = Reply.newBuilder();
+        if (request.getExchange().getCloses()) {
+            receivers.cancel(
+                    request.getExchange().getHolder(), request.getExchange().getNode(), replies);
+        } else if (request.getExchange().getMaxRecords() > 0) {
+            receivers.add(ticket, request.getExchange(), acknowledge(acks, request.getExchange()), now, replies);
+            return;
+        }
+        Outcome<Reply.Builder> outcome = switch (request.getKindCase()) {
+            case EXCHANGE -> new Outcome.Ok<>(reply.addAllResults(acknowledge(acks, request.getExchange())));
+            case DESCRIBE -> new Outcome.Ok<>(reply.setDescription(admin.describe(copyProblem)));
+            case PEEK -> new Outcome.Ok<>(reply.addAllRanges(admin.peek(request.getPeek())));
+            case REDRIVE -> admin.redrive(request.getRedrive());
+            case SEEK -> admin.seek(request.getSeek()).map(reply::setRecords);
+            case HEARTBEAT ->
+                queue.members
+                        .heartbeat(request.getHeartbeat(), now.ms(), topics)
+                        .map(reply::setMember);
+            case SCANNED -> {
+                request.getScanned().getPartitionsList().forEach(result -> Scans.apply(queue, result, now.wallMs()));
+                yield new Outcome.Ok<>(reply);
+            }
+            case COPIED -> {
+                copied(request.getCopied(), admin, acks);
+                yield new Outcome.Ok<>(reply);
+            }
+            case KIND_NOT_SET -> Outcome.refused(Fault.NOT_IMPLEMENTED, "The coordinator does not know this request.");
+        };
+        replies.add(new Effects.Reply<>(ticket, outcome.map(Reply.Builder::build)));
+    }
+
+    private static List<AckResult> acknowledge(Acknowledgements acks, Exchange request) {
+        List<AckResult> results = acks.apply(request);
+        if (request.getHolder() != 0 && (request.getCloses() || request.getTakenOverCount() > 0)) {
+            Set<Partition> takenOver = Set.copyOf(request.getTakenOverList());
+            acks.releaseAll(
+                    run -> run.lock.holder() == request.getHolder()
+                            && (run.lock.node() == request.getNode()
+                                    ? request.getCloses()
+                                    : takenOver.contains(run.partition.message)),
+                    "The session of the consumer ended.");
+        }
+        return results;
+    }
+
+    /** Ends locks and delays, serves waiting requests, and asks for scans and copies. */
+    void advance(ClockReading now, List<Effects.Reply<T>> replies, List<QueueAction> actions) {
+        Acknowledgements acks = new Acknowledgements(queue, now.wallMs());
+        boolean ticks = now.ms() >= nextTickMs;
+        if (ticks) {
+            nextTickMs = now.ms() + QueueMachine.TICK_MS;
+            for (String member : queue.members.expire(now.ms(), queue.settings().sessionMs())) {
+                long holder = Ids.holder(member);
+                acks.releaseAll(run -> run.lock.holder() == holder, "The consumer sent no heartbeat.");
+            }
+        }
+        OpenRecords open = queue.open;
+        for (int i = 0; i < QueueMachine.MAX_STEP_RUNS && endOf(open.locks) <= now.wallMs(); i++) {
+            acks.release(open.locks.first(), OptionalLong.empty(), "The lock expired.");
+        }
+        for (int i = 0; i < QueueMachine.MAX_STEP_RUNS && endOf(open.delays) <= now.wallMs(); i++) {
+            Run due = open.delays.first();
+            open.changeInMemory(due, () -> due.state = State.READY);
+        }
+        queue.turns.forEach(partition -> Acquisition.setAside(queue, partition, now.wallMs()));
+        receivers.serve(now, replies);
+        String name = queue.defined().name();
+        Scans.next(queue, ticks, scanNumbers)
+                .ifPresent(scan -> actions.add(new QueueAction.ScanLogs(name, queue.id, scan)));
+        copyDead(acks, ticks, actions);
+        if (ticks) {
+            actions.add(new QueueAction.Report(
+                    name,
+                    new Administration(queue, now.wallMs()).counts(copyProblem).build()));
+        }
+        long dueMs = Math.min(endOf(open.locks), endOf(open.delays));
+        long dueInMs = Math.clamp(dueMs - now.wallMs(), 0, QueueMachine.TICK_MS);
+        deadlineMs = Math.min(Math.min(nextTickMs, now.ms() + dueInMs), receivers.deadlineMs());
+    }
+
+    private static long endOf(SortedSet<Run> byTime) {
+        return byTime.isEmpty() ? Long.MAX_VALUE : byTime.first().timeMs;
+    }
+
+    /** Records that have failed go to the end, so that they hold up no others. */
+    private void copied(Copied result, Administration admin, Acknowledgements acks) {
+        isCopying = false;
+        copyProblem = result.getProblem();
+        copiedSome = result.getRecordsCount() > 0;
+        for (Offset copied : result.getRecordsList()) {
+            admin.single(copied, State.DYING).ifPresent(run -> acks.bury(run, run.reason));
+        }
+        for (Offset failed : result.getFailedList()) {
+            admin.single(failed, State.DYING)
+                    .ifPresent(run -> queue.open.changeInMemory(run, () -> run.timeMs = acks.nowMs()));
+        }
+    }
+
+    /** After an attempt without any success, the next one waits for a tick. */
+    private void copyDead(Acknowledgements acks, boolean ticks, List<QueueAction> actions) {
+        TreeSet<Run> dying = queue.open.dying;
+        boolean copies = !queue.settings().deadLetterTopic().isEmpty();
+        for (int i = 0; i < QueueMachine.MAX_STEP_RUNS && !copies && !dying.isEmpty(); i++) {
+            acks.bury(dying.first(), dying.first().reason);
+        }
+        copyProblem = dying.isEmpty() || !copies ? "" : copyProblem;
+        if (dying.isEmpty() || !copies || isCopying || !(ticks || copiedSome || copyProblem.isEmpty())) {
+            return;
+        }
+        List<Range> ranges = new ArrayList<>();
+        int left = MAX_COPIES;
+        for (Iterator<Run> runs = dying.iterator();
+                runs.hasNext() && left > 0;
+                left -= ranges.getLast().getCount()) {
+            Run run = runs.next();
+            ranges.add(
+                    run.range().toBuilder().setCount(Math.min(left, run.count)).build());
+        }
+        isCopying = true;
+        actions.add(new QueueAction.CopyDead(queue.defined().name(), queue.id, ranges));
+    }
+}

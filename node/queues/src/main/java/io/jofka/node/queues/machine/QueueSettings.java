@@ -1,0 +1,34 @@
+package io.jofka.node.queues.machine;
+
+import java.util.List;
+
+/**
+ * The configuration of a queue.
+ *
+ * @param maxLocks of one partition
+ * @param backoffMs the delay after each failed delivery; the last one repeats
+ * @param deadLetterTopic empty if there is none
+ */
+public record QueueSettings(
+        boolean readCommitted,
+        int lockMs,
+        int maxDeliveries,
+        int maxLocks,
+        List<Long> backoffMs,
+        boolean delays,
+        boolean keepsDead,
+        boolean orderedByKey,
+        boolean paused,
+        String deadLetterTopic,
+        int sessionMs) {
+    /** Whether records that were scanned with other settings need not be scanned again. */
+    boolean scansLike(QueueSettings other) {
+        return readCommitted == other.readCommitted && delays == other.delays && orderedByKey == other.orderedByKey;
+    }
+
+    /** The back-off, and up to a tenth more, so that records that failed together do not return together. */
+    long delayMs(int deliveries, long seed) {
+        long base = backoffMs.isEmpty() ? 0 : backoffMs.get(Math.clamp(deliveries - 1, 0, backoffMs.size() - 1));
+        return base + Math.floorMod(seed, base / 10 + 1);
+    }
+}

@@ -1,0 +1,217 @@
+package io.jofka.node.queues.machine;
+
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.queues.proto.OpenRun;
+import io.jofka.node.queues.proto.Position;
+import io.jofka.node.queues.proto.Source;
+import io.jofka.node.queues.proto.State;
+import io.jofka.node.queues.proto.StoredKey;
+import io.jofka.node.queues.proto.StoredValue;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The partitions, open records and members of one queue. */
+final class QueueState {
+    final long id;
+    final OpenRecords open = new OpenRecords();
+    final Members members = new Members();
+    final TreeMap<TopicPartition, PartitionState> partitions = new TreeMap<>(Ids.ORDER);
+
+    /** The partitions, in the order of their next turns. */
+    final ArrayDeque<PartitionState> turns = new ArrayDeque<>();
+
+    private final Set<PartitionState> moved = new LinkedHashSet<>();
+    private final QueueLimits limits;
+
+    /** By slot, until the queue is defined. */
+    private final ArrayList<@Nullable Run> replayed = new ArrayList<>();
+
+    private QueueTopics.@Nullable Defined defined;
+    private long usedBytes;
+
+    QueueState(long id, QueueLimits limits) {
+        this.id = id;
+        this.limits = limits;
+    }
+
+    void replay(StoredKey key, @Nullable StoredValue value) {
+        switch (key.getKindCase()) {
+            case POSITION -> {
+                PartitionState partition = partition(Ids.of(key.getPosition()));
+                partition.isStored = value != null;
+                partition.restore(value == null ? Position.getDefaultInstance() : value.getPosition());
+            }
+            case SLOT -> {
+                while (replayed.size() <= key.getSlot()) {
+                    replayed.add(null);
+                }
+                replayed.set(key.getSlot(), value == null ? null : run(key.getSlot(), value.getRun()));
+            }
+            case MEMBER -> members.replay(key.getMember(), value);
+            case KIND_NOT_SET -> throw new IllegalArgumentException("a key without a kind");
+        }
+    }
+
+    private Run run(int slot, OpenRun stored) {
+        Run run = Run.of(partition(Ids.of(stored.getRange().getPartition())), stored);
+        run.slot = slot;
+        return run;
+    }
+
+    private PartitionState partition(TopicPartition partition) {
+        return partitions.computeIfAbsent(partition, PartitionState::new);
+    }
+
+    /**
+     * Indexes what was replayed.
+     *
+     * @param lockedUntilMs the earliest end of a lock, since workers could not extend theirs meanwhile
+     * @param hasLoss whether the log lacks records. A partition whose runs then contradict each other starts again at the first one.
+     */
+    void loaded(long lockedUntilMs, boolean hasLoss) {
+        Map<PartitionState, Long> rewinds = new LinkedHashMap<>();
+        for (Run run : replayed) {
+            if (run != null && hasLoss && OpenRecords.conflicts(run)) {
+                open.drop(run.slot);
+                rewinds.merge(run.partition, Math.min(run.first, run.partition.position), Math::min);
+            } else if (run != null) {
+                run.timeMs = run.state == State.LOCKED ? Math.max(run.timeMs, lockedUntilMs) : run.timeMs;
+                open.restore(run);
+            }
+        }
+        rewinds.forEach((partition, offset) ->
+                seek(partition, partition.open.isEmpty() ? offset : Math.min(offset, partition.open.first().first)));
+        replayed.clear();
+        replayed.trimToSize();
+    }
+
+    /** False while this node lacks metadata that an earlier coordinator had: what it does not know is not deleted. */
+    boolean isKnownTo(QueueTopics topics) {
+        return topics.revision() >= id
+                && partitions.values().stream().allMatch(partition -> partition.since <= topics.revision());
+    }
+
+    boolean isDefined() {
+        return defined != null;
+    }
+
+    QueueTopics.Defined defined() {
+        return Objects.requireNonNull(defined);
+    }
+
+    QueueSettings settings() {
+        return defined().settings();
+    }
+
+    /** Follows the metadata: adds new partitions, and forgets those that the queue no longer has. */
+    void define(QueueTopics.Defined next, QueueTopics topics) {
+        boolean rescans = defined != null && !defined.settings().scansLike(next.settings());
+        defined = next;
+        Set<TopicPartition> wanted = new HashSet<>();
+        for (Source source : next.definition().getSourcesList()) {
+            topics.named(source.getTopic()).ifPresent(topic -> {
+                for (int number = 0; number < topic.partitions(); number++) {
+                    PartitionState partition = partition(new TopicPartition(topic.id(), number));
+                    wanted.add(partition.id);
+                    if (partition.since < source.getSince()) {
+                        begin(partition, source);
+                    } else if (rescans) {
+                        partition.scanAgain();
+                    }
+                }
+            });
+        }
+        for (PartitionState partition : List.copyOf(partitions.values())) {
+            if (!wanted.contains(partition.id)) {
+                forget(partition);
+            }
+        }
+        turns.clear();
+        turns.addAll(partitions.values());
+    }
+
+    private void begin(PartitionState partition, Source source) {
+        boolean existed = partition.id.topicId().equals(new UUID(source.getTopicHigh(), source.getTopicLow()))
+                && partition.id.partition() < source.getStartOffsetsCount();
+        partition.since = source.getSince();
+        partition.expired = 0;
+        seek(partition, existed ? source.getStartOffsets(partition.id.partition()) : 0);
+    }
+
+    /** Forgets the open records of a partition, and continues at an offset. */
+    void seek(PartitionState partition, long offset) {
+        List.copyOf(partition.open).forEach(open::remove);
+        partition.position = offset;
+        partition.epoch = -1;
+        partition.scanAgain();
+        moved(partition);
+    }
+
+    private void forget(PartitionState partition) {
+        seek(partition, 0);
+        partitions.remove(partition.id);
+    }
+
+    /** Leaves only tombstones to store. */
+    void delete() {
+        List.copyOf(partitions.values()).forEach(this::forget);
+        members.removeAll();
+    }
+
+    /** The position of the partition has to be stored. */
+    void moved(PartitionState partition) {
+        moved.add(partition);
+    }
+
+    /** Whether the queue may take more records. */
+    boolean hasRoom() {
+        return open.count() < limits.maxOpenRecords() && limits.hasMemory();
+    }
+
+    /** Why the queue takes no records. */
+    String whyFull() {
+        return open.count() < limits.maxOpenRecords()
+                ? "The coordinator has no memory for more open records."
+                : "The queue has reached its limit of " + limits.maxOpenRecords() + " open records.";
+    }
+
+    /** Adds the records that store the changes since the last call. */
+    void store(List<QueueRecord> into) {
+        open.store(id, into);
+        for (PartitionState partition : moved) {
+            boolean exists = partitions.get(partition.id) == partition;
+            if (exists || partition.isStored) {
+                partition.isStored = exists;
+                into.add(new QueueRecord(
+                        StoredKey.newBuilder()
+                                .setQueue(id)
+                                .setPosition(partition.message)
+                                .build(),
+                        exists
+                                ? StoredValue.newBuilder()
+                                        .setPosition(partition.stored())
+                                        .build()
+                                : null));
+            }
+        }
+        moved.clear();
+        members.store(id, into);
+        limits.use(open.heapBytes() - usedBytes);
+        usedBytes = open.heapBytes();
+    }
+
+    void freeMemory() {
+        limits.use(-usedBytes);
+        usedBytes = 0;
+    }
+}

@@ -1,0 +1,116 @@
+package io.jofka.node.queues.machine;
+
+import io.jofka.node.queues.proto.OpenRun;
+import io.jofka.node.queues.proto.Range;
+import io.jofka.node.queues.proto.State;
+import java.util.Comparator;
+
+/** Consecutive open records in the same state. Only {@link OpenRecords} changes one that it has. */
+final class Run {
+    /**
+     * Who got the records last.
+     *
+     * @param holder 0 unless it is a member of the Kafka protocol
+     */
+    record Lock(long id, long holder, int node) {
+        static final Lock NONE = new Lock(0, 0, 0);
+    }
+
+    static final Comparator<Run> BY_OFFSET = (a, b) -> Long.compare(a.first, b.first);
+    static final Comparator<Run> BY_KEY =
+            (a, b) -> a.keyHash == b.keyHash ? Long.compare(a.first, b.first) : Long.compare(a.keyHash, b.keyHash);
+    static final Comparator<Run> BY_TIME =
+            (a, b) -> a.timeMs == b.timeMs ? Integer.compare(a.slot, b.slot) : Long.compare(a.timeMs, b.timeMs);
+
+    /** With its entries in three trees. */
+    private static final int HEAP_BYTES = 200;
+
+    final PartitionState partition;
+    final long first;
+    /** Not 0 only for a single record. */
+    final long keyHash;
+
+    int count;
+    int bytes;
+    int deliveries;
+    State state = State.READY;
+    /** Wall time at which the lock or delay ends; in other states, at which they began. */
+    long timeMs;
+
+    Lock lock = Lock.NONE;
+    String reason = "";
+    /** Its key in the log. */
+    int slot;
+
+    Run(PartitionState partition, long first, long keyHash) {
+        this.partition = partition;
+        this.first = first;
+        this.keyHash = keyHash;
+    }
+
+    static Run of(PartitionState partition, OpenRun stored) {
+        Range range = stored.getRange();
+        Run run = new Run(partition, range.getFirst(), stored.getKeyHash());
+        run.count = range.getCount();
+        run.bytes = range.getBytes();
+        run.deliveries = range.getDeliveries();
+        run.state = range.getState();
+        run.timeMs = range.getTimeMs();
+        run.reason = range.getReason().isEmpty() ? "" : range.getReason();
+        if (stored.getLockId() != 0) {
+            run.lock = new Lock(stored.getLockId(), stored.getHolder(), stored.getNode());
+        }
+        return run;
+    }
+
+    /** The offset after its last record. */
+    long end() {
+        return first + count;
+    }
+
+    boolean isUnfinished() {
+        return state != State.DYING && state != State.DEAD;
+    }
+
+    int heapBytes() {
+        return HEAP_BYTES + 2 * reason.length();
+    }
+
+    /** Cuts off the records from this offset on, and returns them. */
+    Run cut(long at) {
+        Run rest = new Run(partition, at, keyHash);
+        rest.count = (int) (end() - at);
+        rest.bytes = (int) ((long) bytes * rest.count / count);
+        rest.deliveries = deliveries;
+        rest.state = state;
+        rest.timeMs = timeMs;
+        rest.lock = lock;
+        rest.reason = reason;
+        count -= rest.count;
+        bytes -= rest.bytes;
+        return rest;
+    }
+
+    Range range() {
+        return Range.newBuilder()
+                .setPartition(partition.message)
+                .setFirst(first)
+                .setCount(count)
+                .setState(state)
+                .setDeliveries(deliveries)
+                .setTimeMs(timeMs)
+                .setBytes(bytes)
+                .setReason(reason)
+                .build();
+    }
+
+    OpenRun stored() {
+        return OpenRun.newBuilder()
+                .setRange(range())
+                .setLockId(lock.id())
+                .setHolder(lock.holder())
+                .setNode(lock.node())
+                .setKeyHash(keyHash)
+                .build();
+    }
+}

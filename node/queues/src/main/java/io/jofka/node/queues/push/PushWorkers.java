@@ -1,0 +1,131 @@
+package io.jofka.node.queues.push;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.jofka.api.batch.LogRecord;
+import io.jofka.api.batch.RecordHeader;
+import io.jofka.node.common.Meters;
+import io.jofka.node.queues.coordinator.Deliveries;
+import io.jofka.node.queues.coordinator.QueueAdmin;
+import io.jofka.node.queues.coordinator.QueueCoordination;
+import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.server.Platform;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a worker for each queue with a webhook that this node coordinates. Thread-safe. */
+public final class PushWorkers implements AutoCloseable {
+    /** Slots for the requests in progress on a node. */
+    private static final int SLOTS = 2_000;
+
+    private static final int CLOSE_SECONDS = 5;
+
+    /** A large record takes several slots, which limits the memory of all requests. */
+    private static final int SLOT_BYTES = 16 << 10;
+
+    /** What all workers of a node share. {@code requests} is fair, so that no queue starves another. */
+    record Shared(
+            Platform platform,
+            QueueAdmin admin,
+            Destinations destinations,
+            Semaphore requests,
+            LongAdder succeeded,
+            LongAdder failed) {}
+
+    private final Shared shared;
+    private final QueueCoordination queues;
+    private final Map<String, PushWorker> workers = new ConcurrentHashMap<>();
+
+    /** The last stopped worker of each queue. */
+    private final Map<String, CompletableFuture<Boolean>> ending = new ConcurrentHashMap<>();
+
+    @GuardedBy("this")
+    private boolean closed;
+
+    public PushWorkers(Platform platform, QueueAdmin admin, Destinations destinations) {
+        MeterRegistry metrics = platform.node().metrics();
+        this.shared = new Shared(
+                platform,
+                admin,
+                destinations,
+                new Semaphore(SLOTS, true),
+                Meters.counter(metrics, "jofka.push.accepted", "Requests to webhooks that succeeded"),
+                Meters.counter(metrics, "jofka.push.failed", "Requests to webhooks that failed"));
+        this.queues = admin.queues();
+        queues.describePushes(queue -> Optional.ofNullable(workers.get(queue)).map(worker -> worker.health.status()));
+    }
+
+    public void start() {
+        shared.platform().images().onChange((_, _) -> follow());
+    }
+
+    static int weight(Deliveries.Delivery delivery) {
+        return Math.min(SLOTS, 1 + delivery.sizeBytes() / SLOT_BYTES);
+    }
+
+    /** A record is a view of its batches, which a slow request must not keep in memory. */
+    static Deliveries.Delivery copyOf(Deliveries.Delivery delivery) {
+        LogRecord record = delivery.record();
+        List<RecordHeader> headers = record.headers().stream()
+                .map(header -> new RecordHeader(header.name(), copyOf(header.value())))
+                .toList();
+        return new Deliveries.Delivery(
+                delivery.topic(),
+                delivery.partition(),
+                new LogRecord(
+                        record.offset(), record.timestampMs(), copyOf(record.key()), copyOf(record.value()), headers),
+                delivery.sizeBytes(),
+                delivery.range(),
+                delivery.lockId());
+    }
+
+    private static @Nullable ByteBuffer copyOf(@Nullable ByteBuffer bytes) {
+        return bytes == null
+                ? null
+                : ByteBuffer.allocate(bytes.remaining()).put(bytes.duplicate()).flip();
+    }
+
+    private synchronized void follow() {
+        Map<String, QueueRef> wanted = new HashMap<>();
+        List<QueueRef> all = closed ? List.of() : queues.catalog().all();
+        all.stream()
+                .filter(queue -> queue.definition().hasPush() && queues.isHere(queue.name()))
+                .forEach(queue -> wanted.put(queue.name(), queue));
+        ending.values().removeIf(CompletableFuture::isDone);
+        for (PushWorker worker : List.copyOf(workers.values())) {
+            if (!wanted.remove(worker.queue.name(), worker.queue)) {
+                worker.stop();
+                ending.put(worker.queue.name(), worker.ended);
+                workers.remove(worker.queue.name());
+            }
+        }
+        wanted.forEach((name, queue) -> {
+            PushWorker worker = new PushWorker(shared, queue);
+            workers.put(name, worker);
+            CompletableFuture<Boolean> previous = ending.get(name);
+            Thread.ofVirtual().name("jofka-push-" + queue.definition().getId()).start(() -> worker.runAfter(previous));
+        });
+    }
+
+    /** Gives running requests time to end, so that the next coordinator does not repeat them. */
+    @Override
+    public void close() {
+        synchronized (this) {
+            closed = true;
+            follow();
+        }
+        CompletableFuture.allOf(ending.values().toArray(CompletableFuture[]::new))
+                .thenApply(_ -> true)
+                .completeOnTimeout(false, CLOSE_SECONDS, TimeUnit.SECONDS)
+                .join();
+    }
+}

@@ -1,0 +1,67 @@
+package io.jofka.node.queues.push;
+
+import io.jofka.api.batch.LogRecord;
+import io.jofka.api.batch.RecordHeader;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.queues.coordinator.Deliveries;
+import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.proto.PushTarget;
+import io.jofka.node.records.read.RecordFormat;
+import io.jofka.node.records.read.RecordWriter;
+import io.jofka.node.rest.data.exchange.MediaTypes;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.json.JsonText;
+import io.jofka.node.rest.data.json.Utf8;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** The headers and body with which a record is posted. */
+record WebhookMessage(Map<String, String> headers, ByteBuffer body) {
+    private static final Pattern MEDIA_TYPE = Pattern.compile("[\\w.+-]+/[\\w.+-]+( ?;[ -~]*)?");
+    private static final int MAX_MEDIA_TYPE = 200;
+    private static final int MAX_DEPTH = 64;
+    private static final RecordFormat FORMAT =
+            new RecordFormat(RecordFormat.Style.AUTO, RecordFormat.Style.AUTO, -1, false);
+
+    static WebhookMessage of(QueueRef queue, Deliveries.Delivery delivery, long nowMs) {
+        PushTarget target = queue.definition().getPush();
+        LogRecord record = delivery.record();
+        TopicPartition partition = delivery.partition();
+        ByteBuffer body = Objects.requireNonNullElse(record.value(), ByteBuffer.allocate(0));
+        if (target.getWholeRecord()) {
+            JsonOut out = new JsonOut(256 + delivery.sizeBytes());
+            new RecordWriter(out, FORMAT, MAX_DEPTH).write(delivery.topic(), partition.partition(), record);
+            body = ByteBuffer.wrap(out.array(), 0, out.length());
+        }
+        String id = "msg_" + queue.definition().getId() + "_"
+                + partition.topicId().toString().replace("-", "") + "_" + partition.partition() + "_" + record.offset();
+        Map<String, String> headers = new TreeMap<>(Signatures.headers(target, id, nowMs, body));
+        headers.put("Content-Type", target.getWholeRecord() ? MediaTypes.JSON : mediaType(record, body));
+        headers.put("Jofka-Delivery-Count", Integer.toString(delivery.range().getDeliveries()));
+        return new WebhookMessage(headers, body);
+    }
+
+    /** That of the record's header {@code content-type}, or else what the value looks like. */
+    private static String mediaType(LogRecord record, ByteBuffer value) {
+        for (RecordHeader header : record.headers()) {
+            ByteBuffer text = header.value();
+            if (header.name().equalsIgnoreCase("content-type") && text != null && text.remaining() <= MAX_MEDIA_TYPE) {
+                String type =
+                        StandardCharsets.ISO_8859_1.decode(text.duplicate()).toString();
+                if (MEDIA_TYPE.matcher(type).matches()) {
+                    return type;
+                }
+            }
+        }
+        byte[] bytes = new byte[value.remaining()];
+        value.get(value.position(), bytes);
+        if (JsonText.isJson(bytes, 0, bytes.length, MAX_DEPTH)) {
+            return MediaTypes.JSON;
+        }
+        return Utf8.isValid(bytes, 0, bytes.length) ? "text/plain; charset=utf-8" : "application/octet-stream";
+    }
+}

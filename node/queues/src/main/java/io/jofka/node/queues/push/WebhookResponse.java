@@ -1,0 +1,117 @@
+package io.jofka.node.queues.push;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What matters of the response of an endpoint.
+ *
+ * @param retryAfterMs 0 if it names no time
+ */
+record WebhookResponse(int status, long retryAfterMs, boolean keepsConnection) {
+    private static final Pattern STATUS = Pattern.compile("HTTP/1\\.([01]) ([1-5]\\d\\d)( .*)?");
+    private static final int MAX_LINE = 16 << 10;
+    private static final int MAX_HEADERS = 200;
+    private static final int MAX_SKIPPED_BYTES = 64 << 10;
+    private static final long MAX_RETRY_MS = TimeUnit.DAYS.toMillis(1);
+
+    static WebhookResponse read(InputStream in, long nowMs) throws IOException {
+        while (true) {
+            Matcher line = STATUS.matcher(line(in));
+            if (!line.matches()) {
+                throw new IOException("the response is not HTTP/1.1");
+            }
+            int status = Integer.parseInt(line.group(2));
+            Map<String, String> headers = headers(in);
+            if (status >= 200) {
+                boolean keeps = line.group(1).equals("1")
+                        && !headers.getOrDefault("connection", "")
+                                .toLowerCase(Locale.ROOT)
+                                .contains("close")
+                        && (status == 204 || status == 304 || skipBody(in, headers));
+                return new WebhookResponse(
+                        status, retryAfterMs(headers.getOrDefault("retry-after", "0"), nowMs), keeps);
+            }
+        }
+    }
+
+    private static Map<String, String> headers(InputStream in) throws IOException {
+        Map<String, String> headers = new HashMap<>();
+        for (int i = 0; i < MAX_HEADERS; i++) {
+            String[] parts = line(in).split(":", 2);
+            if (parts[0].isEmpty()) {
+                return headers;
+            }
+            String name = parts[0].toLowerCase(Locale.ROOT);
+            if (parts.length == 2
+                    && Set.of("connection", "content-length", "transfer-encoding", "retry-after")
+                            .contains(name)) {
+                headers.put(name, parts[1].strip());
+            }
+        }
+        throw new IOException("the response has too many headers");
+    }
+
+    /** Returns whether the next response can follow. The status counts even if the body is broken. */
+    private static boolean skipBody(InputStream in, Map<String, String> headers) {
+        try {
+            if (!headers.containsKey("transfer-encoding")) {
+                return skip(in, Integer.parseInt(headers.getOrDefault("content-length", "-1")), MAX_SKIPPED_BYTES);
+            }
+            for (int left = MAX_SKIPPED_BYTES; ; ) {
+                int size = Integer.parseInt(line(in).split(";", 2)[0].strip(), 16);
+                if (!skip(in, size, left) || !line(in).isEmpty()) {
+                    return false;
+                } else if (size == 0) {
+                    return true;
+                }
+                left -= size;
+            }
+        } catch (IOException | NumberFormatException broken) {
+            return false;
+        }
+    }
+
+    private static boolean skip(InputStream in, int bytes, int max) throws IOException {
+        return bytes >= 0 && bytes <= max && in.readNBytes(bytes).length == bytes;
+    }
+
+    private static String line(InputStream in) throws IOException {
+        StringBuilder line = new StringBuilder();
+        for (int next = in.read(); next != '\n'; next = in.read()) {
+            if (next < 0) {
+                throw new EOFException("the connection was closed");
+            } else if (line.length() == MAX_LINE) {
+                throw new IOException("a line of the response is too long");
+            } else if (next != '\r') {
+                line.append((char) next);
+            }
+        }
+        return line.toString();
+    }
+
+    private static long retryAfterMs(String text, long nowMs) {
+        try {
+            long ms = text.matches("\\d{1,12}")
+                    ? TimeUnit.SECONDS.toMillis(Long.parseLong(text))
+                    : DateTimeFormatter.RFC_1123_DATE_TIME
+                                    .parse(text, Instant::from)
+                                    .toEpochMilli()
+                            - nowMs;
+            return Math.clamp(ms, 0, MAX_RETRY_MS);
+        } catch (DateTimeException unreadable) {
+            return 0;
+        }
+    }
+}

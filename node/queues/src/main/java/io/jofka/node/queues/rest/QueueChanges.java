@@ -1,0 +1,128 @@
+package io.jofka.node.queues.rest;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.api.model.QueueSpec;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.controller.TopicAdmin;
+import io.jofka.node.metadata.config.ConfigKey;
+import io.jofka.node.metadata.config.QueueConfigs;
+import io.jofka.node.queues.coordinator.QueueAdmin;
+import io.jofka.node.queues.coordinator.QueueCoordination;
+import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.TopicLookup;
+import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.rest.resource.ConfigText;
+import io.jofka.node.server.Platform;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Checks and applies a {@code PUT} of a queue. Thread-safe; throws problems. */
+record QueueChanges(Platform platform, QueueAdmin admin) {
+    /** Safer than Kafka's defaults, which a group has that its clients create. */
+    static final Map<ConfigKey, String> DEFAULTS = Map.of(
+            QueueConfigs.OFFSET_RESET, "earliest",
+            QueueConfigs.ISOLATION, "read_committed",
+            QueueConfigs.BACKOFF, "1000,10000,60000,600000",
+            QueueConfigs.DELAYS, "true",
+            QueueConfigs.KEEP_DEAD, "true",
+            QueueConfigs.COPY_RECORD, "true");
+
+    QueueRef put(String name, Optional<QueueRef> before, QueueSpec spec) {
+        List<String> known = before.map(QueueRef::topics).orElse(List.of());
+        List<String> topics = topics(spec, before, known);
+        QueueAccess.requireRead(known);
+        Map<String, @Nullable Object> given = new TreeMap<>();
+        if (before.isEmpty()) {
+            DEFAULTS.forEach((key, value) -> given.put(key.name(), value));
+            given.keySet().removeAll(admin.queues().catalog().ownConfigs(name).keySet());
+        }
+        given.putAll(spec.configs() == null ? Map.of() : spec.configs());
+        for (String key : given.keySet()) {
+            if (QueueConfigs.ALL.stream().noneMatch(one -> one.name().equals(key))) {
+                throw ProblemException.at(
+                        Fault.INVALID_CONFIG,
+                        "/configs",
+                        "'" + Parameters.shown(key) + "' is not a configuration of queues.");
+            }
+        }
+        List<TopicAdmin.ConfigOp> ops = ConfigText.ops(given);
+        checkDeadLetterTopic(name, next(ops, QueueConfigs.DEAD_LETTER_TOPIC), topics, !known.containsAll(topics));
+        before.ifPresent(queue -> next(ops, QueueConfigs.ORDER).ifPresent(order -> checkOrder(queue, order)));
+        admin.configure(name, ops, true);
+        return QueueCoordination.value(admin.audited(
+                        before.isEmpty() ? "createQueue" : "updateQueue", name, "topics=" + topics, () -> {
+                            if (before.isEmpty()) {
+                                admin.requireCreatable(name);
+                            }
+                            admin.configure(name, ops, false);
+                            return admin.setTopics(
+                                    name,
+                                    before.isEmpty(),
+                                    spec.topics() != null,
+                                    now -> spec.topics() == null ? now : topics);
+                        })
+                .join());
+    }
+
+    private List<String> topics(QueueSpec spec, Optional<QueueRef> before, List<String> known) {
+        if (spec.topics() == null && before.isPresent()) {
+            return known;
+        }
+        List<String> topics = BodyFields.list("topics", spec.topics(), QueueAdmin.MAX_TOPICS);
+        if (topics.isEmpty()) {
+            throw BodyFields.invalid("/topics", "A queue needs at least one topic.");
+        } else if (Set.copyOf(topics).size() < topics.size()) {
+            throw BodyFields.invalid("/topics", "A topic is listed twice.");
+        }
+        QueueAccess.requireRead(topics);
+        for (String topic : topics) {
+            if (!known.contains(topic)
+                    && TopicLookup.find(platform.images(), topic).internal()) {
+                throw ProblemException.at(Fault.INVALID_TOPIC, "/topics", "Topic '" + topic + "' is internal.");
+            }
+        }
+        return topics;
+    }
+
+    /** The value that the operations give a key; empty if they leave it as it is. */
+    private static Optional<String> next(List<TopicAdmin.ConfigOp> ops, ConfigKey key) {
+        return ops.stream()
+                .filter(op -> op.key().equals(key.name()))
+                .map(op ->
+                        op.kind() == TopicAdmin.ConfigOp.Kind.SET ? op.value().strip() : key.defaultValue())
+                .findFirst();
+    }
+
+    private void checkDeadLetterTopic(String name, Optional<String> changed, List<String> topics, boolean addsTopics) {
+        String topic = changed.orElse(admin.queues().catalog().value(name, QueueConfigs.DEAD_LETTER_TOPIC));
+        if (!topic.isEmpty() && (changed.isPresent() || addsTopics)) {
+            CallerAccess.current().require(AclOperation.WRITE, ResourceType.TOPIC, topic);
+            var _ = TopicLookup.find(platform.images(), topic);
+            admin.queues().deadLetters().problem(topic, topics).ifPresent(problem -> {
+                throw ProblemException.at(
+                        Fault.INVALID_CONFIG, "/configs/" + QueueConfigs.DEAD_LETTER_TOPIC.name(), problem);
+            });
+        }
+    }
+
+    /** Open records have been stored with or without their keys. */
+    private void checkOrder(QueueRef queue, String order) {
+        if (!order.equals(admin.queues().catalog().value(queue.name(), QueueConfigs.ORDER))
+                && QueueCoordination.value(admin.queues().describe(queue).join())
+                                .getOpen()
+                        > 0) {
+            throw ProblemException.at(
+                    Fault.NON_EMPTY_GROUP,
+                    "/configs/" + QueueConfigs.ORDER.name(),
+                    "The order cannot be changed while the queue has locked, delayed, released or dead records.");
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.jofka.node.queues.rest;
+
+import io.jofka.api.model.Push;
+import io.jofka.api.model.QueueInfo;
+import io.jofka.api.model.QueuePartition;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.config.QueueConfigs;
+import io.jofka.node.queues.coordinator.QueueCoordination;
+import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.machine.Ids;
+import io.jofka.node.queues.proto.Description;
+import io.jofka.node.queues.proto.PartitionProgress;
+import io.jofka.node.queues.proto.PushStatus;
+import io.jofka.node.queues.proto.PushTarget;
+import io.jofka.node.queues.push.Destinations;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.server.Platform;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Describes queues to a caller. Thread-safe. */
+record QueueViews(Platform platform, QueueCoordination queues) {
+    /** Asks the coordinator, and the leaders for records that it has not seen yet. */
+    QueueInfo describe(QueueRef queue) {
+        Description.Builder known =
+                QueueCoordination.value(queues.describe(queue).join()).toBuilder();
+        boolean committed = queues.catalog().settings(queue.name()).readCommitted();
+        ClusterImage image = platform.images().current();
+        List<QueuePartition> partitions = new ArrayList<>();
+        for (PartitionProgress progress : known.getPartitionsList()) {
+            TopicPartition partition = Ids.of(progress.getPartition());
+            long unseen = queues.unseen(progress, committed);
+            known.setReady(known.getReady() + unseen);
+            image.topic(partition.topicId())
+                    .map(TopicImage::name)
+                    .filter(QueueViews::isShown)
+                    .ifPresent(topic -> partitions.add(new QueuePartition(
+                            topic, partition.partition(), progress.getStart(), progress.getLag() + unseen)));
+        }
+        partitions.sort(Comparator.comparing(QueuePartition::topic).thenComparingInt(QueuePartition::partition));
+        return of(queue, known.build(), partitions);
+    }
+
+    private static boolean isShown(String topic) {
+        return CallerAccess.current().shows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
+    }
+
+    QueueInfo of(QueueRef queue, Description known, @Nullable List<QueuePartition> partitions) {
+        Map<String, String> configs = new TreeMap<>();
+        QueueConfigs.ALL.forEach(key -> configs.put(key.name(), queues.catalog().value(queue.name(), key)));
+        return new QueueInfo(
+                queue.name(),
+                queue.topics().stream().filter(QueueViews::isShown).toList(),
+                known.getReady(),
+                known.getWaitingForKey(),
+                known.getLocked(),
+                known.getDelayed(),
+                known.getDying(),
+                known.getDead(),
+                known.getExpired(),
+                TimeUnit.MILLISECONDS.toSeconds(known.getOldestMs()),
+                known.getBlocked().isEmpty() ? null : known.getBlocked(),
+                Boolean.parseBoolean(configs.get(QueueConfigs.PAUSED.name())),
+                known.getMembersCount(),
+                queues.coordinator(queue.name()),
+                configs,
+                partitions,
+                queue.definition().hasPush() ? push(queue, known.getPush(), null) : null);
+    }
+
+    /** Paths and queries often contain a token, so only those who may change the URL see them. */
+    static Push push(QueueRef queue, PushStatus status, @Nullable String secret) {
+        PushTarget target = queue.definition().getPush();
+        boolean whole = CallerAccess.current().shows(AclOperation.ALTER_CONFIGS, ResourceType.GROUP, queue.name());
+        String error = status.getStopped().isEmpty() ? status.getLastError() : status.getStopped();
+        return new Push(
+                whole ? target.getUrl() : Destinations.origin(target.getUrl()),
+                target.getConcurrency(),
+                target.getTimeoutMs(),
+                target.getWholeRecord() ? "record" : "value",
+                secret,
+                !status.getStopped().isEmpty() ? "stopped" : status.getProbing() ? "probing" : "active",
+                status.getFailures(),
+                error.isEmpty() ? null : error,
+                status.getLastSuccessMs() == 0 ? null : Instant.ofEpochMilli(status.getLastSuccessMs()));
+    }
+}

@@ -1,0 +1,240 @@
+package io.jofka.node.queues.rest;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.api.model.DeadRecords;
+import io.jofka.api.model.Push;
+import io.jofka.api.model.PushSpec;
+import io.jofka.api.model.QueueInfo;
+import io.jofka.api.model.QueuePage;
+import io.jofka.api.model.QueueReset;
+import io.jofka.api.model.QueueSpec;
+import io.jofka.api.model.RecordAddress;
+import io.jofka.api.model.RecordCount;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.queues.coordinator.QueueAdmin;
+import io.jofka.node.queues.coordinator.QueueCoordination;
+import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.machine.Ids;
+import io.jofka.node.queues.proto.Description;
+import io.jofka.node.queues.proto.Offset;
+import io.jofka.node.queues.proto.Redrive;
+import io.jofka.node.queues.proto.Reply;
+import io.jofka.node.queues.proto.Seek;
+import io.jofka.node.queues.push.Destinations;
+import io.jofka.node.records.read.OffsetSpec;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.Paging;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.server.Platform;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Creates, describes and administers queues. */
+@Path("/queues")
+@Produces(MediaType.APPLICATION_JSON)
+public final class QueuesResource {
+    private static final int MAX_LISTED = 1_000;
+    private static final int MAX_OFFSETS = 10_000;
+
+    private final Platform platform;
+    private final QueueAdmin admin;
+    private final QueueCoordination queues;
+    private final QueueViews views;
+    private final PushChanges pushes;
+
+    public QueuesResource(Platform platform, QueueAdmin admin, Destinations destinations) {
+        this.platform = platform;
+        this.admin = admin;
+        this.queues = admin.queues();
+        this.views = new QueueViews(platform, queues);
+        this.pushes = new PushChanges(platform, admin, destinations);
+    }
+
+    @GET
+    public QueuePage list(@Context UriInfo uri) {
+        Parameters parameters =
+                new Parameters(uri.getQueryParameters(), "limit", "pageToken", "namePrefix", "complete");
+        Paging paging = Paging.of(parameters);
+        String prefix = parameters.text("namePrefix", QueueAdmin.MAX_NAME).orElse("");
+        boolean complete = parameters.flag("complete").orElse(false);
+        CallerAccess access = CallerAccess.current();
+        access.requireLoginForList(AclOperation.DESCRIBE, ResourceType.GROUP);
+        Paging.Slice<QueueRef> slice = paging.byText(
+                queues.catalog().all().stream()
+                        .filter(queue -> queue.name().startsWith(prefix)
+                                && access.lists(ResourceType.GROUP, queue.name(), complete))
+                        .toList(),
+                QueueRef::name);
+        List<CompletableFuture<Outcome<Description>>> asked = slice.map(queues::describe);
+        List<QueueInfo> items = new ArrayList<>();
+        for (int i = 0; i < asked.size(); i++) {
+            Outcome<Description> outcome = asked.get(i).join();
+            if (!(outcome instanceof Outcome.Refused<?> no && no.fault() == Fault.UNKNOWN_QUEUE)) {
+                items.add(views.of(slice.items().get(i), QueueCoordination.value(outcome), null));
+            }
+        }
+        return new QueuePage(items, slice.nextPageToken().orElse(null), slice.total());
+    }
+
+    @GET
+    @Path("/{queue}")
+    public QueueInfo get(@PathParam("queue") String name, @Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        return views.describe(queues.catalog().get(name));
+    }
+
+    @PUT
+    @Path("/{queue}")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public Response put(@PathParam("queue") String name, QueueSpec spec, @Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        Optional<QueueRef> before = queues.catalog().find(name);
+        QueueInfo queue = views.describe(new QueueChanges(platform, admin).put(name, before, spec));
+        return Response.status(before.isEmpty() ? Response.Status.CREATED : Response.Status.OK)
+                .entity(queue)
+                .build();
+    }
+
+    @DELETE
+    @Path("/{queue}")
+    public Response delete(@PathParam("queue") String name, @Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        var _ = QueueCoordination.value(admin.delete(name).join());
+        return Response.noContent().build();
+    }
+
+    @POST
+    @Path("/{queue}/redrive")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public RecordCount redrive(@PathParam("queue") String name, DeadRecords dead, @Context UriInfo uri) {
+        return change("redriveRecords", name, dead, Redrive.newBuilder(), uri);
+    }
+
+    @POST
+    @Path("/{queue}/discard")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public RecordCount discard(@PathParam("queue") String name, DeadRecords dead, @Context UriInfo uri) {
+        return change("discardRecords", name, dead, Redrive.newBuilder().setDiscards(true), uri);
+    }
+
+    private RecordCount change(String operation, String name, DeadRecords dead, Redrive.Builder change, UriInfo uri) {
+        change.setDryRun(new Parameters(uri.getQueryParameters(), "dryRun")
+                .flag("dryRun")
+                .orElse(false));
+        QueueRef queue = QueueAccess.readable(queues.catalog(), name);
+        change.setAll(Boolean.TRUE.equals(dead.all()))
+                .addAllRecords(offsets(queue, "records", BodyFields.list("records", dead.records(), MAX_LISTED)));
+        if (change.getAll() == (dead.records() != null)) {
+            throw BodyFields.invalid("", "Give either \"all\":true or a list of records.");
+        }
+        Supplier<RecordCount> ask = () -> inSteps(queue, change);
+        String details = change.getAll() ? "all" : "records=" + change.getRecordsCount();
+        return change.getDryRun()
+                ? ask.get()
+                : QueueCoordination.value(
+                        admin.audited(operation, name, details, ask).join());
+    }
+
+    private RecordCount inSteps(QueueRef queue, Redrive.Builder change) {
+        long records = 0;
+        Reply reply;
+        do {
+            reply = queues.ask(queue.request().setRedrive(change));
+            records += reply.getRecords();
+            change.setFrom(reply.getNext());
+        } while (reply.hasNext());
+        return new RecordCount(records);
+    }
+
+    private List<Offset> offsets(QueueRef queue, String member, List<RecordAddress> given) {
+        List<Offset> offsets = new ArrayList<>();
+        for (RecordAddress record : given) {
+            String at = "/" + member + "/" + offsets.size();
+            TopicImage topic = platform.images()
+                    .current()
+                    .topic(record.topic())
+                    .filter(found -> queue.topics().contains(found.name())
+                            && record.partition() >= 0
+                            && record.partition() < found.partitions().size())
+                    .orElseThrow(() -> BodyFields.invalid(at, "The queue has no such partition."));
+            if (record.offset() < 0) {
+                throw BodyFields.invalid(at + "/offset", "An offset must not be negative.");
+            }
+            offsets.add(Ids.offset(new TopicPartition(topic.id(), record.partition()), record.offset()));
+        }
+        return offsets;
+    }
+
+    @POST
+    @Path("/{queue}/reset")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public QueueInfo reset(@PathParam("queue") String name, QueueReset reset, @Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        QueueRef queue = QueueAccess.readable(queues.catalog(), name);
+        String to = reset.to();
+        if ((to == null) == (reset.offsets() == null)) {
+            throw BodyFields.invalid("", "Give either 'to' or a list of offsets.");
+        }
+        Seek.Builder seek = Seek.newBuilder();
+        for (Offset given : offsets(queue, "offsets", BodyFields.list("offsets", reset.offsets(), MAX_OFFSETS))) {
+            TopicPartition partition = Ids.of(given.getPartition());
+            seek.addOffsets(Ids.offset(partition, admin.offset(name, partition, new OffsetSpec.At(given.getOffset()))));
+        }
+        if (to != null) {
+            OffsetSpec spec = OffsetSpec.parse(to)
+                    .filter(parsed -> !(parsed instanceof OffsetSpec.At))
+                    .orElseThrow(
+                            () -> BodyFields.invalid("/to", "'to' must be earliest, latest or a time in RFC 3339."));
+            queue.topics().stream()
+                    .flatMap(topic -> platform.images().current().topic(topic).stream())
+                    .flatMap(topic ->
+                            topic.partitions().stream().map(one -> new TopicPartition(topic.id(), one.partition())))
+                    .forEach(partition -> seek.addOffsets(Ids.offset(partition, admin.offset(name, partition, spec))));
+        }
+        var _ = QueueCoordination.value(admin.audited(
+                        "resetQueue",
+                        name,
+                        "partitions=" + seek.getOffsetsCount(),
+                        () -> queues.ask(queue.request().setSeek(seek)))
+                .join());
+        return views.describe(queue);
+    }
+
+    @PUT
+    @Path("/{queue}/push")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public Push setPush(@PathParam("queue") String name, PushSpec spec, @Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        QueueRef queue = QueueAccess.readable(queues.catalog(), name);
+        CallerAccess.current().require(AclOperation.READ, ResourceType.GROUP, name);
+        return pushes.put(queue, spec);
+    }
+
+    @DELETE
+    @Path("/{queue}/push")
+    public Response deletePush(@PathParam("queue") String name, @Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        pushes.delete(queues.catalog().get(name));
+        return Response.noContent().build();
+    }
+}

@@ -1,0 +1,145 @@
+package io.jofka.node.queues.rest;
+
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.jofka.api.batch.LogRecord;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.common.UuidBytes;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.queues.coordinator.QueueCoordination;
+import io.jofka.node.queues.coordinator.QueueReader;
+import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.coordinator.Undelivered;
+import io.jofka.node.queues.machine.Ids;
+import io.jofka.node.queues.proto.Peek;
+import io.jofka.node.queues.proto.Range;
+import io.jofka.node.queues.proto.State;
+import io.jofka.node.records.produce.RecordReader;
+import io.jofka.node.records.read.RecordFormat;
+import io.jofka.node.rest.Paging;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.DataAddress;
+import io.jofka.node.rest.data.exchange.DataContext;
+import io.jofka.node.rest.data.exchange.MediaTypes;
+import io.jofka.node.rest.data.exchange.TokenCodec;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.server.Platform;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists the records of a queue that are in one state, without locking them. Thread-safe. */
+public record RecordListing(Platform platform, QueueCoordination queues) {
+    private static final byte TOKEN_KIND = 6;
+    private static final int TOKEN_BYTES = 40;
+    private static final int DEFAULT_LIMIT = 100;
+    private static final Set<String> PARAMETERS = Stream.concat(
+                    RecordFormat.PARAMETERS.stream(), Stream.of("state", "limit", "pageToken"))
+            .collect(Collectors.toUnmodifiableSet());
+
+    public void serve(ServerRequest request, ServerResponse response, DataAddress address) {
+        MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));
+        Parameters parameters = Parameters.of(request.query(), PARAMETERS);
+        String state = parameters.choice("state", "ready", "ready", "locked", "delayed", "dying", "dead");
+        int limit = parameters.whole("limit", 1, Paging.MAX_LIMIT, DEFAULT_LIMIT);
+        RecordFormat format = RecordFormat.of(parameters, false);
+        Peek.Builder peek = parameters
+                .text("pageToken")
+                .map(RecordListing::parseToken)
+                .orElseGet(Peek::newBuilder)
+                .setState(State.valueOf(state.toUpperCase(Locale.ROOT)))
+                .setMaxRecords(limit + 1);
+        QueueRef queue = QueueAccess.readable(queues.catalog(), address.get("{queue}"));
+        int maxBytes = QueueAccess.paceRead();
+        DataContext context = platform.data();
+        context.admission().requests().admit(() -> {
+            try (RecordArray records = new RecordArray(context, format, maxBytes)) {
+                Optional<String> next =
+                        write(queue, queues.ask(queue.request().setPeek(peek)).getRangesList(), limit, records);
+                JsonOut out = records.end(context);
+                next.ifPresent(token -> out.ascii(",\"nextPageToken\":").string(token));
+                context.answers().json(response, out.raw('}'));
+            }
+        });
+    }
+
+    /** Returns the token of the next page, if there is one. */
+    private Optional<String> write(QueueRef queue, List<Range> ranges, int limit, RecordArray records) {
+        QueueReader.Cursor cursor = queues.reader().cursor();
+        int left = limit;
+        for (Range range : ranges) {
+            TopicPartition partition = Ids.of(range.getPartition());
+            String topic = platform.images()
+                    .current()
+                    .topic(partition.topicId())
+                    .map(TopicImage::name)
+                    .orElse("");
+            for (long offset = range.getFirst();
+                    offset <= Undelivered.last(range) && queue.topics().contains(topic);
+                    offset++) {
+                if (left-- == 0 || !write(topic, range, offset, cursor.read(partition, range, offset), records)) {
+                    return Optional.of(token(partition, offset));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean write(String topic, Range range, long offset, QueueReader.Found found, RecordArray records) {
+        String unreadable = switch (found) {
+            case QueueReader.Found.Present _ -> "";
+            case QueueReader.Found.Removed _ -> "Compaction has removed the record.";
+            case QueueReader.Found.Expired _ -> "Retention has deleted the record.";
+            case QueueReader.Found.Undecodable(String why) -> why;
+            case QueueReader.Found.Unavailable(Fault _, String detail) -> detail;
+        };
+        QueueReader.Found.Present present = found instanceof QueueReader.Found.Present there
+                ? there
+                : new QueueReader.Found.Present(new LogRecord(offset, -1, null, null, List.of()), 0);
+        if (!records.begin(topic, range.getPartition().getPartition(), present.record(), present.sizeBytes())) {
+            return false;
+        }
+        JsonOut out = records.out.ascii(",\"deliveryCount\":").number(range.getDeliveries());
+        out.ascii(
+                        switch (range.getState()) {
+                            case LOCKED -> ",\"lockedUntil\":";
+                            case DELAYED -> ",\"deliverAt\":";
+                            case READY, DYING, DEAD, UNRECOGNIZED -> ",\"since\":";
+                        })
+                .string(Instant.ofEpochMilli(Math.clamp(range.getTimeMs(), 0, RecordReader.MAX_TIMESTAMP_MS))
+                        .toString());
+        if (!range.getReason().isEmpty()) {
+            out.ascii(",\"reason\":").string(range.getReason());
+        }
+        if (!unreadable.isEmpty()) {
+            out.ascii(",\"unreadable\":").string(unreadable);
+        }
+        out.raw('}');
+        return true;
+    }
+
+    private static String token(TopicPartition partition, long offset) {
+        ByteBuffer out = UuidBytes.put(ByteBuffer.allocate(TOKEN_BYTES).put(TOKEN_KIND), partition.topicId());
+        TokenCodec.putNumber(out, partition.partition());
+        TokenCodec.putNumber(out, offset);
+        return TokenCodec.text(out);
+    }
+
+    private static Peek.Builder parseToken(String text) {
+        return TokenCodec.read(
+                        text,
+                        TOKEN_KIND,
+                        in -> Peek.newBuilder()
+                                .setPartition(Ids.message(UuidBytes.get(in), TokenCodec.count(in)))
+                                .setOffset(TokenCodec.number(in)))
+                .orElseThrow(() ->
+                        ProblemException.parameter("pageToken", "'pageToken' is not a token that this list returned."));
+    }
+}

@@ -1,0 +1,163 @@
+package io.jofka.node.queues.rest;
+
+import io.helidon.http.Status;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.queues.coordinator.Deliveries;
+import io.jofka.node.queues.coordinator.QueueCoordination;
+import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.proto.AckResult;
+import io.jofka.node.queues.proto.Exchange;
+import io.jofka.node.records.read.ReadOptionFields;
+import io.jofka.node.records.read.RecordFormat;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.Problem;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.rest.data.DataAddress;
+import io.jofka.node.rest.data.exchange.DataContext;
+import io.jofka.node.rest.data.exchange.MediaTypes;
+import io.jofka.node.rest.data.exchange.RequestBody;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.transport.ConnectionGuard;
+import io.jofka.node.server.Platform;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Receives and acknowledges records. Each method answers the request or throws a problem. Thread-safe. */
+public final class WorkerRoutes {
+    private static final int MAX_BODY_BYTES = 2 << 20;
+    private static final int MAX_RECORDS = 1_000;
+    private static final int MAX_WAIT_MS = 60_000;
+    private static final List<String> JSON = List.of(MediaTypes.JSON);
+    private static final Problem LOCK_LOST =
+            Problem.of(Fault.LOCK_LOST, "The lock has ended, and the record no longer belongs to this receipt.");
+
+    private record ReceiveBody(
+            @Nullable List<AckInput> acks,
+            @Nullable Integer maxRecords,
+            @Nullable Integer waitMs,
+            @Nullable Integer lockMs,
+            @Nullable String format,
+            @Nullable String keyFormat,
+            @Nullable String valueFormat) {}
+
+    private record AcknowledgeBody(List<AckInput> acks) {}
+
+    private final DataContext context;
+    private final QueueCoordination queues;
+    private final Deliveries deliveries;
+
+    public WorkerRoutes(Platform platform, QueueCoordination queues) {
+        this.context = platform.data();
+        this.queues = queues;
+        this.deliveries = new Deliveries(platform, queues);
+    }
+
+    public void receive(ServerRequest request, ServerResponse response, DataAddress address) {
+        ReceiveBody body = body(request, ReceiveBody.class);
+        RecordFormat format = new ReadOptionFields(
+                        null, null, null, null, body.format, body.keyFormat, body.valueFormat, null)
+                .recordFormat();
+        Exchange.Builder wanted = Exchange.newBuilder()
+                .setMaxRecords(BodyFields.whole("maxRecords", body.maxRecords, 1, MAX_RECORDS, 1))
+                .setWaitMs(BodyFields.whole("waitMs", body.waitMs, 0, MAX_WAIT_MS, 0))
+                .setLockMs(BodyFields.whole("lockMs", body.lockMs, AckInput.MIN_LOCK_MS, AckInput.MAX_LOCK_MS, 0));
+        QueueRef queue = QueueAccess.readable(queues.catalog(), address.get("{queue}"));
+        wanted.addAllAcks(AckInput.parse(body.acks, queue)).setMaxBytes(QueueAccess.paceRead());
+        context.admission().reads(wanted.getWaitMs()).admit(() -> {
+            try (RecordArray records = new RecordArray(context, format, wanted.getMaxBytes())) {
+                Response receiver = new Response(request, queue, records);
+                List<AckResult> results = deliveries.receive(queue, wanted.build(), receiver);
+                if (!receiver.isPermitted) {
+                    throw new ProblemException(
+                            Fault.FORBIDDEN, "The login or a right of the caller ended during the request.");
+                }
+                send(request, response, records.end(context).raw(','), results);
+            }
+        });
+    }
+
+    private static final class Response implements Deliveries.Receiver {
+        private final ServerRequest request;
+        private final QueueRef queue;
+        private final RecordArray records;
+        private boolean isPermitted = true;
+        private long lockedUntilMs;
+        private String lockedUntil = "";
+
+        Response(ServerRequest request, QueueRef queue, RecordArray records) {
+            this.request = request;
+            this.queue = queue;
+            this.records = records;
+        }
+
+        @Override
+        public boolean take(Deliveries.Delivery delivery) {
+            if (!records.begin(
+                    delivery.topic(), delivery.partition().partition(), delivery.record(), delivery.sizeBytes())) {
+                return false;
+            } else if (delivery.range().getTimeMs() != lockedUntilMs) {
+                lockedUntilMs = delivery.range().getTimeMs();
+                lockedUntil = Instant.ofEpochMilli(lockedUntilMs).toString();
+            }
+            Receipt receipt = new Receipt(
+                    queue.definition().getId(),
+                    delivery.partition(),
+                    delivery.record().offset(),
+                    delivery.lockId());
+            records.out.ascii(",\"receipt\":\"").ascii(receipt.text());
+            records.out.ascii("\",\"deliveryCount\":").number(delivery.range().getDeliveries());
+            records.out.ascii(",\"lockedUntil\":\"").ascii(lockedUntil).ascii("\"}");
+            return true;
+        }
+
+        @Override
+        public boolean isWaiting(boolean waitedLong) {
+            CallerAccess caller = CallerAccess.current();
+            isPermitted = caller.isValid()
+                    && queue.topics().stream()
+                            .allMatch(topic -> caller.permits(AclOperation.READ, ResourceType.TOPIC, topic));
+            return isPermitted && !(waitedLong && ConnectionGuard.hasClientLeft(request));
+        }
+    }
+
+    public void acknowledge(ServerRequest request, ServerResponse response, DataAddress address) {
+        AcknowledgeBody body = body(request, AcknowledgeBody.class);
+        QueueRef queue = QueueAccess.readable(queues.catalog(), address.get("{queue}"));
+        Exchange.Builder acks = Exchange.newBuilder().addAllAcks(AckInput.parse(body.acks, queue));
+        context.admission()
+                .requests()
+                .admit(() -> send(
+                        request,
+                        response,
+                        new JsonOut(64).raw('{'),
+                        queues.ask(queue.request().setExchange(acks)).getResultsList()));
+    }
+
+    private <T extends Record> T body(ServerRequest request, Class<T> type) {
+        Parameters.of(request.query());
+        MediaTypes.ofResponse(request.headers(), JSON);
+        MediaTypes.ofBody(request.headers(), JSON);
+        return RequestBody.json(request, MAX_BODY_BYTES, context.admission().bodies(), type);
+    }
+
+    private void send(ServerRequest request, ServerResponse response, JsonOut out, List<AckResult> results) {
+        boolean failed = false;
+        out.ascii("\"results\":[");
+        for (int i = 0; i < results.size(); i++) {
+            out.ascii(i == 0 ? "{" : ",{");
+            if (results.get(i) != AckResult.APPLIED) {
+                failed = true;
+                context.answers().slot(request, out.ascii("\"problem\":"), LOCK_LOST);
+            }
+            out.raw('}');
+        }
+        context.answers().json(response, failed ? Status.MULTI_STATUS_207 : Status.OK_200, out.ascii("]}"));
+    }
+}

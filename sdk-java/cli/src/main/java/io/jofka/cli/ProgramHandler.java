@@ -1,0 +1,118 @@
+package io.jofka.cli;
+
+import io.jofka.sdk.ConsumerRecord;
+import io.jofka.sdk.Job;
+import java.io.File;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a program for each job. Thread-safe. */
+final class ProgramHandler implements Job.Handler<String, byte[]> {
+    /** EX_DATAERR of sysexits.h. */
+    private static final int REJECTS = 65;
+
+    /** Systems limit the size of an environment variable. */
+    private static final int MAX_KEY = 10_000;
+
+    /** Replaces bytes that are not UTF-8. */
+    private static final int NOT_TEXT = 0xFFFD;
+
+    /** Of a program that SIGHUP, SIGINT or SIGTERM has ended. A terminal sends them to this process, too. */
+    private static final Set<Integer> SIGNALLED = Set.of(129, 130, 143);
+
+    private final Interruption interruption;
+    private final List<String> command;
+    private volatile @Nullable IOException startFailure;
+
+    /** @throws IllegalArgumentException if there is no such program; otherwise every record would fail */
+    ProgramHandler(List<String> command, Interruption interruption) {
+        this.interruption = interruption;
+        String name = command.getFirst();
+        Stream<Path> places = name.contains("/") || name.contains(File.separator)
+                ? Stream.of(Path.of(name))
+                : Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
+                        .map(folder -> Path.of(folder, name));
+        Usage.reject(
+                places.noneMatch(file -> Files.isRegularFile(file) && Files.isExecutable(file)),
+                "'" + name + "' is not an executable program");
+        this.command = List.copyOf(command);
+    }
+
+    @Override
+    public void handle(Job<String, byte[]> job) {
+        if (interruption.requested()) {
+            job.giveBack();
+            return;
+        }
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .redirectOutput(ProcessBuilder.Redirect.INHERIT)
+                .redirectError(ProcessBuilder.Redirect.INHERIT);
+        ConsumerRecord<String, byte[]> record = job.record();
+        builder.environment()
+                .putAll(Map.of(
+                        "JOFKA_TOPIC", record.topic(),
+                        "JOFKA_PARTITION", Integer.toString(record.partition()),
+                        "JOFKA_OFFSET", Long.toString(record.offset()),
+                        "JOFKA_DELIVERY_COUNT", Integer.toString(job.deliveryCount())));
+        String key = record.key();
+        builder.environment()
+                .compute(
+                        "JOFKA_KEY",
+                        (name, inherited) -> key == null
+                                        || key.length() > MAX_KEY
+                                        || key.contains("\0")
+                                        || key.indexOf(NOT_TEXT) >= 0
+                                ? null
+                                : key);
+        try {
+            await(builder.start(), job);
+        } catch (IOException failure) {
+            startFailure = failure;
+            job.giveBack();
+        }
+    }
+
+    /** Throws if the program could not be started for a job. */
+    void check() throws IOException {
+        IOException failure = startFailure;
+        if (failure != null) {
+            throw new IOException(
+                    failure.getMessage() + ". Check the program and the interpreter in its first line.", failure);
+        }
+    }
+
+    private void await(Process process, Job<String, byte[]> job) {
+        Thread.startVirtualThread(() -> feed(process, job.value()));
+        try {
+            int exit = process.waitFor();
+            if (exit == REJECTS) {
+                job.reject("The program exited with " + exit + ".");
+            } else if (exit != 0 && !interruption.pause(Duration.ofSeconds(SIGNALLED.contains(exit) ? 1 : 0))) {
+                job.giveBack();
+            } else if (exit != 0) {
+                job.release("The program exited with " + exit + ".");
+            }
+        } catch (InterruptedException stopped) {
+            Stream.concat(Stream.of(process.toHandle()), process.descendants())
+                    .toList()
+                    .forEach(ProcessHandle::destroyForcibly);
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void feed(Process process, byte @Nullable [] value) {
+        try (OutputStream in = process.getOutputStream()) {
+            in.write(value == null ? new byte[0] : value);
+        } catch (IOException notRead) {
+            // a program need not read its input; its exit code decides
+        }
+    }
+}

@@ -1,0 +1,309 @@
+package io.jofka.cli;
+
+import static io.jofka.cli.Column.number;
+import static io.jofka.cli.Column.text;
+
+import io.jofka.api.model.DeadRecords;
+import io.jofka.api.model.Push;
+import io.jofka.api.model.PushSpec;
+import io.jofka.api.model.QueueInfo;
+import io.jofka.api.model.QueuePartition;
+import io.jofka.api.model.QueueRecord;
+import io.jofka.api.model.QueueReset;
+import io.jofka.api.model.QueueSpec;
+import io.jofka.api.model.RecordAddress;
+import io.jofka.api.model.RecordCount;
+import io.jofka.sdk.Serde;
+import io.jofka.sdk.Worker;
+import io.jofka.sdk.admin.QueueAdmin;
+import io.jofka.sdk.json.Json;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+@Command(
+        name = "queue",
+        addMethodSubcommands = false,
+        description = "Create and inspect queues, and run a program for each record.")
+final class QueueCommands {
+    private static final String QUEUE = "QUEUE";
+    private static final String RECORD = "TOPIC:PARTITION:OFFSET";
+    private static final Pattern ADDRESS = Pattern.compile("([^:]+):(\\d{1,9}):(\\d{1,18})");
+
+    @SuppressWarnings("NullAway.Init")
+    @ParentCommand
+    private Main main;
+
+    private QueueAdmin queues() {
+        return main.admin().queues();
+    }
+
+    @Command(description = "Create a queue, or set the topics of an existing one.")
+    void create(
+            @Parameters(index = "0", paramLabel = QUEUE) String queue,
+            @Parameters(index = "1..*", paramLabel = "TOPIC", arity = "1..*") List<String> topics,
+            @Option(
+                            names = {"-c", "--config"},
+                            paramLabel = "KEY=VALUE",
+                            description = "A configuration; can be repeated.")
+                    @Nullable
+                    Map<String, String> configs) {
+        show(queues().set(queue, new QueueSpec(topics, configs == null ? null : new LinkedHashMap<>(configs))));
+    }
+
+    @Command(description = "Change configurations of a queue.")
+    void configure(
+            @Parameters(index = "0", paramLabel = QUEUE) String queue,
+            @Parameters(index = "1..*", paramLabel = "KEY=VALUE", arity = "1..*") Map<String, String> configs) {
+        show(change(queue, configs));
+    }
+
+    private QueueInfo change(String queue, Map<String, String> configs) {
+        return queues().set(queues().get(queue).name(), new QueueSpec(null, new LinkedHashMap<>(configs)));
+    }
+
+    @Command(description = "List queues.")
+    void list() {
+        main.out()
+                .list(
+                        queues().list(),
+                        text(QUEUE, QueueInfo::name),
+                        number("READY", QueueInfo::ready),
+                        number("LOCKED", QueueInfo::locked),
+                        number("DELAYED", QueueInfo::delayed),
+                        number("DEAD", QueueInfo::dead),
+                        number("OLDEST (S)", QueueInfo::oldestSeconds),
+                        text(
+                                "STATE",
+                                queue -> queue.paused() ? "paused" : queue.blocked() != null ? "blocked" : "active"));
+    }
+
+    @Command(description = "Show a queue, its configuration and its push.")
+    void describe(@Parameters(paramLabel = QUEUE) String queue) {
+        show(queues().get(queue));
+    }
+
+    private void show(QueueInfo queue) {
+        main.out().details(queue);
+        Push push = queue.push();
+        if (!main.out().json()) {
+            main.out().line("");
+            main.out()
+                    .list(
+                            List.copyOf(new TreeMap<>(queue.configs()).entrySet()),
+                            text("CONFIGURATION", Map.Entry::getKey),
+                            text("VALUE", Map.Entry::getValue));
+            if (push != null) {
+                main.out().line("\nPush:");
+                main.out().details(push);
+            }
+        }
+    }
+
+    @Command(description = "Show records without locking them.")
+    void peek(
+            @Parameters(paramLabel = QUEUE) String queue,
+            @Option(
+                            names = "--state",
+                            paramLabel = "STATE",
+                            defaultValue = "ready",
+                            description = "ready (default), locked, delayed, dying or dead.")
+                    String state,
+            @Option(
+                            names = "--max",
+                            paramLabel = "N",
+                            defaultValue = "20",
+                            description = "At most so many records; default: 20.")
+                    int max) {
+        Usage.reject(max < 1, "--max must be at least 1");
+        main.out()
+                .list(
+                        queues().peek(queue, state, max),
+                        text("RECORD", record -> record.topic() + ":" + record.partition() + ":" + record.offset()),
+                        number("DELIVERIES", QueueRecord::deliveryCount),
+                        text("REASON", QueueRecord::reason),
+                        text("VALUE", QueueCommands::value));
+    }
+
+    private static @Nullable String value(QueueRecord record) {
+        return switch (record.value()) {
+            case null -> record.valueBase64() != null ? "base64:" + record.valueBase64() : record.unreadable();
+            case String text -> text;
+            case Object json -> new String(Json.write(json), StandardCharsets.UTF_8);
+        };
+    }
+
+    @Command(description = "Deliver dead records again.")
+    void redrive(
+            @Parameters(index = "0", paramLabel = QUEUE) String queue,
+            @Parameters(index = "1..*", paramLabel = RECORD, arity = "0..*") @Nullable List<String> records,
+            @Option(names = "--all", description = "All dead records.") boolean all,
+            @Option(names = "--dry-run", description = "Only count them.") boolean dryRun) {
+        DeadRecords dead = dead(records, all);
+        report(
+                dryRun ? queues().planRedrive(queue, dead) : queues().redrive(queue, dead),
+                dryRun ? "Would redrive " : "Redrove ");
+    }
+
+    @Command(description = "Forget dead records.")
+    void discard(
+            @Parameters(index = "0", paramLabel = QUEUE) String queue,
+            @Parameters(index = "1..*", paramLabel = RECORD, arity = "0..*") @Nullable List<String> records,
+            @Option(names = "--all", description = "All dead records.") boolean all,
+            @Option(names = "--dry-run", description = "Only count them.") boolean dryRun) {
+        DeadRecords dead = dead(records, all);
+        report(
+                dryRun ? queues().planRedrive(queue, dead) : queues().discard(queue, dead),
+                dryRun ? "Would discard " : "Discarded ");
+    }
+
+    private static DeadRecords dead(@Nullable List<String> records, boolean all) {
+        Usage.reject(all == (records != null), "name either --all or records as " + RECORD);
+        return records == null
+                ? new DeadRecords(true, null)
+                : new DeadRecords(
+                        null, records.stream().map(QueueCommands::address).toList());
+    }
+
+    private static RecordAddress address(String text) {
+        Matcher parts = ADDRESS.matcher(text);
+        Usage.reject(!parts.matches(), "'" + text + "' is not " + RECORD);
+        return new RecordAddress(parts.group(1), Integer.parseInt(parts.group(2)), Long.parseLong(parts.group(3)));
+    }
+
+    private void report(long records, String verb) {
+        if (main.out().json()) {
+            main.out().json(new RecordCount(records));
+        }
+        main.out().say(verb + NumberFormat.of(records, "record") + ".");
+    }
+
+    @Command(description = "Continue at other offsets, and forget delayed and dead records.")
+    void reset(
+            @Parameters(paramLabel = QUEUE) String queue,
+            @Option(
+                            names = "--to",
+                            required = true,
+                            paramLabel = "POSITION",
+                            description = "earliest, latest, or " + Times.EXAMPLES + ".")
+                    String to) {
+        QueueInfo after = queues().reset(queue, new QueueReset(Times.normalized(to), null));
+        main.out()
+                .list(
+                        Objects.requireNonNullElse(after.partitions(), List.of()),
+                        text("TOPIC", QueuePartition::topic),
+                        number("PARTITION", QueuePartition::partition),
+                        number("OFFSET", QueuePartition::startOffset));
+    }
+
+    @Command(description = "Stop delivering records. Locked ones can still be acknowledged.")
+    void pause(@Parameters(paramLabel = QUEUE) String queue) {
+        main.out().say("Paused " + change(queue, Map.of("queue.paused", "true")).name() + ".");
+    }
+
+    @Command(description = "Deliver records again after a pause.")
+    void resume(@Parameters(paramLabel = QUEUE) String queue) {
+        main.out()
+                .say("Resumed " + change(queue, Map.of("queue.paused", "false")).name() + ".");
+    }
+
+    @Command(description = "Post the records to a webhook. A new secret is shown only once.")
+    void push(
+            @Parameters(paramLabel = QUEUE) String queue,
+            @Parameters(paramLabel = "URL") String url,
+            @Option(names = "--concurrency", paramLabel = "N", description = "Requests at the same time; default: 16.")
+                    @Nullable
+                    Integer concurrency,
+            @Option(
+                            names = "--request-timeout",
+                            paramLabel = "SECONDS",
+                            converter = Seconds.class,
+                            description = "Time limit of a request; default: 15.")
+                    @Nullable
+                    Duration timeout,
+            @Option(
+                            names = "--body",
+                            paramLabel = "value|record",
+                            description = "Send the value (default), or the whole record as JSON.")
+                    @Nullable
+                    String body,
+            @Option(
+                            names = "--rotate-secret",
+                            description = "Replace the secret; the old one goes on signing for a day.")
+                    boolean rotates) {
+        Integer timeoutMs = timeout == null ? null : Math.clamp(timeout.toMillis(), 0, Integer.MAX_VALUE);
+        main.out().details(queues().setPush(queue, new PushSpec(url, concurrency, timeoutMs, body, rotates)));
+    }
+
+    @Command(name = "stop-push", description = "Stop posting records to the webhook, and forget its secret.")
+    void stopPush(@Parameters(paramLabel = QUEUE) String queue) {
+        queues().deletePush(queue);
+        main.out().say("Stopped the push of " + queue + ".");
+    }
+
+    @Command(description = "Delete queues. Their topics and records stay.")
+    void delete(@Parameters(paramLabel = QUEUE, arity = "1..*") List<String> names) {
+        for (String queue : names) {
+            queues().delete(queue);
+            main.out().say("Deleted " + queue + ".");
+        }
+    }
+
+    @Command(
+            description = "Run a program for each record, with the value on its standard input.",
+            footer =
+                    "%nExit code 0 accepts the record, 65 rejects it, and any other releases it. The program gets JOFKA_TOPIC,"
+                            + " JOFKA_PARTITION, JOFKA_OFFSET, JOFKA_DELIVERY_COUNT and, if the key is text, JOFKA_KEY. Put -- before it.")
+    void work(
+            @Parameters(index = "0", paramLabel = QUEUE) String queue,
+            @Parameters(index = "1..*", paramLabel = "PROGRAM", arity = "1..*") List<String> program,
+            @Option(
+                            names = "--concurrency",
+                            paramLabel = "N",
+                            defaultValue = "1",
+                            description = "Programs at the same time; default: 1.")
+                    int concurrency,
+            @Option(
+                            names = "--max-job-time",
+                            paramLabel = "SECONDS",
+                            defaultValue = "1h",
+                            converter = Seconds.class,
+                            description = "Time after which a program is stopped and its record released; default: 1h.")
+                    Duration maxJobTime,
+            @Option(
+                            names = {"-e", "--end"},
+                            description = "Exit when no record is locked or can be delivered now.")
+                    boolean ends)
+            throws IOException, InterruptedException {
+        main.interruption().allow(maxJobTime);
+        ProgramHandler handler = new ProgramHandler(program, main.interruption());
+        queues().get(queue);
+        try (Worker worker = main.client()
+                .worker(queue, Serde.text(), Serde.bytes())
+                .concurrency(concurrency)
+                .maxJobTime(maxJobTime)
+                .start(handler)) {
+            boolean runs = true;
+            while (runs && !worker.await(Duration.ofMillis(500))) {
+                handler.check();
+                runs = !main.interruption().requested() && !(ends && isDrained(queues().get(queue)));
+            }
+        }
+    }
+
+    private static boolean isDrained(QueueInfo queue) {
+        return queue.ready() == queue.waitingForKey() && queue.locked() == 0;
+    }
+}

@@ -1,0 +1,158 @@
+package io.jofka.cli.backup;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.api.model.QueueInfo;
+import io.jofka.api.model.QueuePartition;
+import io.jofka.api.model.QueueReset;
+import io.jofka.api.model.QueueSpec;
+import io.jofka.api.model.RecordAddress;
+import io.jofka.sdk.admin.Admin;
+import io.jofka.sdk.error.ProblemException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Saves a queue, and creates it again where its first unfinished records are. Later records are delivered again. */
+record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> existing) {
+    /** No worker gets records before the offsets are set. The odd time tells this pause from that of an operator. */
+    private static final Map<String, String> UNFINISHED =
+            Map.of("queue.paused", "true", "share.record.lock.duration.ms", "1001");
+
+    private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
+    private static final int MAX_OFFSETS = 1_000;
+
+    /** Returns the queues that the user may describe, and notes what of them is left out. */
+    static List<Manifest.SavedQueue> save(Admin admin, Predicate<String> isSaved, List<String> notes) {
+        List<Manifest.SavedQueue> saved = new ArrayList<>();
+        for (QueueInfo listed : orElse(admin.queues()::list, Fault.NOT_FOUND, List.<QueueInfo>of())) {
+            orElse(
+                            () -> Optional.of(admin.queues().get(listed.name())),
+                            Fault.UNKNOWN_QUEUE,
+                            Optional.<QueueInfo>empty())
+                    .filter(queue -> queue.topics().stream().anyMatch(isSaved))
+                    .ifPresent(queue -> {
+                        List<QueuePartition> partitions = Objects.requireNonNullElse(queue.partitions(), List.of());
+                        saved.add(new Manifest.SavedQueue(
+                                queue.name(),
+                                queue.configs(),
+                                partitions.stream()
+                                        .map(one -> new RecordAddress(one.topic(), one.partition(), one.startOffset()))
+                                        .toList()));
+                        if (queue.dead() + queue.dying() > 0) {
+                            notes.add(
+                                    "Queue " + queue.name()
+                                            + " has dead records. They are saved with their topics, but cannot be redriven after a restore.");
+                        }
+                        if (queue.push() != null) {
+                            notes.add("The push of queue " + queue.name()
+                                    + " is not saved: set it again after a restore.");
+                        }
+                    });
+        }
+        return saved;
+    }
+
+    /** @param absent what an earlier version responds, or what follows a deletion */
+    private static <T> T orElse(Supplier<T> call, Fault absent, T otherwise) {
+        try {
+            return call.get();
+        } catch (ProblemException e) {
+            if (!e.is(absent)) {
+                throw e;
+            }
+            return otherwise;
+        }
+    }
+
+    /**
+     * Finds what would stop the restore.
+     *
+     * @param written the topics that the restore writes to. A queue that exists gets the saved offsets of only these.
+     */
+    static QueueRestore check(
+            Admin admin, Manifest.SavedQueue saved, String prefix, Set<String> written, Obstacles obstacles) {
+        String name = prefix + saved.name();
+        Map<String, String> configs = new HashMap<>(saved.configs());
+        configs.computeIfPresent(DEAD_LETTER_TOPIC, (key, topic) -> topic.isEmpty() ? topic : prefix + topic);
+        Optional<QueueInfo> existing = existing(admin, name, obstacles);
+        List<RecordAddress> offsets = saved.offsets().stream()
+                .map(one -> new RecordAddress(prefix + one.topic(), one.partition(), one.offset()))
+                .filter(one -> existing.isEmpty() || written.contains(one.topic()))
+                .toList();
+        if (!offsets.isEmpty()
+                && existing.filter(queue -> !queue.paused() || queue.members() + queue.locked() > 0)
+                        .isPresent()) {
+            obstacles.add(
+                    "Queue " + name + " exists and needs the saved offsets, or it would repeat finished jobs. Pause it"
+                            + " and stop its workers. To leave it as it is, add --no-groups.");
+        }
+        return new QueueRestore(admin, new Manifest.SavedQueue(name, configs, offsets), existing);
+    }
+
+    /** A queue whose restore was interrupted does not count. */
+    private static Optional<QueueInfo> existing(Admin admin, String name, Obstacles obstacles) {
+        try {
+            return Optional.of(admin.queues().get(name))
+                    .filter(queue -> !queue.configs().entrySet().containsAll(UNFINISHED.entrySet()));
+        } catch (ProblemException e) {
+            if (!e.is(Fault.UNKNOWN_QUEUE)) {
+                obstacles.add("Queue " + name + ": " + e.problem().detail() + " To restore the rest, add --no-groups.");
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Call before the topics are finished: after that, a repeated restore could not tell that it has created them. */
+    void updateExisting(List<String> notes) {
+        if (existing.isPresent() && !queue.offsets().isEmpty()) {
+            setOffsets(existing.get().topics(), new HashMap<>());
+            notes.add("Queue " + queue.name() + " has the saved offsets of the restored topics, and is still paused.");
+        }
+    }
+
+    void createMissing(List<String> notes) {
+        if (existing.isPresent()) {
+            return;
+        }
+        Map<String, @Nullable Object> configs = new HashMap<>(queue.configs());
+        configs.remove(DEAD_LETTER_TOPIC);
+        Map<String, @Nullable Object> paused = new HashMap<>(configs);
+        paused.putAll(UNFINISHED);
+        setOffsets(List.of(), paused);
+        try {
+            admin.queues().set(queue.name(), new QueueSpec(null, new HashMap<>(queue.configs())));
+        } catch (ProblemException e) {
+            if (!e.is(Fault.INVALID_CONFIG) && !e.is(Fault.UNKNOWN_TOPIC_OR_PARTITION)) {
+                throw e;
+            }
+            configs.put("queue.keep.dead", "true");
+            admin.queues().set(queue.name(), new QueueSpec(null, configs));
+            notes.add("Queue " + queue.name() + " keeps its dead records instead of copying them. "
+                    + e.problem().detail());
+        }
+        notes.add("Restored queue " + queue.name() + ".");
+    }
+
+    private void setOffsets(List<String> otherTopics, Map<String, @Nullable Object> configs) {
+        List<RecordAddress> offsets = queue.offsets();
+        List<String> topics = Stream.concat(
+                        otherTopics.stream(), offsets.stream().map(RecordAddress::topic))
+                .distinct()
+                .toList();
+        admin.queues().set(queue.name(), new QueueSpec(topics, configs));
+        for (int from = 0; from < offsets.size(); from += MAX_OFFSETS) {
+            admin.queues()
+                    .reset(
+                            queue.name(),
+                            new QueueReset(null, offsets.subList(from, Math.min(offsets.size(), from + MAX_OFFSETS))));
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package io.jofka.sdk;
+
+import io.jofka.sdk.error.JofkaException;
+import io.jofka.sdk.error.ProblemException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Works on the records of a queue until it is closed. It receives only as many as it can start, and goes on while nodes
+ * fail. A record can be delivered more than once. Thread-safe.
+ */
+public final class Worker implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(Worker.class.getName());
+    private static final int PAUSE_MS = 1_000;
+
+    private final QueueCalls calls;
+    private final int concurrency;
+    private final JobRunner<?, ?> jobs;
+    private final Semaphore slots;
+    private final CountDownLatch closing = new CountDownLatch(1);
+    private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+
+    Worker(QueueCalls calls, int concurrency, JobRunner<?, ?> jobs) {
+        this.calls = calls;
+        this.concurrency = concurrency;
+        this.jobs = jobs;
+        this.slots = new Semaphore(concurrency);
+        // not a daemon: a program that has started a worker goes on running
+        Thread.ofPlatform().name("jofka-worker").daemon(false).start(this::run);
+    }
+
+    private void run() {
+        RuntimeException failure = null;
+        try {
+            while (closing.getCount() > 0) {
+                if (slots.tryAcquire(PAUSE_MS, TimeUnit.MILLISECONDS)) {
+                    receive(1 + slots.drainPermits());
+                }
+            }
+        } catch (RuntimeException fatal) {
+            LOG.log(
+                    System.Logger.Level.ERROR,
+                    "The worker of queue " + calls.queue() + " stops: " + fatal.getMessage());
+            failure = fatal;
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+        slots.acquireUninterruptibly(concurrency);
+        if (failure == null) {
+            ended.complete(true);
+        } else {
+            ended.completeExceptionally(failure);
+        }
+    }
+
+    private void receive(int free) throws InterruptedException {
+        int unused = free;
+        try {
+            for (Map<String, @Nullable Object> record :
+                    closing.getCount() > 0 ? calls.receive(free) : List.<Map<String, @Nullable Object>>of()) {
+                Thread.startVirtualThread(() -> runJob(record));
+                unused--;
+            }
+        } catch (JofkaException failure) {
+            if (calls.nodes().isClosed()
+                    || (failure instanceof ProblemException refusal
+                            && refusal.problem().status() / 100 == 4
+                            && !refusal.isRetriable())) {
+                throw failure;
+            }
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "Cannot receive from queue " + calls.queue() + "; retrying: " + failure.getMessage());
+            closing.await(PAUSE_MS, TimeUnit.MILLISECONDS);
+        } finally {
+            slots.release(unused);
+        }
+    }
+
+    private void runJob(Map<String, @Nullable Object> record) {
+        try {
+            jobs.run(record);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        } finally {
+            slots.release();
+        }
+    }
+
+    /**
+     * Waits until the worker has ended; returns false if the time has passed before.
+     *
+     * @throws JofkaException if it has stopped by itself, for example because the queue does not exist
+     */
+    public boolean await(Duration longest) throws InterruptedException {
+        try {
+            return ended.get(longest.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException running) {
+            return false;
+        } catch (ExecutionException failed) {
+            throw (RuntimeException) Objects.requireNonNull(failed.getCause());
+        }
+    }
+
+    /** Stops receiving, and waits until the running jobs have ended and are acknowledged. Do not call it from a handler. */
+    @Override
+    public void close() {
+        closing.countDown();
+        ended.exceptionally(failure -> false).join();
+    }
+}

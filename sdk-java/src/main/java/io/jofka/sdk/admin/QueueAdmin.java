@@ -1,0 +1,105 @@
+package io.jofka.sdk.admin;
+
+import static io.jofka.sdk.admin.Calls.path;
+
+import io.jofka.api.model.DeadRecords;
+import io.jofka.api.model.Push;
+import io.jofka.api.model.PushSpec;
+import io.jofka.api.model.QueueInfo;
+import io.jofka.api.model.QueuePage;
+import io.jofka.api.model.QueueRecord;
+import io.jofka.api.model.QueueRecordPage;
+import io.jofka.api.model.QueueReset;
+import io.jofka.api.model.QueueSpec;
+import io.jofka.api.model.RecordCount;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Queues, their dead records and their webhooks. See {@link Admin} for what all calls have in common. */
+public final class QueueAdmin {
+    private static final String QUEUE = "/queues/{}";
+    private static final int PAGE = 1_000;
+
+    private final Calls calls;
+
+    QueueAdmin(Calls calls) {
+        this.calls = calls;
+    }
+
+    /** Returns all queues, sorted by name. */
+    public List<QueueInfo> list() {
+        return calls.all(QueuePage.class, "/queues", QueuePage::items, QueuePage::nextPageToken);
+    }
+
+    public QueueInfo get(String queue) {
+        return calls.get(QueueInfo.class, path(QUEUE, queue));
+    }
+
+    /** Creates a queue of these topics with the default configuration, or sets the topics of an existing one. */
+    public QueueInfo set(String queue, String... topics) {
+        return set(queue, new QueueSpec(List.of(topics), null));
+    }
+
+    /** Creates or changes a queue. */
+    public QueueInfo set(String queue, QueueSpec spec) {
+        return calls.repeatable(QueueInfo.class, "PUT", path(QUEUE, queue), spec);
+    }
+
+    /** Deletes a queue with its configuration and push. Its topics stay. */
+    public void delete(String queue) {
+        calls.change("DELETE", path(QUEUE, queue), null);
+    }
+
+    /**
+     * Returns records without locking them.
+     *
+     * @param state {@code ready}, {@code locked}, {@code delayed}, {@code dying} or {@code dead}
+     */
+    public List<QueueRecord> peek(String queue, String state, int max) {
+        List<QueueRecord> records = new ArrayList<>();
+        String token = null;
+        do {
+            String address =
+                    path("/queues/{}/records?state={}&limit={}", queue, state, Math.min(PAGE, max - records.size()));
+            QueueRecordPage page =
+                    calls.get(QueueRecordPage.class, token == null ? address : address + path("&pageToken={}", token));
+            records.addAll(page.records());
+            token = page.nextPageToken();
+        } while (token != null && records.size() < max);
+        return records;
+    }
+
+    /** Delivers dead records again, and returns their number. */
+    public long redrive(String queue, DeadRecords records) {
+        return change("/queues/{}/redrive", queue, records);
+    }
+
+    /** Returns how many records {@link #redrive} or {@link #discard} would affect. */
+    public long planRedrive(String queue, DeadRecords records) {
+        return change("/queues/{}/redrive?dryRun=true", queue, records);
+    }
+
+    /** Forgets dead records, and returns their number. */
+    public long discard(String queue, DeadRecords records) {
+        return change("/queues/{}/discard", queue, records);
+    }
+
+    private long change(String path, String queue, DeadRecords records) {
+        return calls.change(RecordCount.class, "POST", path(path, queue), records)
+                .records();
+    }
+
+    /** Continues at other offsets. The queue must have no share consumers and no locked records. */
+    public QueueInfo reset(String queue, QueueReset reset) {
+        return calls.change(QueueInfo.class, "POST", path("/queues/{}/reset", queue), reset);
+    }
+
+    /** Posts the records to a webhook. Only this result has a new secret. */
+    public Push setPush(String queue, PushSpec push) {
+        return calls.change(Push.class, "PUT", path("/queues/{}/push", queue), push);
+    }
+
+    public void deletePush(String queue) {
+        calls.change("DELETE", path("/queues/{}/push", queue), null);
+    }
+}

@@ -1,0 +1,240 @@
+package io.jofka.tests.queues;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.greaterThan;
+import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.lessThan;
+import static org.hamcrest.Matchers.not;
+
+import io.jofka.tests.NodeModules;
+import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.Commands;
+import io.jofka.tests.harness.NodeOptions;
+import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.Rest;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Webhooks, at receivers on loopback. */
+@Tag("slow")
+class PushIT {
+    @SuppressWarnings("NullAway.Init")
+    private static NodeProcess node;
+
+    private final List<Receiver.Post> posts = new CopyOnWriteArrayList<>();
+    private final AtomicInteger status = new AtomicInteger(200);
+
+    @BeforeAll
+    static void start() {
+        node = NodeProcess.start(
+                Receiver.allowed(NodeOptions.fresh("push").withProperty("jofka.groups.partitions", "1")));
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    private Receiver receiver() throws IOException {
+        return new Receiver(post -> {
+            int code = status.get();
+            posts.add(post);
+            return code;
+        });
+    }
+
+    private Receiver.Post awaitPost(int index) {
+        Await.until(TestQueue.DEADLINE, "request " + index, () -> posts.size() > index);
+        return posts.get(index);
+    }
+
+    private static String verdict(String secret, Receiver.Post post) {
+        Path folder = NodeModules.install("tests/webhooks", "standardwebhooks")
+                .resolve("../..")
+                .normalize();
+        String input = Rest.JSON
+                .valueToTree(Map.of("secret", secret, "headers", post.headers(), "body", post.body()))
+                .toString();
+        return Commands.run(
+                        TestQueue.DEADLINE,
+                        List.of("node", "verify.js"),
+                        input.getBytes(StandardCharsets.UTF_8),
+                        Map.of(),
+                        folder)
+                .orFail()
+                .strip();
+    }
+
+    @Test
+    void theVerifierOfStandardWebhooksAcceptsBothSecretsOfARotation() throws IOException {
+        TestQueue queue = TestQueue.create(node.api(), "signed", 1, "");
+        try (Receiver receiver = receiver()) {
+            String first = queue.put("/push", "{'url':'" + receiver.url() + "'}")
+                    .orFail()
+                    .json()
+                    .required("secret")
+                    .asText();
+            queue.produce(1, _ -> "{'value':{'to':'zoë'}}");
+            assertThat(awaitPost(0).headers().get("content-type"), is("application/json"));
+            assertThat(verdict(first, awaitPost(0)), is("valid"));
+            assertThat(queue.describe().toString(), not(containsString("whsec_")));
+            queue.awaitCount("locked", 0);
+
+            String second = queue.put("/push", "{'url':'" + receiver.url() + "','rotateSecret':true,'body':'record'}")
+                    .orFail()
+                    .json()
+                    .required("secret")
+                    .asText();
+            queue.produce(1);
+            assertThat(awaitPost(1).body(), containsString("\"offset\":1"));
+            assertThat(
+                    List.of(verdict(first, awaitPost(1)), verdict(second, awaitPost(1)), verdict(second, awaitPost(0))),
+                    contains("valid", "valid", "invalid"));
+        }
+    }
+
+    @Test
+    void aRedirectFailsAndRetryAfterAndGoneAreHonoured() throws IOException {
+        TestQueue queue = TestQueue.create(node.api(), "answers", 1, "'queue.backoff.ms':0");
+        try (Receiver receiver = new Receiver(
+                post -> posts.add(post) && posts.size() <= 2 ? 302 + 201 * (posts.size() - 1) : status.get())) {
+            queue.put("/push", "{'url':'" + receiver.url() + "'}").orFail();
+            queue.produce(1);
+            queue.awaitCount("delayed", 1);
+            assertThat(
+                    posts.stream()
+                            .map(post -> post.headers().get("webhook-id"))
+                            .distinct()
+                            .count(),
+                    is(1L));
+            assertThat(
+                    Instant.parse(
+                            queue.peek("delayed").getFirst().path("deliverAt").asText()),
+                    greaterThan(Instant.now().plus(Duration.ofHours(1))));
+
+            status.set(410);
+            queue.produce(1);
+            queue.awaitCount("paused", 1);
+            status.set(204);
+            queue.put("", "{'configs':{'queue.paused':false}}").orFail();
+            assertThat(awaitPost(3).headers().get("jofka-delivery-count"), is("1"));
+        }
+    }
+
+    @Test
+    void anOutageDoesNotUseUpTheAttemptsOfTheBacklog() throws IOException {
+        TestQueue queue = TestQueue.create(node.api(), "outage", 1, "'queue.backoff.ms':2000");
+        queue.produce(200);
+        status.set(500);
+        try (Receiver receiver = receiver()) {
+            queue.put("/push", "{'url':'" + receiver.url() + "','concurrency':4}")
+                    .orFail();
+            Await.until(
+                    TestQueue.DEADLINE,
+                    "probing",
+                    () -> queue.describe().at("/push/state").asText().equals("probing"));
+            assertThat(queue.describe().at("/push/lastError").asText(), containsString("status 500"));
+            assertThat(posts.size(), lessThan(100));
+            status.set(200);
+            Await.until(
+                    TestQueue.DEADLINE,
+                    "all records",
+                    () -> queue.describe().at("/partitions/0/lag").asInt() == 0);
+            assertThat(queue.describe().path("dead").asInt(), is(0));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {400, 500})
+    void badRecordsDoNotStallAnEndpointThatWorks(int failure) throws IOException {
+        TestQueue queue = TestQueue.create(
+                node.api(), "bad-" + failure, 1, "'queue.backoff.ms':100,'share.delivery.count.limit':1000");
+        try (Receiver receiver = new Receiver(post -> post.body().equals("good") && posts.add(post) ? 200 : failure)) {
+            queue.produce(12);
+            queue.put("/push", "{'url':'" + receiver.url() + "'}").orFail();
+            Await.until(
+                    TestQueue.DEADLINE,
+                    "failures",
+                    () -> queue.describe().path("push").has("lastError"));
+            queue.produce(1, _ -> "{'value':'good'}");
+            assertThat(awaitPost(0).body(), is("good"));
+            node.api().delete("/queues/" + queue.name()).orFail();
+        }
+    }
+
+    @Test
+    void aChangeKeepsTheOtherSettingsAndTheConcurrency() throws IOException {
+        TestQueue queue = TestQueue.create(node.api(), "changed", 1, "'queue.backoff.ms':'1d'");
+        CompletableFuture<Integer> answer = new CompletableFuture<>();
+        try (Receiver receiver = new Receiver(post -> posts.add(post) ? answer.join() : 500)) {
+            queue.put("/push", "{'url':'" + receiver.url() + "','concurrency':1,'body':'record'}")
+                    .orFail();
+            queue.produce(2);
+            assertThat(awaitPost(0).body(), containsString("\"offset\":0"));
+            queue.put("/push", "{'url':'" + receiver.url() + "','rotateSecret':true}")
+                    .orFail();
+            assertThat(queue.describe().at("/push/body").asText(), is("record"));
+            node.api().delete("/queues/changed/push").orFail();
+            queue.put("/push", "{'url':'" + receiver.url() + "','concurrency':1,'body':'record'}")
+                    .orFail();
+            assertThat(Await.within(Duration.ofMillis(500), () -> posts.size() > 1), is(false));
+            answer.complete(503);
+            assertThat(awaitPost(1).body(), containsString("\"offset\":1"));
+            queue.awaitCount("delayed", 2);
+            assertThat(
+                    "the back-off is longer than Retry-After",
+                    Instant.parse(
+                            queue.peek("delayed").getFirst().path("deliverAt").asText()),
+                    greaterThan(Instant.now().plus(Duration.ofHours(23))));
+        }
+    }
+
+    @Test
+    void aRetryGetsItsTurnAmongNewRecordsThatFail() throws IOException {
+        TestQueue queue = TestQueue.create(node.api(), "turns", 1, "'queue.backoff.ms':2000");
+        queue.produce(1_000);
+        try (Receiver receiver = new Receiver(
+                post -> "2".equals(post.headers().get("jofka-delivery-count")) && posts.add(post) ? 200 : 500)) {
+            queue.put("/push", "{'url':'" + receiver.url() + "'}").orFail();
+            assertThat(Integer.parseInt(awaitPost(0).body()), lessThan(100));
+            node.api().delete("/queues/turns").orFail();
+        }
+    }
+
+    @Test
+    void aNodeThatStopsFinishesItsRequests() throws IOException {
+        try (NodeProcess first = NodeProcess.start(Receiver.allowed(NodeOptions.fresh("push-stop")));
+                Receiver receiver = new Receiver(post ->
+                        posts.add(post) && Await.within(Duration.ofSeconds(2), () -> !first.alive()) ? 500 : 200)) {
+            TestQueue queue = TestQueue.create(first.api(), "stopped", 1, "");
+            queue.put("/push", "{'url':'" + receiver.url() + "'}").orFail();
+            queue.produce(1);
+            assertThat(awaitPost(0).body(), is("0"));
+            first.stop();
+            try (NodeProcess second = first.again()) {
+                assertThat(
+                        new TestQueue(second.api(), "stopped")
+                                .describe()
+                                .at("/partitions/0/startOffset")
+                                .asInt(),
+                        is(1));
+            }
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package io.jofka.tests.queues;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.stringContainsInOrder;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.jofka.tests.cli.Shell;
+import io.jofka.tests.harness.NodeOptions;
+import io.jofka.tests.harness.NodeProcess;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code jofka queue}, and queues in backups. */
+@Tag("slow")
+class QueueCommandsIT {
+    @SuppressWarnings("NullAway.Init")
+    private static NodeProcess node;
+
+    @BeforeAll
+    static void start() {
+        node = NodeProcess.start(NodeOptions.fresh("queue-commands").withProperty("jofka.groups.partitions", "1"));
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @Test
+    void programsWorkAQueueThatIsThenSavedAndRestored(@TempDir Path folder) {
+
+        Shell shell = new Shell(node, folder);
+        TestQueue queue = TestQueue.create(node.api(), "jobs", 1, "'share.delivery.count.limit':1");
+        queue.produce(
+                4,
+                i -> "{'value':'"
+                        + List.of(
+                                        "touch first; until [ -f second ]; do sleep 0.1; done",
+                                        "touch second; exit 65",
+                                        "exit 3",
+                                        "sleep 600")
+                                .get(i)
+                        + "'}");
+        assertThat(shell.run("jofka queue work jobs -- no-such-program").exit(), is(2));
+        shell.run("jofka queue work jobs --end --concurrency 2 --max-job-time 5 -- sh")
+                .orFail();
+        assertThat(
+                shell.run("jofka queue peek jobs --state dead").orFail(),
+                stringContainsInOrder(
+                        "VALUE", "jobs:0:1", "exited with 65", "jobs:0:2", "exited with 3", "jobs:0:3", "longer than"));
+        assertThat(shell.run("jofka queue redrive jobs jobs:0:2").orFail(), containsString("Redrove 1 record."));
+        assertThat(shell.run("jofka queue pause absent").exit(), is(1));
+
+        shell.run("jofka backup saved --topic jobs && jofka restore saved --prefix copy.")
+                .orFail();
+        TestQueue copy = new TestQueue(node.api(), "copy.jobs");
+        assertThat(copy.describe().path("configs"), is(queue.describe().path("configs")));
+        List<JsonNode> records = copy.receive(10);
+        assertThat(TestQueue.valuesOf(records), contains("exit 3", "sleep 600"));
+        copy.acknowledge(records, "").orFail();
+        shell.run("jofka restore saved --prefix copy.").orFail();
+        assertThat("a second restore leaves the queue as it is", copy.receive(10, 0), empty());
+    }
+
+    @Test
+    void aRestoreKeepsTheOrderAndRepeatsNoFinishedJobs(@TempDir Path folder) {
+        Shell shell = new Shell(node, folder);
+        node.api().createTopic("unsaved", 1, Map.of("errors.deadletterqueue.group.enable", "true"));
+        TestQueue queue = TestQueue.create(
+                node.api(), "ordered", 1, "'queue.order':'key','errors.deadletterqueue.topic.name':'unsaved'");
+        queue.produce(3, i -> "{'key':'a'" + (i == 1 ? ",'delayMs':3600000}" : "}"));
+        shell.run(
+                        "jofka queue work ordered --end -- true && jofka backup saved --topic ordered && jofka restore saved --prefix copy.")
+                .orFail();
+        new TestQueue(node.api(), "copy.ordered").awaitCount("waitingForKey", 1);
+
+        node.api().delete("/topics/ordered").orFail();
+        node.api().createTopic("ordered", 1, Map.of());
+        assertThat(shell.run("jofka restore saved 2>&1").out(), containsString("Pause it"));
+        shell.run("jofka queue pause ordered && jofka restore saved").orFail();
+        assertThat(queue.describe().at("/partitions/0/startOffset").asInt(), is(1));
+    }
+
+    @Test
+    void aWorkerThatCannotStartItsProgramOrIsStoppedWastesNoAttempt(@TempDir Path folder) {
+        Shell shell = new Shell(node, folder);
+        TestQueue queue = TestQueue.create(node.api(), "stopped", 1, "'share.delivery.count.limit':1");
+        queue.produce(1);
+        assertThat(
+                shell.run("echo '#!/no/shell' >job; chmod +x job; jofka queue work stopped -- ./job 2>&1")
+                        .out(),
+                containsString("interpreter"));
+        assertThat(
+                "as after Ctrl-C",
+                shell.run("jofka queue work stopped -- sh -c 'kill $PPID $$'").exit(),
+                is(143));
+        // the job takes longer than other commands get after a signal
+        assertThat(
+                shell.run("jofka queue work stopped -- sh -c 'kill $PPID; sleep 6'")
+                        .exit(),
+                is(143));
+        assertThat(queue.describe().at("/partitions/0/lag").asInt(), is(0));
+        assertThat(queue.peek("dead"), empty());
+    }
+}

@@ -1,0 +1,144 @@
+package io.jofka.tests.queues;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.is;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.jofka.sdk.Job;
+import io.jofka.sdk.JofkaClient;
+import io.jofka.sdk.ProducerRecord;
+import io.jofka.sdk.Serde;
+import io.jofka.sdk.Worker;
+import io.jofka.sdk.error.ProblemException;
+import io.jofka.tests.harness.NodeOptions;
+import io.jofka.tests.harness.NodeProcess;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** The worker of the SDK. */
+class WorkerIT {
+    @SuppressWarnings("NullAway.Init")
+    private static NodeProcess node;
+
+    private final JofkaClient client = JofkaClient.connect(node.rest().toString());
+
+    @BeforeAll
+    static void start() {
+        node = NodeProcess.start(NodeOptions.fresh("worker").withProperty("jofka.groups.partitions", "1"));
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @AfterEach
+    void close() {
+        client.close();
+    }
+
+    private static void handle(Job<String, Integer> job) throws InterruptedException {
+        switch (Objects.requireNonNull(job.value())) {
+            case 1 -> {
+                job.reject("invalid");
+                throw new IllegalArgumentException("after the decision");
+            }
+            case 2 -> throw new IllegalStateException("broken");
+            case 3 -> new CountDownLatch(1).await();
+            default -> {}
+        }
+    }
+
+    @Test
+    void theEndOfAHandlerDecidesAboutItsRecord() throws InterruptedException {
+        TestQueue queue = TestQueue.create(node.api(), "endings", 1, "'share.delivery.count.limit':1");
+        queue.produce(5, i -> "{'value':'" + (i == 4 ? "text" : i) + "'}");
+        try (var producer = client.producer(Serde.text(), Serde.text())) {
+            producer.send(new ProducerRecord<String, String>("endings", null, "5")
+                            .deliverAt(Instant.now().plusSeconds(3_600)))
+                    .join();
+        }
+        Serde<Integer> numbers =
+                Serde.of(_ -> new byte[0], bytes -> Integer.valueOf(new String(bytes, StandardCharsets.UTF_8)));
+        try (Worker worker = client.worker("endings", Serde.text(), numbers)
+                .concurrency(2)
+                .maxJobTime(Duration.ofSeconds(2))
+                .start(WorkerIT::handle)) {
+            queue.awaitCount("dead", 4);
+            assertThat(worker.await(Duration.ZERO), is(false));
+        }
+        assertThat(
+                client.admin().queues().peek("endings", "dead", 10).stream()
+                        .map(record -> record.reason())
+                        .toList(),
+                contains(
+                        is("invalid"),
+                        containsString("broken"),
+                        containsString("longer than"),
+                        containsString("deserialize")));
+        assertThat(client.admin().queues().get("endings").delayed(), is(1L));
+    }
+
+    @Test
+    void aWorkerTakesOnlyWhatItCanStartAndKeepsItsLock() throws InterruptedException {
+        TestQueue queue = TestQueue.create(node.api(), "long", 1, "'queue.backoff.ms':''");
+        queue.produce(2);
+        CountDownLatch finish = new CountDownLatch(1);
+        try (Worker worker = client.worker("long", Serde.text(), Serde.text())
+                .lockTime(Duration.ofSeconds(6))
+                .start(_ -> finish.await())) {
+            try {
+                queue.awaitCount("locked", 1);
+                List<JsonNode> other = queue.receive(2);
+                assertThat(TestQueue.valuesOf(other), contains("1"));
+                queue.acknowledge(other, "").orFail();
+                assertThat(queue.receive(1, 7_000), empty());
+                assertThat(worker.await(Duration.ZERO), is(false));
+            } finally {
+                finish.countDown();
+            }
+        }
+        assertThat(queue.describe().at("/partitions/0/lag").asInt(), is(0));
+    }
+
+    @Test
+    void aWorkerOfAQueueThatDoesNotExistStops() {
+        try (Worker worker =
+                client.worker("absent", Serde.text(), Serde.text()).start(job -> job.reject("unexpected"))) {
+            assertThat(
+                    assertThrows(ProblemException.class, () -> worker.await(TestQueue.DEADLINE))
+                            .getMessage(),
+                    containsString("UNKNOWN_QUEUE"));
+        }
+    }
+
+    @Test
+    void aJobThatTakesTooLongKeepsItsRecordWhileItCleansUp() throws Exception {
+        TestQueue queue = TestQueue.create(node.api(), "overrun", 1, "'share.delivery.count.limit':1");
+        queue.produce(1);
+        CompletableFuture<Integer> locked = new CompletableFuture<>();
+        try (Worker _ = client.worker("overrun", Serde.text(), Serde.text())
+                .maxJobTime(Duration.ofMillis(100))
+                .start(_ -> {
+                    assertThrows(InterruptedException.class, new CountDownLatch(1)::await);
+                    assertThat(queue.receive(1, 500), empty());
+                    locked.complete(queue.describe().path("locked").asInt());
+                })) {
+            assertThat(locked.get(1, TimeUnit.MINUTES), is(1));
+        }
+    }
+}

@@ -1,0 +1,48 @@
+import { resolve } from 'node:path';
+import { type APIRequestContext, expect, type Page, test } from '@playwright/test';
+import { createTopic, open, produce, url, violations, whole } from './console';
+
+const screens = resolve(import.meta.dirname, '../target/e2e/screens');
+const queue = `mailer-${Date.now().toString(36)}`;
+const address = () => `${url()}/api/v1/queues/${queue}`;
+
+test.beforeAll(({ request }) => whole(request));
+test.afterAll(({ request }) => request.delete(address()));
+
+async function look(page: Page, name: string) {
+  await page.screenshot({ path: `${screens}/${name}.png`, fullPage: true });
+  expect(await violations(page)).toEqual([]);
+}
+
+async function receive(request: APIRequestContext, maxRecords: number): Promise<{ receipt: string }[]> {
+  return (await (await request.post(`${address()}/receive`, { data: { maxRecords, waitMs: 10_000, lockMs: 600_000 } })).json()).records;
+}
+
+test('a queue shows its records by state, and dead ones are redriven', async ({ page, request }) => {
+  await createTopic(request, queue, 1);
+  expect((await request.put(address(), { data: { topics: [queue] } })).status()).toBe(201);
+  await open(page, `/queues/${queue}`);
+  await expect(page.getByText('No dead records')).toBeVisible();
+  await look(page, 'queue-empty');
+
+  const mails = Array.from({ length: 40 }, (_, at) => ({ value: { to: `user-${at}@example.com` }, delayMs: at < 5 ? 600_000 : undefined }));
+  await produce(request, queue, mails);
+  const acks = (await receive(request, 3)).map(({ receipt }) => ({ receipt, action: 'reject', reason: '550 <b>no such mailbox</b>' }));
+  await request.post(`${address()}/acknowledge`, { data: { acks } });
+  await receive(request, 8);
+  await expect(page.getByRole('cell', { name: '550 <b>no such mailbox</b>' })).toHaveCount(3);
+  await expect(page.getByRole('group', { name: 'State' }).getByRole('button')).toHaveText(['24 ready', '8 locked', '5 delayed', '3 dead']);
+  await look(page, 'queue-dead');
+
+  await page.getByRole('button', { name: 'Redrive all…' }).click();
+  await expect(page.getByText('Workers get 3 records again.')).toBeVisible();
+  await page.getByRole('dialog').getByRole('button', { name: 'Redrive', exact: true }).click();
+  await page.getByRole('button', { name: '27 ready' }).click();
+  await page.getByRole('button', { name: 'Pause' }).click();
+  await expect(page.getByRole('button', { name: 'Resume' })).toBeVisible();
+  await look(page, 'queue-busy');
+
+  await page.getByRole('link', { name: 'Queues' }).first().click();
+  await expect(page.getByRole('row', { name: new RegExp(`${queue} Paused 27 8 5 0`) })).toBeVisible();
+  await look(page, 'queues');
+});
