@@ -95,7 +95,7 @@ public final class FaultBench {
         String topic = topic(seed);
         Nemesis nemesis = new Nemesis(cluster, disks, topic);
         try {
-            FaultRun.Report report = FaultRun.under(cluster, topic, _ -> nemesis.carryOut(plan));
+            FaultRun.Report report = FaultRun.withQueue(cluster, topic, _ -> nemesis.carryOut(plan));
             return new Result(seed, nemesis.done(), report.withProblems(nemesis.problems()));
         } catch (AssertionError e) {
             List<String> problems = new ArrayList<>(nemesis.problems());

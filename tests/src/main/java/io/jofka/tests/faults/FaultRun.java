@@ -7,6 +7,7 @@ import io.jofka.tests.history.History;
 import io.jofka.tests.history.Pace;
 import io.jofka.tests.history.Verdict;
 import io.jofka.tests.workload.Load;
+import io.jofka.tests.workload.QueueWorker;
 import io.jofka.tests.workload.Readers;
 import io.jofka.tests.workload.Target;
 import io.jofka.tests.workload.Workload;
@@ -194,6 +195,19 @@ public final class FaultRun {
             throw new AssertionError(
                     topic + ": " + e.getMessage() + "\n" + afterwards(cluster, topic, history, started) + "\n" + tails,
                     e);
+        }
+    }
+
+    /** The same while a worker takes all records of the topic from a queue. */
+    static Report withQueue(TestCluster cluster, String topic, Fault fault) {
+        Target target = new Target(cluster.rest(), cluster.bootstrap(), topic, PARTITIONS, new History());
+        try (QueueWorker worker = new QueueWorker(target)) {
+            Report report = under(cluster, topic, clients -> {
+                worker.begin();
+                cluster.awaitInSync("__jofka.queues", REPLICAS);
+                fault.happen(clients);
+            });
+            return report.withProblems(worker.problems(Readers.overRest(target)));
         }
     }
 
