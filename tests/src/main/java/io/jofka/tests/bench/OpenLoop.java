@@ -57,7 +57,7 @@ final class OpenLoop {
         figures.add(target.name(), "ack_cpu", config, cpu / (seconds + 5) * 100, "% of a core");
     }
 
-    private static void awaitInstant(long due) {
+    static void awaitInstant(long due) {
         for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
             if (left > SPIN_NANOS) {
                 LockSupport.parkNanos(left - SPIN_NANOS / 2);
