@@ -50,7 +50,7 @@ final class Receivers<T> {
                 wantedMs);
         if (queue.open.hasLock(request.getLockId())) {
             List<Run> same = queue.open.locks.stream()
-                    .filter(run -> run.lock.id() == request.getLockId())
+                    .filter(run -> run.lock.id() == request.getLockId() && run.timeMs > now.wallMs())
                     .toList();
             reply(waiting, same, replies);
         } else {
