@@ -56,7 +56,8 @@ sealed interface Tree {
         }
 
         void apply() {
-            if (from != null) {
+            // after a move to another folder, the old name may belong to a newer file
+            if (from != null && (node == null || from.durable.get(oldName) == node)) {
                 from.durable.remove(oldName);
             }
             if (into != null && node != null) {

@@ -36,6 +36,7 @@ class PowerCutTest {
         Path watched = Files.createDirectory(scratch.resolve("data"));
         Files.writeString(watched.resolve("state"), "1");
         Files.writeString(watched.resolve("old"), "old");
+        Files.writeString(watched.resolve("reused"), "old");
         Path before = scratch.resolve("before");
         Folders.copy(watched, before);
         Path journal = scratch.resolve("journal");
@@ -100,6 +101,11 @@ class PowerCutTest {
     @Test
     void aNameWhoseFolderWasForcedLaterIsThere() throws IOException {
         assertThat(texts("forced-but-nameless"), everyItem(is("x")));
+    }
+
+    @Test
+    void aMoveToAnotherFolderDoesNotRemoveALaterFileOfTheSameName() throws IOException {
+        assertThat(texts("reused"), everyItem(is("new")));
     }
 
     @Test

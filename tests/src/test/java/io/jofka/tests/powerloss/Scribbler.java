@@ -46,6 +46,8 @@ final class Scribbler {
         forceFolder(folder);
         Files.move(fresh, folder.resolve("state"), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         forceFolder(folder);
+        Files.move(folder.resolve("reused"), folder.resolve("made/moved"));
+        Files.writeString(folder.resolve("reused"), "new", StandardOpenOption.CREATE, StandardOpenOption.SYNC);
         Files.delete(folder.resolve("old"));
         try (FileChannel mapped = open(folder.resolve("mapped"))) {
             var bytes = mapped.map(MapMode.READ_WRITE, 0, 8_192);

@@ -47,13 +47,17 @@ final class DamagedLogRemoval {
         if (!Files.exists(log)) {
             return forced.orElse(0) > 0 ? Optional.of("its folder is missing") : Optional.empty();
         }
-        return missingRecords(folder).or(() -> SnapshotFiles.in(log).loss()).or(() -> voteDamage(folder, forced));
+        Optional<String> ofLog =
+                missingRecords(folder).or(() -> SnapshotFiles.in(log).loss());
+        return ofLog.isPresent() ? ofLog : voteDamage(folder, forced);
     }
 
-    private static Optional<String> voteDamage(MetadataFolder folder, OptionalLong forced) {
+    private static Optional<String> voteDamage(MetadataFolder folder, OptionalLong forced) throws IOException {
         Path vote = folder.directory().resolve(VoteFile.NAME);
         if (!Files.exists(vote)) {
-            return forced.orElse(0) > 0 ? Optional.of("the vote file is missing") : Optional.empty();
+            // a power failure can lose the flushed index of a log that has records
+            boolean hasHistory = forced.orElse(0) > 0 || RaftLogCheck.hasRecords(RaftEngine.logDirectory(folder));
+            return hasHistory ? Optional.of("the vote file is missing") : Optional.empty();
         }
         try {
             var _ = ChecksummedProperties.read(vote);
@@ -83,6 +87,7 @@ final class DamagedLogRemoval {
                                 + "; the log has its records.",
                         detail);
             }
+            ChecksummedProperties.forceFolder(aside);
             ChecksummedProperties.forceFolder(log);
         }
     }
@@ -112,8 +117,9 @@ final class DamagedLogRemoval {
         }
         if (Files.exists(log)) {
             Files.move(log, aside.resolve(log.getFileName()));
-            ChecksummedProperties.forceFolder(directory);
         }
+        ChecksummedProperties.forceFolder(aside);
+        ChecksummedProperties.forceFolder(directory);
         Files.deleteIfExists(directory.resolve(ForcedIndexFile.NAME));
         ChecksummedProperties.forceFolder(directory);
         return aside;

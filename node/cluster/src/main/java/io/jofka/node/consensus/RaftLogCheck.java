@@ -55,6 +55,10 @@ final class RaftLogCheck {
         return report;
     }
 
+    static boolean hasRecords(Path log) throws IOException {
+        return read(log).validEnd() > 0;
+    }
+
     /** Which flushed records cannot be read; empty if all can. */
     static Optional<String> missingRecords(Path log, OptionalLong forcedEnd) throws IOException {
         return missingRecords(log, read(log), forcedEnd);

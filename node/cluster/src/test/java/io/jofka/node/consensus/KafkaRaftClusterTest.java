@@ -237,6 +237,20 @@ final class KafkaRaftClusterTest {
         awaitVoter(2);
     }
 
+    @Test
+    void voterWithoutItsVoteAndItsFlushedIndexFetchesTheLogAgain() throws Exception {
+        VOTERS.forEach(this::start);
+        put("before the damage");
+        awaitEverywhere();
+        stop(2);
+        Files.delete(directory.resolve("n2").resolve(VoteFile.NAME));
+        Files.delete(directory.resolve("n2").resolve(ForcedIndexFile.NAME));
+        start(2);
+        put("after the damage");
+        awaitEverywhere();
+        awaitVoter(2);
+    }
+
     private static void flip(Path file, int position) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         bytes[position] ^= 1;
