@@ -2636,7 +2636,7 @@ components:
     QueueSpec:
       type: object
       properties:
-        topics: {type: array, minItems: 1, maxItems: 1000, items: {type: string}, description: "All topics of the queue. Required for a new one"}
+        topics: {type: array, minItems: 1, maxItems: 1000, items: {type: string}, description: "All topics of the queue. Required for a new one. The queue forgets the delayed and dead records of other topics"}
         configs: {$ref: '#/components/schemas/ConfigValues'}
       example: {topics: [mails], configs: {share.delivery.count.limit: 3}}
     QueueInfo:
@@ -2651,7 +2651,7 @@ components:
         delayed: {type: integer, format: int64}
         dying: {type: integer, format: int64, description: "Records that wait for their copy in the dead-letter topic"}
         dead: {type: integer, format: int64}
-        expired: {type: integer, format: int64, description: "Records that retention has deleted before they were done"}
+        expired: {type: integer, format: int64, description: "Records that retention has deleted before they were done. Far behind the next record, this also counts aborted records and transaction markers"}
         oldestSeconds: {type: integer, format: int64, description: "How long the next record has been ready"}
         blocked: {type: string, description: "Why the queue cannot go on. Absent if it can"}
         paused: {type: boolean}
@@ -2707,6 +2707,7 @@ components:
         headers: {type: array, items: {$ref: '#/components/schemas/RecordHeader'}}
         receipt: {type: string, description: "Names this delivery in acknowledgements"}
         deliveryCount: {type: integer, format: int32, description: "1 for the first delivery"}
+        runAlone: {type: boolean, description: "True for a last attempt after an expired lock. The record may have crashed a worker, so run no other job beside it"}
         lockedUntil: {type: string, format: date-time}
     Acknowledgement:
       type: object
@@ -2714,7 +2715,7 @@ components:
       properties:
         receipt: {type: string}
         action: {type: string, enum: [accept, release, reject, extend], description: "Defaults to accept"}
-        delayMs: {type: integer, format: int64, minimum: 0, maximum: 31622400000, description: "With release: the delay. Defaults to the back-off of the queue"}
+        delayMs: {type: integer, format: int64, minimum: 0, maximum: 31622400000, description: "With release: the delay, less than retention.ms. Defaults to the back-off of the queue, or to 0 if the delivery does not count"}
         count: {type: boolean, description: "With release: false if the delivery does not count"}
         lockMs: {type: integer, format: int32, minimum: 1000, maximum: 43200000, description: "With extend: the time from now"}
         reason: {type: string, description: "With release and reject. Cut to 256 characters"}
@@ -2786,9 +2787,8 @@ components:
     PushSpec:
       type: object
       description: Members that are absent keep their values. The defaults apply to a new push
-      required: [url]
       properties:
-        url: {type: string, maxLength: 2000}
+        url: {type: string, maxLength: 2000, description: "Required for a new push"}
         concurrency: {type: integer, format: int32, minimum: 1, maximum: 256, description: "Requests at the same time. Defaults to 16"}
         timeoutMs: {type: integer, format: int32, minimum: 100, maximum: 120000, description: "Defaults to 15000"}
         body: {type: string, enum: [value, record], description: "value (default): the value of the record; record: the whole record as JSON"}

@@ -59,7 +59,7 @@ record JobRunner<K, V>(
     }
 
     /** @param left of the current lock */
-    private boolean extend(String receipt, Duration left) {
+    boolean extend(String receipt, Duration left) {
         try {
             return calls.acknowledge(
                     receipt,

@@ -67,8 +67,12 @@ public final class Worker implements AutoCloseable {
         try {
             for (Map<String, @Nullable Object> record :
                     closing.getCount() > 0 ? calls.receive(free) : List.<Map<String, @Nullable Object>>of()) {
-                Thread.startVirtualThread(() -> runJob(record));
-                unused--;
+                if (Boolean.TRUE.equals(record.get("runAlone"))) {
+                    runAlone(record, concurrency - unused);
+                } else {
+                    Thread.startVirtualThread(() -> runJob(record));
+                    unused--;
+                }
             }
         } catch (JofkaException failure) {
             if (calls.nodes().isClosed()
@@ -83,6 +87,21 @@ public final class Worker implements AutoCloseable {
             closing.await(PAUSE_MS, TimeUnit.MILLISECONDS);
         } finally {
             slots.release(unused);
+        }
+    }
+
+    /** Waits for the other jobs first, and receives nothing meanwhile: the record may crash this process. */
+    private void runAlone(Map<String, @Nullable Object> record, int otherJobs) throws InterruptedException {
+        Duration step = calls.lockTime().dividedBy(3);
+        while (!slots.tryAcquire(otherJobs, step.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (!jobs.extend(String.valueOf(record.get("receipt")), step.multipliedBy(2))) {
+                return;
+            }
+        }
+        try {
+            jobs.run(record);
+        } finally {
+            slots.release(otherJobs);
         }
     }
 

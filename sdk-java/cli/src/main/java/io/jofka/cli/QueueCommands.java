@@ -3,6 +3,7 @@ package io.jofka.cli;
 import static io.jofka.cli.Column.number;
 import static io.jofka.cli.Column.text;
 
+import io.jofka.api.fault.Fault;
 import io.jofka.api.model.DeadRecords;
 import io.jofka.api.model.Push;
 import io.jofka.api.model.PushSpec;
@@ -16,6 +17,7 @@ import io.jofka.api.model.RecordCount;
 import io.jofka.sdk.Serde;
 import io.jofka.sdk.Worker;
 import io.jofka.sdk.admin.QueueAdmin;
+import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +29,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -50,7 +53,7 @@ final class QueueCommands {
         return main.admin().queues();
     }
 
-    @Command(description = "Create a queue, or set the topics of an existing one.")
+    @Command(description = "Create a queue, or add topics to an existing one.")
     void create(
             @Parameters(index = "0", paramLabel = QUEUE) String queue,
             @Parameters(index = "1..*", paramLabel = "TOPIC", arity = "1..*") List<String> topics,
@@ -60,7 +63,21 @@ final class QueueCommands {
                             description = "A configuration; can be repeated.")
                     @Nullable
                     Map<String, String> configs) {
-        show(queues().set(queue, new QueueSpec(topics, configs == null ? null : new LinkedHashMap<>(configs))));
+        List<String> all = Stream.concat(topicsOf(queue).stream(), topics.stream())
+                .distinct()
+                .toList();
+        show(queues().set(queue, new QueueSpec(all, configs == null ? null : new LinkedHashMap<>(configs))));
+    }
+
+    private List<String> topicsOf(String queue) {
+        try {
+            return queues().get(queue).topics();
+        } catch (ProblemException e) {
+            if (!e.is(Fault.UNKNOWN_QUEUE)) {
+                throw e;
+            }
+            return List.of();
+        }
     }
 
     @Command(description = "Change configurations of a queue.")
@@ -304,6 +321,6 @@ final class QueueCommands {
     }
 
     private static boolean isDrained(QueueInfo queue) {
-        return queue.ready() == queue.waitingForKey() && queue.locked() == 0;
+        return (queue.paused() || queue.ready() == queue.waitingForKey()) && queue.locked() == 0;
     }
 }

@@ -61,7 +61,10 @@ public record HttpRequest(
 
     /** URL-encodes a path segment or the value of a query parameter. */
     public static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+        // in a path, these two would name the same or the parent resource
+        return text.equals(".") || text.equals("..")
+                ? text.replace(".", "%2E")
+                : URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     private Map<String, String> with(String name, String value) {

@@ -101,9 +101,13 @@ public final class Rest {
         return send("DELETE", path, BodyPublishers.noBody(), Map.of());
     }
 
-    /** Sends a POST request with a JSON body. */
+    /** Sends a PUT request with a JSON body. */
     public Answer put(String path, String json) {
         return send("PUT", path, BodyPublishers.ofString(json), Map.of("Content-Type", "application/json"));
+    }
+
+    public Answer patch(String path, String json) {
+        return send("PATCH", path, BodyPublishers.ofString(json), Map.of("Content-Type", "application/json"));
     }
 
     public Answer post(String path, String json) {

@@ -187,8 +187,7 @@ class PushIT {
                     .orFail();
             queue.produce(2);
             assertThat(awaitPost(0).body(), containsString("\"offset\":0"));
-            queue.put("/push", "{'url':'" + receiver.url() + "','rotateSecret':true}")
-                    .orFail();
+            queue.put("/push", "{'rotateSecret':true}").orFail();
             assertThat(queue.describe().at("/push/body").asText(), is("record"));
             node.api().delete("/queues/changed/push").orFail();
             queue.put("/push", "{'url':'" + receiver.url() + "','concurrency':1,'body':'record'}")
@@ -235,6 +234,33 @@ class PushIT {
                                 .asInt(),
                         is(1));
             }
+        }
+    }
+
+    @Test
+    void aPushThatWasReplacedPausesNothing() throws IOException {
+        TestQueue queue = TestQueue.create(node.api(), "moved", 1, "");
+        CompletableFuture<Integer> answer = new CompletableFuture<>();
+        try (Receiver gone = new Receiver(post -> posts.add(post) ? answer.join() : 500);
+                Receiver receiver = receiver()) {
+            queue.put("/push", "{'url':'" + gone.url() + "'}").orFail();
+            queue.produce(1);
+            assertThat(awaitPost(0).body(), is("0"));
+            queue.put("/push", "{'url':'" + receiver.url() + "'}").orFail();
+            answer.complete(410);
+            assertThat(awaitPost(1).body(), is("0"));
+        }
+    }
+
+    @Test
+    void retryAfterAlsoAppliesToARecordThatIsRejected() throws IOException {
+        TestQueue queue = TestQueue.create(node.api(), "conflict", 1, "'queue.backoff.ms':0");
+        status.set(409);
+        try (Receiver receiver = receiver()) {
+            queue.put("/push", "{'url':'" + receiver.url() + "'}").orFail();
+            queue.produce(1);
+            queue.awaitCount("delayed", 1);
+            assertThat(posts.size(), is(1));
         }
     }
 }

@@ -112,4 +112,39 @@ class QueueCommandsIT {
         assertThat(queue.describe().at("/partitions/0/lag").asInt(), is(0));
         assertThat(queue.peek("dead"), empty());
     }
+
+    @Test
+    void argumentsStayAsTypedAndCreateRemovesNoTopic(@TempDir Path folder) {
+        Shell shell = new Shell(node, folder);
+        TestQueue queue = TestQueue.create(node.api(), "typed", 1, "");
+        queue.produce(1);
+        assertThat(
+                shell.run("echo text >note; jofka queue work typed --end -- echo @note @@a")
+                        .orFail(),
+                containsString("@note @@a"));
+        queue.produce(1);
+        shell.run("jofka queue pause typed && jofka queue work typed --end -- true")
+                .orFail();
+        node.api().createTopic("added", 1, Map.of());
+        shell.run("jofka queue create typed added").orFail();
+        assertThat(queue.describe().path("topics").toString(), is("[\"typed\",\"added\"]"));
+    }
+
+    @Test
+    void aRestoreNoticesAConsumerGroupWithTheNameOfAQueue(@TempDir Path folder) {
+        Shell shell = new Shell(node, folder);
+        TestQueue.create(node.api(), "clash", 1, "").produce(1);
+        for (String group : List.of("copy.clash", "%2E%2E")) {
+            node.api()
+                    .patch(
+                            "/groups/" + group + "/offsets",
+                            "{\"offsets\":[{\"topic\":\"clash\",\"partition\":0,\"offset\":0}]}")
+                    .orFail();
+        }
+        shell.run("jofka backup saved --topic clash").orFail();
+        assertThat(
+                shell.run("jofka restore saved --prefix copy. 2>&1").out(),
+                containsString("has the name of a consumer group"));
+        assertThat(node.api().get("/topics/copy.clash").status(), is(404));
+    }
 }

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -93,6 +94,31 @@ class QueueFailoverIT {
             List<JsonNode> again = queue.receive(4);
             assertThat(TestQueue.valuesOf(again), contains("3"));
             assertThat(again.getFirst().path("deliveryCount").asInt(), is(2));
+        }
+    }
+
+    @Test
+    void aLeaderThatStopsCostsAShareConsumerNoAttempt() {
+        try (TestCluster cluster = start()) {
+            cluster.createTopic(NAME, 1, 3, Map.of());
+            int leader = cluster.leader(NAME, 0);
+            TestQueue queue = queue(cluster, cluster.others(leader).getFirst());
+            queue.put(
+                            "",
+                            "{'topics':['jobs'],'configs':{'share.delivery.count.limit':1,'share.record.lock.duration.ms':600000}}")
+                    .orFail();
+            cluster.awaitInSync("__jofka.queues", 3);
+            queue.produce(1);
+            try (KafkaShareConsumer<String, String> consumer = ShareConsumerIT.consumer(cluster.bootstrap(), NAME)) {
+                ConsumerRecord<String, String> running =
+                        ShareConsumerIT.poll(consumer).getFirst();
+                cluster.node(leader).stop();
+                assertThat(queue.receive(1, 1_000), empty());
+                assertThat(queue.describe().path("locked").asInt(), is(1));
+                // the client sends no acknowledgement to a new leader
+                consumer.acknowledge(running, AcknowledgeType.ACCEPT);
+                assertThat(ShareConsumerIT.poll(consumer).getFirst().deliveryCount(), is(Optional.of((short) 1)));
+            }
         }
     }
 

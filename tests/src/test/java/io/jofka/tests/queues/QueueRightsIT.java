@@ -18,7 +18,9 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -60,16 +62,59 @@ class QueueRightsIT {
                 .orFail();
     }
 
-    @Test
-    void workersAndPushesNeedTheRightToTheTopics(@TempDir Path folder) throws IOException {
+    private static NodeProcess start(Path folder) throws IOException {
         Path users = Files.writeString(folder.resolve("users"), "admin:admin-secret\nann:ann-secret\n");
+        return NodeProcess.start(Receiver.allowed(NodeOptions.fresh("queue-rights"))
+                .withProperty("jofka.groups.partitions", "1")
+                .withProperty("jofka.security.mode", "enforce")
+                .withProperty("jofka.security.super-users", "User:admin")
+                .withProperty("jofka.security.bootstrap-file", users.toString()));
+    }
+
+    @Test
+    void aReadQuotaPacesWorkersAndPushesButNoAcknowledgements(@TempDir Path folder) throws IOException {
         List<Receiver.Post> posts = new CopyOnWriteArrayList<>();
         try (Receiver receiver = new Receiver(post -> posts.add(post) ? 200 : 500);
-                NodeProcess node = NodeProcess.start(Receiver.allowed(NodeOptions.fresh("queue-rights"))
-                        .withProperty("jofka.groups.partitions", "1")
-                        .withProperty("jofka.security.mode", "enforce")
-                        .withProperty("jofka.security.super-users", "User:admin")
-                        .withProperty("jofka.security.bootstrap-file", users.toString()))) {
+                NodeProcess node = start(folder)) {
+            send(node, "admin", "POST", "/topics", "{'name':'jobs','partitions':1}")
+                    .orFail();
+            send(node, "admin", "PUT", "/queues/jobs", "{'topics':['jobs']}").orFail();
+            acl(node, "ann", "allow", "all", "group");
+            acl(node, "ann", "allow", "read", "topic");
+            String records = String.join(",", Collections.nCopies(4, "{'value':'" + "x".repeat(200_000) + "'}"));
+            send(node, "admin", "POST", "/topics/jobs/records", "{'records':[" + records + "]}")
+                    .orFail();
+            for (String user : List.of("ann", "admin")) {
+                send(node, "admin", "PATCH", "/quotas", "{'user':'" + user + "','limits':{'consumer_byte_rate':1000}}")
+                        .orFail();
+            }
+            String receipt = send(node, "ann", "POST", "/queues/jobs/receive", "{'waitMs':20000}")
+                    .json()
+                    .at("/records/0/receipt")
+                    .asText();
+            assertThat(
+                    send(node, "ann", "POST", "/queues/jobs/receive", "{'acks':[{'receipt':'" + receipt + "'}]}")
+                            .status(),
+                    is(429));
+            assertThat(
+                    send(node, "ann", "GET", "/queues/jobs", "")
+                            .json()
+                            .path("locked")
+                            .asInt(),
+                    is(0));
+
+            send(node, "admin", "PUT", "/queues/jobs/push", "{'url':'" + receiver.url() + "'}")
+                    .orFail();
+            Await.until(TestQueue.DEADLINE, "a request", () -> !posts.isEmpty());
+            assertThat(Await.within(Duration.ofMillis(500), () -> posts.size() > 1), is(false));
+        }
+    }
+
+    @Test
+    void workersAndPushesNeedTheRightToTheTopics(@TempDir Path folder) throws IOException {
+        List<Receiver.Post> posts = new CopyOnWriteArrayList<>();
+        try (Receiver receiver = new Receiver(post -> posts.add(post) ? 200 : 500);
+                NodeProcess node = start(folder)) {
             send(node, "admin", "POST", "/topics", "{'name':'jobs'}").orFail();
             send(node, "admin", "PUT", "/queues/jobs", "{'topics':['jobs']}").orFail();
             acl(node, "ann", "allow", "all", "group");
@@ -96,7 +141,11 @@ class QueueRightsIT {
             Await.until(
                     TestQueue.DEADLINE,
                     "the stop",
-                    () -> send(node, "admin", "GET", "/queues/jobs", "").text().contains("may no longer read"));
+                    () -> send(node, "admin", "GET", "/queues/jobs", "")
+                            .json()
+                            .path("blocked")
+                            .asText()
+                            .contains("may no longer read"));
             send(node, "admin", "POST", "/topics/jobs/records", "{'records':[{'value':'private'}]}")
                     .orFail();
             assertThat(

@@ -19,7 +19,11 @@ import io.jofka.tests.harness.Rest;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -333,6 +337,13 @@ class QueuesIT {
                 answer.text(),
                 answer.status() + " " + answer.json().at("/errors/0/pointer").asText(),
                 is("422 " + pointer)));
+        assertThat(queue.acknowledge(records, RELEASE + ",'delayMs':700000000").text(), containsString("retention.ms"));
+        assertThat(queue.put("/push", "{'rotateSecret':true}").text(), containsString("needs a URL"));
+        assertThat(
+                new TestQueue(node.api(), "%2E%2E")
+                        .put("", "{'topics':['bad']}")
+                        .text(),
+                containsString("must not be '.'"));
         JsonNode after = queue.describe();
         assertThat(
                 List.of(
@@ -377,5 +388,41 @@ class QueuesIT {
         queue.produce(
                 3, i -> "{'value':'" + i + "','headers':[{'name':'jofka-deliver-at','value':'" + times.get(i) + "'}]}");
         assertThat(valuesOf(queue.receive(3)), contains("2"));
+    }
+
+    @Test
+    void aReleaseThatDoesNotCountKeepsItsReason() {
+        TestQueue queue = queue("uncounted", "");
+        queue.produce(1);
+        queue.acknowledge(queue.receive(1), RELEASE + ",'count':false,'reason':'busy'")
+                .orFail();
+        assertThat(queue.peek("ready").getFirst().path("reason").asText(), is("busy"));
+    }
+
+    @Test
+    void aQueueThatWasSetToTheEndFollowsALogThatLosesItsTail() throws IOException {
+        try (NodeProcess first = NodeProcess.start(NodeOptions.fresh("queues-cut")
+                .withProperty("jofka.groups.partitions", "1")
+                .withProperty("jofka.log.flush-interval", "1h"))) {
+            first.api().createTopic("cut", 1, Map.of("durability", "replicated"));
+            String id = first.api().get("/topics/cut").json().required("id").asText();
+            Path segment = first.options().data().resolve("log/" + id + "-0/" + "0".repeat(20) + ".log");
+            TestQueue queue = new TestQueue(first.api(), "cut");
+            queue.produce(2);
+            long size = Files.size(segment);
+            queue.produce(3);
+            queue.put("", "{'topics':['cut'],'configs':{'share.auto.offset.reset':'latest'}}")
+                    .orFail();
+            assertThat(queue.receive(1, 1_000), empty());
+            first.kill();
+            try (FileChannel file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
+                file.truncate(size);
+            }
+            try (NodeProcess second = first.again()) {
+                TestQueue again = new TestQueue(second.api(), "cut");
+                again.produce(5);
+                assertThat(valuesOf(again.receive(10)), contains("0", "1", "2", "3", "4"));
+            }
+        }
     }
 }

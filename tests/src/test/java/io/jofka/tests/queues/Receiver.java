@@ -21,7 +21,7 @@ final class Receiver implements AutoCloseable {
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-    /** @param status answers a request; 302 and 503 get the headers that belong to them */
+    /** @param status answers a request; 302, 409 and 503 get the headers that belong to them */
     Receiver(ToIntFunction<Post> status) throws IOException {
         server.setExecutor(threads);
         server.createContext("/", exchange -> {
@@ -33,7 +33,7 @@ final class Receiver implements AutoCloseable {
                         headers, new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
                 if (code == 302) {
                     exchange.getResponseHeaders().add("Location", "/hooks/elsewhere");
-                } else if (code == 503) {
+                } else if (code == 503 || code == 409) {
                     exchange.getResponseHeaders().add("Retry-After", "7200");
                 }
                 exchange.sendResponseHeaders(code, -1);

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
@@ -60,7 +61,7 @@ class ShareConsumerIT {
         return consumer;
     }
 
-    private static List<ConsumerRecord<String, String>> poll(KafkaShareConsumer<String, String> consumer) {
+    static List<ConsumerRecord<String, String>> poll(KafkaShareConsumer<String, String> consumer) {
         List<ConsumerRecord<String, String>> records = new ArrayList<>();
         Await.until(TestQueue.DEADLINE, "records", () -> {
             consumer.poll(Duration.ofMillis(500)).forEach(records::add);
@@ -144,6 +145,18 @@ class ShareConsumerIT {
                                 + record.deliveryCount().orElseThrow()));
             }
             assertThat(got, is(Collections.nCopies(108, size + " #1")));
+        }
+    }
+
+    @Test
+    void deletingTheGroupKeepsItsConfiguration() throws Exception {
+        TestQueue queue = TestQueue.create(node.api(), "again", 1, "");
+        queue.produce(1);
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.kafka()))) {
+            admin.deleteShareGroups(List.of("again")).all().get();
+        }
+        try (KafkaShareConsumer<String, String> consumer = consumer(node.kafka(), "again")) {
+            assertThat(poll(consumer).getFirst().value(), is("0"));
         }
     }
 }

@@ -14,6 +14,7 @@ import io.jofka.sdk.ProducerRecord;
 import io.jofka.sdk.Serde;
 import io.jofka.sdk.Worker;
 import io.jofka.sdk.error.ProblemException;
+import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -140,5 +142,29 @@ class WorkerIT {
                 })) {
             assertThat(locked.get(1, TimeUnit.MINUTES), is(1));
         }
+    }
+
+    @Test
+    void theLastAttemptAfterACrashRunsAlone() {
+        TestQueue queue =
+                TestQueue.create(node.api(), "crashing", 1, "'queue.backoff.ms':'','share.delivery.count.limit':2");
+        queue.produce(3);
+        assertThat(
+                TestQueue.records(queue.post("/receive", "{'maxRecords':3,'waitMs':20000,'lockMs':1000}"))
+                        .size(),
+                is(3));
+        queue.awaitCount("locked", 0);
+        List<Integer> locked = new CopyOnWriteArrayList<>();
+        try (Worker _ = client.worker("crashing", Serde.text(), Serde.text())
+                .concurrency(4)
+                .start(_ -> {
+                    var _ = Await.within(
+                            Duration.ofMillis(300),
+                            () -> queue.describe().path("locked").asInt() > 1);
+                    locked.add(queue.describe().path("locked").asInt());
+                })) {
+            Await.until(TestQueue.DEADLINE, "all jobs", () -> locked.size() == 3);
+        }
+        assertThat(locked, contains(1, 1, 1));
     }
 }

@@ -29,8 +29,8 @@ public interface ClientConnection {
     /** Closes the connection. Produce requests with acks=0 have no other way to report an error. */
     void disconnect(String reason);
 
-    /** Completes when the connection has ended. Dependent stages must not block. */
-    CompletionStage<?> closed();
+    /** Completes when the connection has ended, with true if the node is stopping. Dependent stages must not block. */
+    CompletionStage<Boolean> closed();
 
     /** Runs a wait that a graceful shutdown may interrupt. Call only on the handler's own thread. */
     <T> T interruptibly(Supplier<T> wait);

@@ -99,7 +99,7 @@ final class Connection implements Runnable, ClientConnection {
             outbox.discardBurst();
             inbound.close();
             shared.ended(this);
-            closed.complete(true);
+            closed.complete(draining);
         }
     }
 
@@ -327,7 +327,7 @@ final class Connection implements Runnable, ClientConnection {
     }
 
     @Override
-    public CompletionStage<?> closed() {
+    public CompletionStage<Boolean> closed() {
         return closed;
     }
 

@@ -94,7 +94,30 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
                     "Queue " + name + " exists and needs the saved offsets, or it would repeat finished jobs. Pause it"
                             + " and stop its workers. To leave it as it is, add --no-groups.");
         }
+        if (!offsets.isEmpty()) {
+            checkRights(admin, name, offsets, obstacles);
+        }
+        if (existing.isEmpty() && isConsumerGroup(admin, name)) {
+            obstacles.add("Queue " + name + " has the name of a consumer group. Delete that, or add --no-groups.");
+        }
         return new QueueRestore(admin, new Manifest.SavedQueue(name, configs, offsets), existing);
+    }
+
+    /** Sends invalid requests, whose rights are checked first. */
+    private static void checkRights(Admin admin, String name, List<RecordAddress> offsets, Obstacles obstacles) {
+        List<String> topics =
+                offsets.stream().map(RecordAddress::topic).distinct().toList();
+        obstacles.checkRight(() -> admin.queues().set(name, new QueueSpec(topics, Map.of("invalid", ""))));
+        obstacles.checkRight(() -> admin.queues().reset(name, new QueueReset(null, null)));
+    }
+
+    private static boolean isConsumerGroup(Admin admin, String name) {
+        try {
+            admin.groups().get(name);
+            return true;
+        } catch (ProblemException absentOrReported) {
+            return false;
+        }
     }
 
     /** A queue whose restore was interrupted does not count. */

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -51,6 +52,8 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
             throw new ProblemException(
                     Fault.INVALID_GROUP_ID,
                     "The name of a queue must have 1 to " + MAX_NAME + " characters, and must not be blank.");
+        } else if (name.equals(".") || name.equals("..")) {
+            throw new ProblemException(Fault.INVALID_GROUP_ID, "The name of a queue must not be '.' or '..'.");
         } else if (queues.catalog().all().size() >= MAX_QUEUES) {
             throw new ProblemException(Fault.POLICY_VIOLATION, "A cluster can have at most " + MAX_QUEUES + " queues.");
         }
@@ -221,14 +224,19 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
         }
     }
 
+    /** Keeps the configuration, as Kafka does. */
     @Override
     public CompletableFuture<Outcome<Boolean>> delete(String name) {
+        return delete(name, Set.of());
+    }
+
+    public CompletableFuture<Outcome<Boolean>> delete(String name, Set<String> configKeys) {
         return audited("deleteQueue", name, "", () -> {
             requireNoMembers(queues.catalog().get(name));
             var _ = write(name, (_, _) -> Optional.empty());
             configure(
                     name,
-                    queues.catalog().ownConfigs(name).keySet().stream()
+                    configKeys.stream()
                             .map(key -> new TopicAdmin.ConfigOp(TopicAdmin.ConfigOp.Kind.DELETE, key, ""))
                             .toList(),
                     false);

@@ -93,7 +93,7 @@ public final class QueueCoordination implements AutoCloseable {
                         .build()));
             case QueueAction.Report(String name, Description counts) -> {
                 if (isHere(name)) {
-                    monitor.report(name, counts);
+                    monitor.report(name, withPush(name, counts));
                 }
             }
         }
@@ -113,15 +113,24 @@ public final class QueueCoordination implements AutoCloseable {
 
     private CompletableFuture<Outcome<?>> askHere(TopicPartition shard, Request request, int timeoutMs) {
         CompletableFuture<Outcome<?>> answer = shards.here().ask(shard, request, timeoutMs);
-        Optional<PushStatus> push = request.hasDescribe() ? pushes.apply(request.getName()) : Optional.empty();
-        return push.isEmpty()
+        return !request.hasDescribe()
                 ? answer
                 : answer.thenApply(outcome -> outcome.map(value -> {
                     Reply reply = (Reply) value;
                     return reply.toBuilder()
-                            .setDescription(reply.getDescription().toBuilder().setPush(push.get()))
+                            .setDescription(withPush(request.getName(), reply.getDescription()))
                             .build();
                 }));
+    }
+
+    /** A push that is stopped blocks its queue. */
+    private Description withPush(String queue, Description known) {
+        return pushes.apply(queue)
+                .map(push -> known.toBuilder()
+                        .setPush(push)
+                        .setBlocked(known.getBlocked().isEmpty() ? push.getStopped() : known.getBlocked())
+                        .build())
+                .orElse(known);
     }
 
     /** Adds the state of the webhooks that this node calls to descriptions. */

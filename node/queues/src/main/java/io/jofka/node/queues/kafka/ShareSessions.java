@@ -81,7 +81,13 @@ final class ShareSessions {
         partitionCount += partitions.size() - had.size();
         sessions.put(key, new Session(epoch == Integer.MAX_VALUE ? 1 : epoch + 1, partitions, connection));
         if (watched.add(connection)) {
-            var _ = connection.closed().thenRun(() -> disconnected(connection).forEach(this::release));
+            var _ = connection.closed().thenAccept(nodeStops -> {
+                List<Key> ended = disconnected(connection);
+                // otherwise the consumers are still working, and the next leader takes their sessions over
+                if (!nodeStops) {
+                    ended.forEach(this::release);
+                }
+            });
         }
         return new Step(
                 Errors.NONE,

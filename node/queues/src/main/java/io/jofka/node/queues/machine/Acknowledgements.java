@@ -125,10 +125,7 @@ record Acknowledgements(QueueState queue, long nowMs) {
             case RELEASE ->
                 release(run, durationMs, ack.getReason().isEmpty() ? "A worker released the record." : ack.getReason());
             case GIVE_BACK ->
-                queue.open.change(run, () -> {
-                    run.deliveries--;
-                    delay(run, durationMs.orElse(0));
-                });
+                giveBack(run, durationMs.orElse(0), ack.getReason().isEmpty() ? run.reason : ack.getReason());
             case EXTEND ->
                 queue.open.change(
                         run,
@@ -151,6 +148,21 @@ record Acknowledgements(QueueState queue, long nowMs) {
         for (Run run : queue.open.locks.stream().filter(matches).toList()) {
             release(run, OptionalLong.empty(), reason);
         }
+    }
+
+    /** Releases the locked records that match, without counting their deliveries. */
+    void giveBackAll(Predicate<Run> matches) {
+        for (Run run : queue.open.locks.stream().filter(matches).toList()) {
+            giveBack(run, 0, run.reason);
+        }
+    }
+
+    private void giveBack(Run run, long delayMs, String reason) {
+        queue.open.change(run, () -> {
+            run.deliveries--;
+            run.reason = reason;
+            delay(run, delayMs);
+        });
     }
 
     /** Ends a failed delivery. */

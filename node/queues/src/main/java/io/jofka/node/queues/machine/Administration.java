@@ -194,6 +194,7 @@ record Administration(QueueState queue, long nowMs) {
         for (Offset to : request.getOffsetsList()) {
             queue.seek(Objects.requireNonNull(queue.partitions.get(Ids.of(to.getPartition()))), to.getOffset());
         }
+        queue.open.dropFreeSlots();
         return new Outcome.Ok<>((long) request.getOffsetsCount());
     }
 }

@@ -31,6 +31,7 @@ final class OpenRecords {
     private final Map<Integer, @Nullable Run> changed = new TreeMap<>();
 
     private int lowestFreeSlot;
+    private int peakSlots;
     private long heapBytes;
 
     long count(State state) {
@@ -57,8 +58,9 @@ final class OpenRecords {
 
     /** Whether a run of the log contradicts the position or the restored runs of its partition. */
     static boolean conflicts(Run run) {
+        Run nearest = run.partition.open.lower(new Run(run.partition, run.end(), 0));
         return run.end() > run.partition.position
-                || !between(run.partition, run.first, run.end() - 1).isEmpty()
+                || (nearest != null && nearest.end() > run.first)
                 || (run.state == State.LOCKED && run.partition.lockedKeys.contains(run.keyHash));
     }
 
@@ -66,6 +68,13 @@ final class OpenRecords {
     void drop(int slot) {
         storedSlots.set(slot);
         changed.put(slot, null);
+    }
+
+    /** Stores again that the free slots are free, in case the log has lost their tombstones. */
+    void dropFreeSlots() {
+        for (int slot = usedSlots.nextClearBit(0); slot < peakSlots; slot = usedSlots.nextClearBit(slot + 1)) {
+            drop(slot);
+        }
     }
 
     void add(Run run) {
@@ -77,6 +86,7 @@ final class OpenRecords {
 
     private void insert(Run run) {
         usedSlots.set(run.slot);
+        peakSlots = Math.max(peakSlots, run.slot + 1);
         Invariant.check(run.partition.open.add(run), "offset %s is open twice", run.first);
         index(run);
     }

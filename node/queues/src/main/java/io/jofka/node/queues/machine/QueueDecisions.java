@@ -82,14 +82,16 @@ final class QueueDecisions<T> {
 
     private static List<AckResult> acknowledge(Acknowledgements acks, Exchange request) {
         List<AckResult> results = acks.apply(request);
-        if (request.getHolder() != 0 && (request.getCloses() || request.getTakenOverCount() > 0)) {
-            Set<Partition> takenOver = Set.copyOf(request.getTakenOverList());
+        if (request.getHolder() != 0 && request.getCloses()) {
             acks.releaseAll(
-                    run -> run.lock.holder() == request.getHolder()
-                            && (run.lock.node() == request.getNode()
-                                    ? request.getCloses()
-                                    : takenOver.contains(run.partition.message)),
+                    run -> run.lock.holder() == request.getHolder() && run.lock.node() == request.getNode(),
                     "The session of the consumer ended.");
+        }
+        if (request.getHolder() != 0 && request.getTakenOverCount() > 0) {
+            Set<Partition> takenOver = Set.copyOf(request.getTakenOverList());
+            acks.giveBackAll(run -> run.lock.holder() == request.getHolder()
+                    && run.lock.node() != request.getNode()
+                    && takenOver.contains(run.partition.message));
         }
         return results;
     }
@@ -107,7 +109,7 @@ final class QueueDecisions<T> {
         }
         OpenRecords open = queue.open;
         for (int i = 0; i < QueueMachine.MAX_STEP_RUNS && endOf(open.locks) <= now.wallMs(); i++) {
-            acks.release(open.locks.first(), OptionalLong.empty(), "The lock expired.");
+            acks.release(open.locks.first(), OptionalLong.empty(), QueueMachine.LOCK_EXPIRED);
         }
         for (int i = 0; i < QueueMachine.MAX_STEP_RUNS && endOf(open.delays) <= now.wallMs(); i++) {
             Run due = open.delays.first();

@@ -25,6 +25,9 @@ public final class QueueMachine<T> implements ShardMachine<T, Request, QueueReco
     /** Interval at which a queue checks its sessions and logs, and reports its metrics. */
     public static final int TICK_MS = 5_000;
 
+    /** The reason of a delivery whose worker has not responded. */
+    public static final String LOCK_EXPIRED = "The lock expired.";
+
     /** Runs that one step changes, so that other requests are served in between. */
     static final int MAX_STEP_RUNS = 5_000;
 
@@ -37,7 +40,6 @@ public final class QueueMachine<T> implements ShardMachine<T, Request, QueueReco
             Comparator.<QueueDecisions<T>>comparingLong(one -> one.deadlineMs).thenComparingLong(one -> one.queue.id));
 
     private long scans;
-    private boolean hasLoss;
     private List<QueueRecord> records = new ArrayList<>();
     private List<Effects.Reply<T>> replies = new ArrayList<>();
     private List<QueueAction> actions = new ArrayList<>();
@@ -56,13 +58,8 @@ public final class QueueMachine<T> implements ShardMachine<T, Request, QueueReco
     }
 
     @Override
-    public void replayLoss() {
-        hasLoss = true;
-    }
-
-    @Override
     public Effects<T, QueueRecord> start(ClockReading now, QueueTopics topics) {
-        queues.values().forEach(one -> one.queue.loaded(now.wallMs() + GRACE_MS, hasLoss));
+        queues.values().forEach(one -> one.queue.loaded(now.wallMs() + GRACE_MS));
         return topicsChanged(now, topics);
     }
 

@@ -73,15 +73,15 @@ final class QueueState {
     }
 
     /**
-     * Indexes what was replayed.
+     * Indexes what was replayed. Runs can contradict each other if the log has lost records, which it no longer shows after
+     * compaction. Their partition then starts again at the first one.
      *
      * @param lockedUntilMs the earliest end of a lock, since workers could not extend theirs meanwhile
-     * @param hasLoss whether the log lacks records. A partition whose runs then contradict each other starts again at the first one.
      */
-    void loaded(long lockedUntilMs, boolean hasLoss) {
+    void loaded(long lockedUntilMs) {
         Map<PartitionState, Long> rewinds = new LinkedHashMap<>();
         for (Run run : replayed) {
-            if (run != null && hasLoss && OpenRecords.conflicts(run)) {
+            if (run != null && OpenRecords.conflicts(run)) {
                 open.drop(run.slot);
                 rewinds.merge(run.partition, Math.min(run.first, run.partition.position), Math::min);
             } else if (run != null) {

@@ -57,6 +57,8 @@ final class PushWorker {
     private final Platform platform;
     private final QueueCoordination queues;
     private final PushTarget target;
+    private final ClientQuotas quotas;
+    private final String user;
     private final Semaphore slots;
     private final Phaser acknowledging = new Phaser(1);
     private final CountDownLatch stopped = new CountDownLatch(1);
@@ -67,6 +69,8 @@ final class PushWorker {
         this.queues = node.admin().queues();
         this.queue = queue;
         this.target = queue.definition().getPush();
+        this.quotas = platform.security().control().quotas();
+        this.user = target.getPrincipals(0).substring(target.getPrincipals(0).indexOf(':') + 1);
         this.slots = new Semaphore(target.getConcurrency());
     }
 
@@ -164,36 +168,43 @@ final class PushWorker {
 
     /** Counts bytes for the principal's quota, and returns how long it has to wait. */
     private long quota(int bytes) {
-        ClientQuotas quotas = platform.security().control().quotas();
-        String principal = target.getPrincipals(0);
-        return quotas.isActive()
-                ? quotas.use(QuotaKey.CONSUMER_BYTE_RATE, principal.substring(principal.indexOf(':') + 1), "", bytes)
-                : 0;
+        return quotas.isActive() ? quotas.use(QuotaKey.CONSUMER_BYTE_RATE, user, "", bytes) : 0;
     }
 
     private List<Deliveries.Delivery> receive(int maxRecords) {
         List<Deliveries.Delivery> taken = new ArrayList<>();
+        int maxBytes = (int) Math.clamp(quotas.burst(QuotaKey.CONSUMER_BYTE_RATE, user, ""), 1, MAX_BYTES);
         Exchange request = Exchange.newBuilder()
                 .setMaxRecords(maxRecords)
                 .setPrefersNew(health.prefersNew())
-                .setMaxBytes(MAX_BYTES)
+                .setMaxBytes(maxBytes)
                 .setWaitMs(WAIT_MS)
                 .setLockMs(target.getTimeoutMs() + 2 * SLACK_MS)
                 .build();
         var _ = new Deliveries(platform, queues).receive(queue, request, new Deliveries.Receiver() {
+            private long bytes;
+
             @Override
             public boolean take(Deliveries.Delivery delivery) {
+                bytes += delivery.sizeBytes();
+                if (bytes > maxBytes && !taken.isEmpty()) {
+                    return false;
+                }
+                long _ = quota(delivery.sizeBytes());
                 return taken.add(PushWorkers.copyOf(delivery));
             }
 
             @Override
             public boolean isWaiting(boolean waitedLong) {
-                return stopped.getCount() > 0
-                        && queues.catalog().known(queue.name()).equals(Optional.of(queue))
-                        && obstacle().isEmpty();
+                return stopped.getCount() > 0 && isCurrent() && obstacle().isEmpty();
             }
         });
         return taken;
+    }
+
+    /** False once the queue or its push has been changed or deleted. */
+    private boolean isCurrent() {
+        return queues.catalog().known(queue.name()).equals(Optional.of(queue));
     }
 
     private void deliver(WebhookClient client, Deliveries.Delivery delivery) {
@@ -224,7 +235,6 @@ final class PushWorker {
     }
 
     private void post(WebhookClient client, Deliveries.Delivery delivery, Ack.Builder ack) {
-        long _ = quota(delivery.sizeBytes());
         WebhookMessage message =
                 WebhookMessage.of(queue, delivery, platform.clock().wallMs());
         try {
@@ -243,9 +253,9 @@ final class PushWorker {
                 health.rejected(ack.getReason());
             } else {
                 fail(ack, "The endpoint responded with status " + response.status() + ".");
-                if (response.retryAfterMs() > 0) {
-                    ack.setDurationMs(response.retryAfterMs()).setKeepsBackoff(true);
-                }
+            }
+            if (ack.getAction() == Ack.Action.RELEASE && response.retryAfterMs() > 0) {
+                ack.setDurationMs(response.retryAfterMs()).setKeepsBackoff(true);
             }
         } catch (UnknownHostException unknown) {
             fail(ack, "The host of the endpoint is unknown.");
@@ -273,7 +283,7 @@ final class PushWorker {
         var _ = health.failed(
                 "The endpoint responded with status 410, which pauses the queue.",
                 platform.clock().nanos());
-        if (!queues.catalog().settings(queue.name()).paused()) {
+        if (isCurrent() && !queues.catalog().settings(queue.name()).paused()) {
             var _ = QueueCoordination.attempt(() -> {
                 node.admin().configure(queue.name(), List.of(QueueAdmin.set(QueueConfigs.PAUSED, "true")), false);
                 platform.node()

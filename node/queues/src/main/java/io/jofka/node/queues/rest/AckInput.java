@@ -1,6 +1,7 @@
 package io.jofka.node.queues.rest;
 
 import io.jofka.api.batch.DueTime;
+import io.jofka.node.common.TopicPartition;
 import io.jofka.node.queues.coordinator.Deliveries;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.machine.Ids;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** An acknowledgement in a body. */
@@ -28,7 +30,7 @@ record AckInput(
     private static final List<String> ACTIONS = List.of("accept", "release", "reject", "extend");
 
     /** Checks all of them, or throws a problem. */
-    static List<Ack> parse(@Nullable List<AckInput> given, QueueRef queue) {
+    static List<Ack> parse(@Nullable List<AckInput> given, QueueRef queue, ToLongFunction<TopicPartition> retentionMs) {
         List<Ack> acks = new ArrayList<>();
         Set<Receipt> seen = new HashSet<>();
         for (AckInput input : BodyFields.list("acks", given, MAX_ACKS)) {
@@ -41,8 +43,17 @@ record AckInput(
             } else if (!seen.add(receipt)) {
                 throw invalid(index, "receipt", "The receipt is listed twice.");
             }
-            acks.add(input.ack(index)
-                    .setPartition(Ids.message(receipt.partition()))
+            Ack.Builder ack = input.ack(index);
+            if (input.delayMs != null
+                    && input.delayMs > 0
+                    && input.delayMs >= retentionMs.applyAsLong(receipt.partition())) {
+                throw invalid(
+                        index,
+                        "delayMs",
+                        "The record would be deleted before it is due: retention.ms of its topic is "
+                                + retentionMs.applyAsLong(receipt.partition()) + ".");
+            }
+            acks.add(ack.setPartition(Ids.message(receipt.partition()))
                     .setFirst(receipt.offset())
                     .setLast(receipt.offset())
                     .setLockId(receipt.lockId())

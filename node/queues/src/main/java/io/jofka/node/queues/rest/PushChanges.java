@@ -22,6 +22,7 @@ import io.jofka.node.server.Platform;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /** Checks and applies changes of the webhook of a queue. Thread-safe; throws problems. */
@@ -55,13 +56,17 @@ record PushChanges(Platform platform, QueueAdmin admin, Destinations destination
     }
 
     private PushTarget.Builder target(PushSpec spec, PushTarget before) {
-        destinations.problem(spec.url()).ifPresent(problem -> {
+        String url = Objects.requireNonNullElse(spec.url(), before.getUrl());
+        if (url.isEmpty()) {
+            throw BodyFields.invalid("/url", "A push needs a URL.");
+        }
+        destinations.problem(url).ifPresent(problem -> {
             throw BodyFields.invalid("/url", problem);
         });
         Caller caller = CallerAccess.current().caller();
         String user = caller.login().principal().name();
         return PushTarget.newBuilder()
-                .setUrl(spec.url())
+                .setUrl(url)
                 .setConcurrency(BodyFields.whole("concurrency", spec.concurrency(), 1, 256, before.getConcurrency()))
                 .setTimeoutMs(BodyFields.whole("timeoutMs", spec.timeoutMs(), 100, 120_000, before.getTimeoutMs()))
                 .setWholeRecord(

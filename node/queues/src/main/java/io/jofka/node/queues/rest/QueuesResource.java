@@ -119,7 +119,8 @@ public final class QueuesResource {
     @Path("/{queue}")
     public Response delete(@PathParam("queue") String name, @Context UriInfo uri) {
         new Parameters(uri.getQueryParameters());
-        var _ = QueueCoordination.value(admin.delete(name).join());
+        var _ = QueueCoordination.value(
+                admin.delete(name, queues.catalog().ownConfigs(name).keySet()).join());
         return Response.noContent().build();
     }
 

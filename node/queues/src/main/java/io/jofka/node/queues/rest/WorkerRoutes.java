@@ -5,12 +5,19 @@ import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.QuotaKey;
 import io.jofka.node.access.ResourceType;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.queues.coordinator.Deliveries;
 import io.jofka.node.queues.coordinator.QueueCoordination;
 import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.queues.machine.QueueMachine;
+import io.jofka.node.queues.proto.Ack;
 import io.jofka.node.queues.proto.AckResult;
 import io.jofka.node.queues.proto.Exchange;
+import io.jofka.node.queues.proto.Range;
+import io.jofka.node.records.produce.TopicTargets;
 import io.jofka.node.records.read.ReadOptionFields;
 import io.jofka.node.records.read.RecordFormat;
 import io.jofka.node.rest.CallerAccess;
@@ -26,6 +33,7 @@ import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.transport.ConnectionGuard;
 import io.jofka.node.server.Platform;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -49,11 +57,13 @@ public final class WorkerRoutes {
 
     private record AcknowledgeBody(List<AckInput> acks) {}
 
+    private final Platform platform;
     private final DataContext context;
     private final QueueCoordination queues;
     private final Deliveries deliveries;
 
     public WorkerRoutes(Platform platform, QueueCoordination queues) {
+        this.platform = platform;
         this.context = platform.data();
         this.queues = queues;
         this.deliveries = new Deliveries(platform, queues);
@@ -69,11 +79,18 @@ public final class WorkerRoutes {
                 .setWaitMs(BodyFields.whole("waitMs", body.waitMs, 0, MAX_WAIT_MS, 0))
                 .setLockMs(BodyFields.whole("lockMs", body.lockMs, AckInput.MIN_LOCK_MS, AckInput.MAX_LOCK_MS, 0));
         QueueRef queue = QueueAccess.readable(queues.catalog(), address.get("{queue}"));
-        wanted.addAllAcks(AckInput.parse(body.acks, queue)).setMaxBytes(QueueAccess.paceRead());
+        wanted.addAllAcks(AckInput.parse(body.acks, queue, this::retentionMs));
+        List<AckResult> results = new ArrayList<>();
+        if (wanted.getAcksCount() > 0 && CallerAccess.current().delayNanos(QuotaKey.CONSUMER_BYTE_RATE) > 0) {
+            // their locks could expire while the caller waits for its quota
+            context.admission().requests().admit(() -> results.addAll(apply(queue, wanted.getAcksList())));
+            wanted.clearAcks();
+        }
+        wanted.setMaxBytes(QueueAccess.paceRead());
         context.admission().reads(wanted.getWaitMs()).admit(() -> {
             try (RecordArray records = new RecordArray(context, format, wanted.getMaxBytes())) {
                 Response receiver = new Response(request, queue, records);
-                List<AckResult> results = deliveries.receive(queue, wanted.build(), receiver);
+                results.addAll(deliveries.receive(queue, wanted.build(), receiver));
                 if (!receiver.isPermitted) {
                     throw new ProblemException(
                             Fault.FORBIDDEN, "The login or a right of the caller ended during the request.");
@@ -83,7 +100,7 @@ public final class WorkerRoutes {
         });
     }
 
-    private static final class Response implements Deliveries.Receiver {
+    private final class Response implements Deliveries.Receiver {
         private final ServerRequest request;
         private final QueueRef queue;
         private final RecordArray records;
@@ -113,8 +130,18 @@ public final class WorkerRoutes {
                     delivery.lockId());
             records.out.ascii(",\"receipt\":\"").ascii(receipt.text());
             records.out.ascii("\",\"deliveryCount\":").number(delivery.range().getDeliveries());
+            if (mayCrashWorker(delivery.range())) {
+                records.out.ascii(",\"runAlone\":true");
+            }
             records.out.ascii(",\"lockedUntil\":\"").ascii(lockedUntil).ascii("\"}");
             return true;
+        }
+
+        /** Whether this is the last attempt after one whose worker has not responded. */
+        private boolean mayCrashWorker(Range range) {
+            return range.getReason().equals(QueueMachine.LOCK_EXPIRED)
+                    && range.getDeliveries()
+                            >= queues.catalog().settings(queue.name()).maxDeliveries();
         }
 
         @Override
@@ -130,14 +157,22 @@ public final class WorkerRoutes {
     public void acknowledge(ServerRequest request, ServerResponse response, DataAddress address) {
         AcknowledgeBody body = body(request, AcknowledgeBody.class);
         QueueRef queue = QueueAccess.readable(queues.catalog(), address.get("{queue}"));
-        Exchange.Builder acks = Exchange.newBuilder().addAllAcks(AckInput.parse(body.acks, queue));
+        List<Ack> acks = AckInput.parse(body.acks, queue, this::retentionMs);
         context.admission()
                 .requests()
-                .admit(() -> send(
-                        request,
-                        response,
-                        new JsonOut(64).raw('{'),
-                        queues.ask(queue.request().setExchange(acks)).getResultsList()));
+                .admit(() -> send(request, response, new JsonOut(64).raw('{'), apply(queue, acks)));
+    }
+
+    private List<AckResult> apply(QueueRef queue, List<Ack> acks) {
+        return queues.ask(queue.request().setExchange(Exchange.newBuilder().addAllAcks(acks)))
+                .getResultsList();
+    }
+
+    private long retentionMs(TopicPartition partition) {
+        ClusterImage image = platform.images().current();
+        return image.topic(partition.topicId())
+                .map(topic -> TopicTargets.retentionMs(platform.metadata().configs(), image, topic.configs()))
+                .orElse(Long.MAX_VALUE);
     }
 
     private <T extends Record> T body(ServerRequest request, Class<T> type) {

@@ -71,13 +71,6 @@ final class QueueLedger {
         return positions[partition];
     }
 
-    /** Without the epoch, as after a reset, no reader can tell that a log was truncated. */
-    boolean hasEpoch(int partition) {
-        return stored.entrySet().stream()
-                .anyMatch(row -> row.getKey().getPosition().equals(SimulatedTopic.partition(partition))
-                        && row.getValue().getPosition().getEpoch() >= 0);
-    }
-
     void commit(Step step) {
         latestMs = Math.max(latestMs, step.wallMs);
         step.effects.records().forEach(record -> stored.compute(record.key(), (_, _) -> record.value()));
@@ -138,7 +131,9 @@ final class QueueLedger {
         boolean sought = step.request.hasSeek()
                 && step.effects.replies().stream()
                         .anyMatch(reply -> reply.ticket().hasSeek() && reply.outcome() instanceof Outcome.Ok<?>);
-        return (sought && step.request.getSeek().getOffsets(0).getPartition().getPartition() == address.partition)
+        return (sought
+                        && step.request.getSeek().getOffsetsList().stream()
+                                .anyMatch(to -> to.getPartition().getPartition() == address.partition))
                 || step.request.getScanned().getPartitionsList().stream()
                         .anyMatch(scan -> scan.getDiverged()
                                 && scan.getPartition().getPartition() == address.partition

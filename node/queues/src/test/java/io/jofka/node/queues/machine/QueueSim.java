@@ -51,6 +51,11 @@ class QueueSim {
         Seeds.of(50).forEach(seed -> new History(seed).runWithLoss());
     }
 
+    @Test
+    void aResetReplacesWhatTheLogHasLost() {
+        Seeds.of(30).forEach(seed -> new History(seed).runWithLossAndReset());
+    }
+
     /** A record that a worker has received. */
     private record Held(Partition partition, long first, long last, long lockId, long holder) {}
 
@@ -111,14 +116,34 @@ class QueueSim {
             finish();
         }
 
-        /** What the next coordinator stores must be consistent again: its successor knows of no loss. */
-        void runWithLoss() {
-            live();
+        private void loseRecords() {
             int from = random.nextInt(log.size() + 1);
             log.subList(from, random.nextInt(from, log.size() + 1)).clear();
+        }
+
+        /** The running coordinator does not know of the loss. */
+        void runWithLossAndReset() {
+            live();
+            configure(settings(topic.settings.orderedByKey(), topic.settings.maxDeliveries(), true));
+            pass(60_000);
+            settle();
+            loseRecords();
+            Seek.Builder seek = Seek.newBuilder();
+            IntStream.range(0, SimulatedTopic.PARTITIONS)
+                    .forEach(partition -> seek.addOffsets(Ids.offset(Ids.of(SimulatedTopic.partition(partition)), 0)));
+            var _ = ask(Request.newBuilder().setSeek(seek));
+            commit(Integer.MAX_VALUE, true);
+            Map<StoredKey, StoredValue> replayed = new LinkedHashMap<>();
+            log.forEach(record -> replayed.compute(record.key(), (_, _) -> record.value()));
+            assertThat(replayed, is(ledger.stored));
+        }
+
+        /** What the next coordinator stores must be consistent again. */
+        void runWithLoss() {
+            live();
+            loseRecords();
             machine = new QueueMachine<>(this);
             log.forEach(machine::replay);
-            machine.replayLoss();
             log.addAll(machine.start(now(), topic.view()).records());
             long open = describe().getOpen();
             machine = new QueueMachine<>(this);
@@ -320,7 +345,7 @@ class QueueSim {
             QueueSettings before = topic.settings;
             configure(settings(before.orderedByKey(), before.maxDeliveries(), true));
             settle();
-            if (ledger.position(partition) > 0 && !ledger.hasEpoch(partition)) {
+            if (ledger.position(partition) > end && ledger.position(partition) <= topic.start(partition)) {
                 configure(before);
                 return;
             }

@@ -136,6 +136,12 @@ final class SimulatedTopic {
                     .setLastEpoch(epochEnd == 0 ? -1 : at(partition, epochEnd - 1).epoch)
                     .build();
         }
+        if (position.getLastEpoch() < 0
+                && position.getOffset() > start(partition)
+                && position.getOffset() <= end(partition)) {
+            int before = at(partition, position.getOffset() - 1).epoch;
+            result.setEpochBefore(before).setLastEpoch(before);
+        }
         Span.Builder span = null;
         for (long offset = position.getOffset();
                 offset >= start(partition) && offset < end && result.getSpansCount() < position.getMaxSpans();

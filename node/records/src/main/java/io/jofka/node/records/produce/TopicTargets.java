@@ -59,7 +59,7 @@ public final class TopicTargets {
                 topic.partitions().size(),
                 maxBytes == null ? otherwise.maxBytes() : bytes(maxBytes),
                 compression == null ? otherwise.codec() : codec(compression),
-                topic.configs().isEmpty() ? otherwise.retentionMs() : retentionMs(image, topic.configs()));
+                topic.configs().isEmpty() ? otherwise.retentionMs() : retentionMs(configs, image, topic.configs()));
     }
 
     private Defaults resolve(ClusterImage image) {
@@ -67,10 +67,11 @@ public final class TopicTargets {
                 image.index(),
                 bytes(configs.topicValue(image, Map.of(), MAX_BYTES)),
                 codec(configs.topicValue(image, Map.of(), COMPRESSION)),
-                retentionMs(image, Map.of()));
+                retentionMs(configs, image, Map.of()));
     }
 
-    private long retentionMs(ClusterImage image, Map<String, String> topicConfigs) {
+    /** The age at which records are deleted; {@link Long#MAX_VALUE} if there is none. */
+    public static long retentionMs(EffectiveConfigs configs, ClusterImage image, Map<String, String> topicConfigs) {
         long ms = Long.parseLong(
                 configs.topicValue(image, topicConfigs, RETENTION).strip());
         return ms >= 0 && configs.topicValue(image, topicConfigs, CLEANUP).contains("delete") ? ms : Long.MAX_VALUE;
