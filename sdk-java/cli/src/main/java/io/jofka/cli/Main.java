@@ -174,7 +174,7 @@ final class Main {
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setUsageHelpAutoWidth(true);
         // 'queue work' passes its arguments on to a program, for which @FILE may have a meaning of its own
-        line.setExpandAtFiles(arguments.length == 0 || !arguments[0].equals("queue"));
+        line.setExpandAtFiles(!List.of(arguments).containsAll(List.of("queue", "work")));
         line.setOut(new PrintWriter(printed, true, StandardCharsets.UTF_8));
         line.setErr(new PrintWriter(err, true, StandardCharsets.UTF_8));
         line.setParameterExceptionHandler((failure, given) -> wrong(failure));

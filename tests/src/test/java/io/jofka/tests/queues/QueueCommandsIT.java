@@ -119,7 +119,7 @@ class QueueCommandsIT {
         TestQueue queue = TestQueue.create(node.api(), "typed", 1, "");
         queue.produce(1);
         assertThat(
-                shell.run("echo text >note; jofka queue work typed --end -- echo @note @@a")
+                shell.run("echo text >note; jofka --timeout 30 queue work typed --end -- echo @note @@a")
                         .orFail(),
                 containsString("@note @@a"));
         queue.produce(1);

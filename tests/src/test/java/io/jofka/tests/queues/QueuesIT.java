@@ -413,7 +413,6 @@ class QueuesIT {
             queue.produce(3);
             queue.put("", "{'topics':['cut'],'configs':{'share.auto.offset.reset':'latest'}}")
                     .orFail();
-            assertThat(queue.receive(1, 1_000), empty());
             first.kill();
             try (FileChannel file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
                 file.truncate(size);

@@ -22,7 +22,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.OptionalInt;
 
 /** Finds the next records of partitions that this node leads. Only their offsets leave the node. Thread-safe; blocks. */
 record LogScanner(FetchService log) {
@@ -68,7 +67,7 @@ record LogScanner(FetchService log) {
                 .setLastEpoch(position.getLastEpoch());
     }
 
-    private PartitionScan.Builder partition(Scan scan, ScanPosition position, FetchOutcome outcome) {
+    private static PartitionScan.Builder partition(Scan scan, ScanPosition position, FetchOutcome outcome) {
         PartitionScan.Builder result = unchanged(position);
         PartitionOffsets offsets = switch (outcome) {
             case FetchOutcome.Data data -> data.offsets();
@@ -77,12 +76,6 @@ record LogScanner(FetchService log) {
         };
         result.setLogStart(offsets.logStartOffset())
                 .setEnd(scan.getReadCommitted() ? offsets.lastStableOffset() : offsets.highWatermark());
-        if (outcome instanceof FetchOutcome.Data
-                && position.getLastEpoch() < 0
-                && position.getOffset() > offsets.logStartOffset()) {
-            epochBefore(position)
-                    .ifPresent(epoch -> result.setEpochBefore(epoch).setLastEpoch(epoch));
-        }
         return switch (outcome) {
             case FetchOutcome.Data data -> position.getMaxSpans() == 0 ? result : spans(scan, position, data, result);
             case FetchOutcome.Diverged _
@@ -102,27 +95,6 @@ record LogScanner(FetchService log) {
                 result.setDiverged(true).setNext(offsets.logStartOffset()).setLastEpoch(-1);
             case FetchOutcome.Refused refused -> result.setProblem(refused.detail());
         };
-    }
-
-    /** A position that was set, not reached, has no epoch, and without one a truncation would go unnoticed. */
-    private OptionalInt epochBefore(ScanPosition position) {
-        FetchOutcome outcome = QueueReader.fetch(log, Ids.of(position.getPartition()), position.getOffset() - 1, 1);
-        try {
-            if (outcome instanceof FetchOutcome.Data data && !data.slice().isEmpty()) {
-                BatchHeader header = BatchSequence.of(data.slice().toBuffer(), QueueReader.INFLATION)
-                        .iterator()
-                        .next()
-                        .header();
-                return header.baseOffset() < position.getOffset()
-                        ? OptionalInt.of(header.leaderEpoch())
-                        : OptionalInt.empty();
-            }
-            return OptionalInt.empty();
-        } catch (StorageFailure | BadBatch unreadable) {
-            return OptionalInt.empty();
-        } finally {
-            FetchOutcome.close(List.of(outcome));
-        }
     }
 
     private static PartitionScan.Builder spans(

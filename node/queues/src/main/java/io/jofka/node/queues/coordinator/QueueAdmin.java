@@ -2,6 +2,7 @@ package io.jofka.node.queues.coordinator;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService;
+import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.ChangeAuthor;
@@ -10,11 +11,15 @@ import io.jofka.node.groups.coordinator.ConsumerGroups;
 import io.jofka.node.groups.coordinator.OtherGroups;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupState;
+import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.QueueConfigs;
+import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.Definition;
 import io.jofka.node.queues.proto.Description;
+import io.jofka.node.queues.proto.Seek;
 import io.jofka.node.queues.proto.Source;
+import io.jofka.node.queues.proto.Start;
 import io.jofka.node.records.read.OffsetSpec;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.security.ChangeAudit;
@@ -124,9 +129,10 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
         platform.images().current().topic(topic).ifPresent(found -> {
             source.setTopicHigh(found.id().getMostSignificantBits())
                     .setTopicLow(found.id().getLeastSignificantBits());
-            found.partitions()
-                    .forEach(partition -> source.addStartOffsets(
-                            offset(queue, new TopicPartition(found.id(), partition.partition()), start)));
+            for (PartitionImage one : found.partitions()) {
+                TopicPartition partition = new TopicPartition(found.id(), one.partition());
+                source.addStarts(start(partition, offset(queue, partition, start)));
+            }
         });
         return source.build();
     }
@@ -147,6 +153,24 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
                 platform.partitions().offsets(),
                 partition,
                 committed ? FetchService.Isolation.READ_COMMITTED : FetchService.Isolation.READ_UNCOMMITTED);
+    }
+
+    /** A part of a reset. */
+    public Seek.To seekTo(TopicPartition partition, long offset) {
+        return Seek.To.newBuilder()
+                .setPartition(Ids.message(partition))
+                .setStart(start(partition, offset))
+                .build();
+    }
+
+    private Start start(TopicPartition partition, long offset) {
+        PartitionOffsets now =
+                QueueCoordination.value(platform.partitions().offsets().offsets(partition, -1));
+        boolean followsRecords = offset > now.logStartOffset() && offset <= now.logEndOffset();
+        return Start.newBuilder()
+                .setOffset(offset)
+                .setEpoch(followsRecords ? now.leaderEpoch() : -1)
+                .build();
     }
 
     /** Stores a new revision of a definition. Requests that name it wait until the coordinator has it, and all earlier metadata. */

@@ -16,6 +16,7 @@ import io.jofka.node.common.Clock;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.Range;
 import io.jofka.node.storage.StorageFailure;
 import java.nio.ByteBuffer;
@@ -40,6 +41,10 @@ public final class QueueReader {
     private static final int RECORD_BYTES = 160;
     private static final long CACHED_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+    /** The next scan notices the truncation, too. */
+    public static final Found REPLACED =
+            new Found.Unavailable(Fault.LEADER_NOT_AVAILABLE, "The log has been truncated.");
+
     /** What is at an offset. */
     public sealed interface Found {
         record Present(LogRecord record, int sizeBytes) implements Found {}
@@ -59,6 +64,7 @@ public final class QueueReader {
      * What is at the offsets from {@code first} to before {@code next}.
      *
      * @param records sorted by offset
+     * @param batchEpoch the leader epoch of all of them; -1 if there are none
      * @param otherwise what is at the offsets between them
      */
     private record Chunk(
@@ -68,6 +74,7 @@ public final class QueueReader {
             long first,
             long next,
             List<LogRecord> records,
+            int batchEpoch,
             Found otherwise,
             long bytes) {
         boolean has(TopicPartition other, long offset) {
@@ -117,7 +124,9 @@ public final class QueueReader {
                 chunk = chunk(partition, offset, Math.clamp(range.getBytes(), MIN_FETCH_BYTES, MAX_FETCH_BYTES));
                 last.put(partition, chunk);
             }
-            return chunk.at(offset);
+            Found found = chunk.at(offset);
+            boolean isNewer = range.getMaxEpoch() >= 0 && chunk.batchEpoch() > range.getMaxEpoch();
+            return isNewer && found instanceof Found.Present ? REPLACED : found;
         }
     }
 
@@ -141,7 +150,7 @@ public final class QueueReader {
             }
         }
         Chunk chunk = fetch(
-                new Chunk(partition, epoch, nowNanos, offset, offset, List.of(), new Found.Removed(), 0), maxBytes);
+                new Chunk(partition, epoch, nowNanos, offset, offset, List.of(), -1, new Found.Removed(), 0), maxBytes);
         if (chunk.records().size() > 1 && chunk.bytes() <= MAX_CACHED_BYTES / 2) {
             keep(chunk);
         }
@@ -167,6 +176,27 @@ public final class QueueReader {
                 .getFirst();
     }
 
+    /**
+     * Whether the log has other records at some offsets of the range. For callers that do not open batches.
+     *
+     * @param leaderEpoch with which they were read
+     */
+    public static boolean isReplaced(FetchService log, Range range, int leaderEpoch) {
+        if (range.getMaxEpoch() < 0 || leaderEpoch <= range.getMaxEpoch()) {
+            return false;
+        }
+        long end = Undelivered.last(range) + 1;
+        List<FetchOutcome> outcomes = log.fetch(new FetchService.FetchRequest(
+                List.of(new FetchService.FetchPosition(Ids.of(range.getPartition()), end, -1, range.getMaxEpoch(), 0)),
+                0,
+                0,
+                0,
+                FetchService.Isolation.READ_UNCOMMITTED));
+        FetchOutcome.close(outcomes);
+        return outcomes.getFirst() instanceof FetchOutcome.Diverged diverged
+                && diverged.end().endOffset() < end;
+    }
+
     /** What a fetch without batches says about the record at its offset. */
     public static Found absent(FetchOutcome outcome, long offset) {
         return switch (outcome) {
@@ -188,15 +218,10 @@ public final class QueueReader {
                 return decode(empty, data.slice().toBuffer());
             }
             Found absent = absent(outcome, empty.first());
-            return filled(
-                    empty,
-                    absent instanceof Found.Unavailable ? Long.MAX_VALUE : empty.first() + 1,
-                    List.of(),
-                    absent,
-                    0);
+            return filled(empty, absent instanceof Found.Unavailable ? Long.MAX_VALUE : empty.first() + 1, absent);
         } catch (StorageFailure | BadBatch failure) {
             Found damaged = new Found.Unavailable(Fault.RECORDS_DAMAGED, String.valueOf(failure.getMessage()));
-            return filled(empty, Long.MAX_VALUE, List.of(), damaged, 0);
+            return filled(empty, Long.MAX_VALUE, damaged);
         } finally {
             FetchOutcome.close(List.of(outcome));
         }
@@ -206,11 +231,13 @@ public final class QueueReader {
         List<LogRecord> records = new ArrayList<>();
         long next = empty.first();
         long bytes = batches.remaining();
+        int epoch = -1;
         for (BatchReader batch : BatchSequence.of(batches, INFLATION)) {
             BatchHeader header = batch.header();
-            if (next > empty.first() && bytes > 2L * MAX_FETCH_BYTES) {
+            if (next > empty.first() && (bytes > 2L * MAX_FETCH_BYTES || header.leaderEpoch() != epoch)) {
                 break;
             }
+            epoch = header.leaderEpoch();
             try {
                 for (LogRecord record : header.isControl() ? List.<LogRecord>of() : batch.toList()) {
                     records.add(record);
@@ -220,16 +247,12 @@ public final class QueueReader {
             } catch (BadBatch failure) {
                 if (next == empty.first() && header.baseOffset() <= next) {
                     Found undecodable = new Found.Undecodable(String.valueOf(failure.getMessage()));
-                    return filled(empty, header.nextOffset(), List.of(), undecodable, 0);
+                    return filled(empty, header.nextOffset(), undecodable);
                 }
                 next = header.baseOffset();
                 break;
             }
         }
-        return filled(empty, next, records, new Found.Removed(), bytes);
-    }
-
-    private static Chunk filled(Chunk empty, long next, List<LogRecord> records, Found otherwise, long bytes) {
         return new Chunk(
                 empty.partition(),
                 empty.leaderEpoch(),
@@ -237,8 +260,14 @@ public final class QueueReader {
                 empty.first(),
                 next,
                 records,
-                otherwise,
+                epoch,
+                new Found.Removed(),
                 bytes);
+    }
+
+    private static Chunk filled(Chunk empty, long next, Found all) {
+        return new Chunk(
+                empty.partition(), empty.leaderEpoch(), empty.readNanos(), empty.first(), next, List.of(), -1, all, 0);
     }
 
     private static int sizeOf(LogRecord record) {

@@ -1,5 +1,6 @@
 package io.jofka.node.queues.coordinator;
 
+import io.jofka.api.fault.Fault;
 import io.jofka.node.queues.proto.Ack;
 import io.jofka.node.queues.proto.Exchange;
 import io.jofka.node.queues.proto.Range;
@@ -27,8 +28,10 @@ public final class Undelivered {
     /** Handles a record that was not found, and returns the next offset of its range to look at. */
     public long absent(Range range, long offset, QueueReader.Found found) {
         Ack.Builder ack = switch (found) {
-            case QueueReader.Found.Unavailable _ ->
-                ack(range, offset, last(range), Ack.Action.GIVE_BACK).setDurationMs(RETRY_MS);
+            case QueueReader.Found.Unavailable(Fault fault, String detail) ->
+                ack(range, offset, last(range), Ack.Action.GIVE_BACK)
+                        .setDurationMs(RETRY_MS)
+                        .setReason(fault == Fault.RECORDS_DAMAGED ? Deliveries.reason(detail) : "");
             case QueueReader.Found.Expired _ -> ack(range, offset, offset, Ack.Action.EXPIRE);
             case QueueReader.Found.Undecodable(String why) ->
                 ack(range, offset, offset, Ack.Action.REJECT)

@@ -46,6 +46,8 @@ final class ShareFetchResult {
     private final Map<TopicPartition, PartitionData> partitions = new HashMap<>();
     private final List<SliceRecords> slices = new ArrayList<>();
     private long bytes;
+    /** Of the last read. */
+    private int leaderEpoch;
 
     ShareFetchResult(Platform platform, RequestContext call, int lockMs) {
         this.platform = platform;
@@ -122,7 +124,9 @@ final class ShareFetchResult {
         while (offset <= last) {
             long covered =
                     read.isEmpty() ? 0 : Math.min(last + 1, read.getLast().nextOffset());
-            if (covered > offset) {
+            if (covered > offset && QueueReader.isReplaced(platform.partitions().fetch(), range, leaderEpoch)) {
+                offset = undelivered.absent(range, offset, QueueReader.REPLACED);
+            } else if (covered > offset) {
                 acquire(data, offset, covered - 1, range.getDeliveries());
                 offset = covered;
             } else if (bytes >= (read.isEmpty() ? maxBytes : Math.min(maxBytes, MAX_COPIED_BYTES))) {
@@ -137,6 +141,7 @@ final class ShareFetchResult {
                 if (outcome instanceof FetchOutcome.Data found && !found.slice().isEmpty()) {
                     read.add(found.slice());
                     bytes += found.slice().sizeBytes();
+                    leaderEpoch = found.offsets().leaderEpoch();
                 } else {
                     offset = undelivered.absent(range, offset, QueueReader.absent(outcome, offset));
                 }

@@ -127,7 +127,7 @@ record ShareOffsets(MetadataImages images, QueueAdmin admin) {
     HandlerReply alter(AlterShareGroupOffsetsRequestData request, RequestContext call) {
         call.require(ResourceType.GROUP, request.groupId());
         AlterShareGroupOffsetsResponseData response = new AlterShareGroupOffsetsResponseData();
-        Seek.Builder seek = Seek.newBuilder();
+        Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
         Set<String> topics = new TreeSet<>();
         for (var topic : request.topics()) {
             boolean permitted = call.permits(ResourceType.TOPIC, topic.topicName());
@@ -145,8 +145,8 @@ record ShareOffsets(MetadataImages images, QueueAdmin admin) {
                     error = Errors.INVALID_REQUEST;
                 } else {
                     topics.add(topic.topicName());
-                    seek.addOffsets(Ids.offset(
-                            new TopicPartition(known.get().id(), partition.partitionIndex()), partition.startOffset()));
+                    offsets.put(
+                            new TopicPartition(known.get().id(), partition.partitionIndex()), partition.startOffset());
                 }
                 result.partitions()
                         .add(new AlterShareGroupOffsetsResponsePartition()
@@ -157,8 +157,10 @@ record ShareOffsets(MetadataImages images, QueueAdmin admin) {
             response.responses().add(result);
         }
         return new HandlerReply.Later(admin.audited(
-                        "resetQueue", request.groupId(), "partitions=" + seek.getOffsetsCount(), () -> {
+                        "resetQueue", request.groupId(), "partitions=" + offsets.size(), () -> {
                             admin.queues().catalog().find(request.groupId()).ifPresent(admin::requireNoMembers);
+                            Seek.Builder seek = Seek.newBuilder();
+                            offsets.forEach((partition, offset) -> seek.addOffsets(admin.seekTo(partition, offset)));
                             return topics.isEmpty()
                                     || admin.queues()
                                                     .ask(admin.subscribe(request.groupId(), topics)

@@ -96,8 +96,9 @@ record ShareRecords(Platform platform, QueueCoordination queues, ShareSessions s
             ShareAcks acks,
             ShareFetchResult result,
             RequestContext call) {
-        Exchange.Builder exchange =
-                sessions.exchange(key).setCloses(request.shareSessionEpoch() == ShareSessions.CLOSE);
+        Exchange.Builder exchange = sessions.exchange(key)
+                .setCloses(request.shareSessionEpoch() == ShareSessions.CLOSE)
+                .setNewSession(step.isNew());
         boolean waits = true;
         for (TopicPartition partition : request.isRenewAck() ? Set.<TopicPartition>of() : step.partitions()) {
             Errors error = access(partition, call);

@@ -34,10 +34,11 @@ final class ShareSessions {
      *
      * @param partitions all of the session
      * @param added those that it did not have before
+     * @param isNew whether there was no session before
      */
-    record Step(Errors error, Set<TopicPartition> partitions, Set<TopicPartition> added) {
+    record Step(Errors error, Set<TopicPartition> partitions, Set<TopicPartition> added, boolean isNew) {
         static Step refused(Errors error) {
-            return new Step(error, Set.of(), Set.of());
+            return new Step(error, Set.of(), Set.of(), false);
         }
     }
 
@@ -66,7 +67,7 @@ final class ShareSessions {
             return Step.refused(Errors.SHARE_SESSION_NOT_FOUND);
         } else if (epoch == CLOSE) {
             remove(key);
-            return new Step(Errors.NONE, Set.of(), Set.of());
+            return new Step(Errors.NONE, Set.of(), Set.of(), false);
         } else if (before != null && epoch != OPEN && epoch != before.epoch) {
             return Step.refused(Errors.INVALID_SHARE_SESSION_EPOCH);
         }
@@ -92,7 +93,8 @@ final class ShareSessions {
         return new Step(
                 Errors.NONE,
                 partitions,
-                named.stream().filter(partition -> !had.contains(partition)).collect(Collectors.toSet()));
+                named.stream().filter(partition -> !had.contains(partition)).collect(Collectors.toSet()),
+                before == null);
     }
 
     @GuardedBy("this")

@@ -104,6 +104,7 @@ record Administration(QueueState queue, long nowMs) {
                 .setPartition(partition.message)
                 .setFirst(partition.firstOf(span))
                 .setCount(partition.leftOf(span))
+                .setMaxEpoch(span.getEpoch())
                 .setState(span.getDueMs() > nowMs ? State.DELAYED : State.READY)
                 .setTimeMs(span.getDueMs() > nowMs ? span.getDueMs() : Math.max(span.getTimestampMs(), span.getDueMs()))
                 .build();
@@ -191,8 +192,8 @@ record Administration(QueueState queue, long nowMs) {
                 .allMatch(to -> queue.partitions.containsKey(Ids.of(to.getPartition())))) {
             return Outcome.refused(Fault.UNKNOWN_TOPIC_OR_PARTITION, "A partition is not one of the queue.");
         }
-        for (Offset to : request.getOffsetsList()) {
-            queue.seek(Objects.requireNonNull(queue.partitions.get(Ids.of(to.getPartition()))), to.getOffset());
+        for (Seek.To to : request.getOffsetsList()) {
+            queue.seek(Objects.requireNonNull(queue.partitions.get(Ids.of(to.getPartition()))), to.getStart());
         }
         queue.open.dropFreeSlots();
         return new Outcome.Ok<>((long) request.getOffsetsCount());

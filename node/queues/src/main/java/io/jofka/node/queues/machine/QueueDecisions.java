@@ -90,7 +90,8 @@ final class QueueDecisions<T> {
         if (request.getHolder() != 0 && request.getTakenOverCount() > 0) {
             Set<Partition> takenOver = Set.copyOf(request.getTakenOverList());
             acks.giveBackAll(run -> run.lock.holder() == request.getHolder()
-                    && run.lock.node() != request.getNode()
+                    && run.lock.id() != request.getLockId()
+                    && (request.getNewSession() || run.lock.node() != request.getNode())
                     && takenOver.contains(run.partition.message));
         }
         return results;
@@ -115,12 +116,12 @@ final class QueueDecisions<T> {
             Run due = open.delays.first();
             open.changeInMemory(due, () -> due.state = State.READY);
         }
+        copyDead(acks, ticks, actions);
         queue.turns.forEach(partition -> Acquisition.setAside(queue, partition, now.wallMs()));
         receivers.serve(now, replies);
         String name = queue.defined().name();
         Scans.next(queue, ticks, scanNumbers)
                 .ifPresent(scan -> actions.add(new QueueAction.ScanLogs(name, queue.id, scan)));
-        copyDead(acks, ticks, actions);
         if (ticks) {
             actions.add(new QueueAction.Report(
                     name,

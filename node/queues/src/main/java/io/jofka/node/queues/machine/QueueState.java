@@ -4,6 +4,7 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.queues.proto.OpenRun;
 import io.jofka.node.queues.proto.Position;
 import io.jofka.node.queues.proto.Source;
+import io.jofka.node.queues.proto.Start;
 import io.jofka.node.queues.proto.State;
 import io.jofka.node.queues.proto.StoredKey;
 import io.jofka.node.queues.proto.StoredValue;
@@ -142,17 +143,25 @@ final class QueueState {
 
     private void begin(PartitionState partition, Source source) {
         boolean existed = partition.id.topicId().equals(new UUID(source.getTopicHigh(), source.getTopicLow()))
-                && partition.id.partition() < source.getStartOffsetsCount();
+                && partition.id.partition() < source.getStartsCount();
         partition.since = source.getSince();
         partition.expired = 0;
-        seek(partition, existed ? source.getStartOffsets(partition.id.partition()) : 0);
+        if (existed) {
+            seek(partition, source.getStarts(partition.id.partition()));
+        } else {
+            seek(partition, 0);
+        }
+    }
+
+    private void seek(PartitionState partition, long offset) {
+        seek(partition, Start.newBuilder().setOffset(offset).setEpoch(-1).build());
     }
 
     /** Forgets the open records of a partition, and continues at an offset. */
-    void seek(PartitionState partition, long offset) {
+    void seek(PartitionState partition, Start start) {
         List.copyOf(partition.open).forEach(open::remove);
-        partition.position = offset;
-        partition.epoch = -1;
+        partition.position = start.getOffset();
+        partition.epoch = start.getEpoch();
         partition.scanAgain();
         moved(partition);
     }

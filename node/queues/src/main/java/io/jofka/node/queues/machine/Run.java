@@ -92,6 +92,10 @@ final class Run {
     }
 
     Range range() {
+        return storedRange().setMaxEpoch(partition.epoch).build();
+    }
+
+    private Range.Builder storedRange() {
         return Range.newBuilder()
                 .setPartition(partition.message)
                 .setFirst(first)
@@ -100,13 +104,12 @@ final class Run {
                 .setDeliveries(deliveries)
                 .setTimeMs(timeMs)
                 .setBytes(bytes)
-                .setReason(reason)
-                .build();
+                .setReason(reason);
     }
 
     OpenRun stored() {
         return OpenRun.newBuilder()
-                .setRange(range())
+                .setRange(storedRange())
                 .setLockId(lock.id())
                 .setHolder(lock.holder())
                 .setNode(lock.node())

@@ -66,10 +66,6 @@ final class Scans {
             truncate(queue, partition, result, nowMs);
             return;
         }
-        if (result.hasEpochBefore() && partition.position == partition.scanOffset) {
-            partition.epoch = result.getEpochBefore();
-            queue.moved(partition);
-        }
         if (result.getSpansCount() >= partition.window / 2 && partition.position > 0) {
             int limit = Math.clamp(MAX_SPANS / queue.partitions.size(), MIN_WINDOW, MAX_WINDOW);
             partition.window = Math.min(2 * partition.window, limit);

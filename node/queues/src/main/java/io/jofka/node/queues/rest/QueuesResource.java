@@ -199,7 +199,8 @@ public final class QueuesResource {
         Seek.Builder seek = Seek.newBuilder();
         for (Offset given : offsets(queue, "offsets", BodyFields.list("offsets", reset.offsets(), MAX_OFFSETS))) {
             TopicPartition partition = Ids.of(given.getPartition());
-            seek.addOffsets(Ids.offset(partition, admin.offset(name, partition, new OffsetSpec.At(given.getOffset()))));
+            seek.addOffsets(
+                    admin.seekTo(partition, admin.offset(name, partition, new OffsetSpec.At(given.getOffset()))));
         }
         if (to != null) {
             OffsetSpec spec = OffsetSpec.parse(to)
@@ -210,7 +211,8 @@ public final class QueuesResource {
                     .flatMap(topic -> platform.images().current().topic(topic).stream())
                     .flatMap(topic ->
                             topic.partitions().stream().map(one -> new TopicPartition(topic.id(), one.partition())))
-                    .forEach(partition -> seek.addOffsets(Ids.offset(partition, admin.offset(name, partition, spec))));
+                    .forEach(
+                            partition -> seek.addOffsets(admin.seekTo(partition, admin.offset(name, partition, spec))));
         }
         var _ = QueueCoordination.value(admin.audited(
                         "resetQueue",

@@ -207,7 +207,8 @@ final class QueueLedger {
     }
 
     private boolean isGone(Address address) {
-        if (address.offset < topic.start(address.partition)) {
+        // until it has noticed a truncation, the coordinator goes by what it has scanned before
+        if (address.offset < topic.start(address.partition) || address.offset >= topic.end(address.partition)) {
             return true;
         }
         SimulatedTopic.Entry entry = topic.at(address.partition, address.offset);

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 class QueueSim {
     @Test
     void theInvariantsHold() {
-        Seeds.of(150, 710, 1913).forEach(seed -> new History(seed).run());
+        Seeds.of(150, 710, 1913, 10_898, 18_404).forEach(seed -> new History(seed).run());
     }
 
     @Test
@@ -130,7 +130,7 @@ class QueueSim {
             loseRecords();
             Seek.Builder seek = Seek.newBuilder();
             IntStream.range(0, SimulatedTopic.PARTITIONS)
-                    .forEach(partition -> seek.addOffsets(Ids.offset(Ids.of(SimulatedTopic.partition(partition)), 0)));
+                    .forEach(partition -> seek.addOffsets(topic.seekTo(partition, 0)));
             var _ = ask(Request.newBuilder().setSeek(seek));
             commit(Integer.MAX_VALUE, true);
             Map<StoredKey, StoredValue> replayed = new LinkedHashMap<>();
@@ -325,9 +325,7 @@ class QueueSim {
                             .forEach(one -> topic.compact(partition, one));
                 case 9 -> topic.unstable = random.nextInt(3);
                 case 10 ->
-                    ask(Request.newBuilder()
-                            .setSeek(Seek.newBuilder()
-                                    .addOffsets(Ids.offset(Ids.of(SimulatedTopic.partition(partition)), offset))));
+                    ask(Request.newBuilder().setSeek(Seek.newBuilder().addOffsets(topic.seekTo(partition, offset))));
                 case 11 -> truncate(partition, offset);
                 default ->
                     ask(Request.newBuilder()
@@ -345,10 +343,6 @@ class QueueSim {
             QueueSettings before = topic.settings;
             configure(settings(before.orderedByKey(), before.maxDeliveries(), true));
             settle();
-            if (ledger.position(partition) > end && ledger.position(partition) <= topic.start(partition)) {
-                configure(before);
-                return;
-            }
             topic.truncate(partition, end);
             topic.append(partition, 0, 0, false);
             pass(QueueMachine.TICK_MS);

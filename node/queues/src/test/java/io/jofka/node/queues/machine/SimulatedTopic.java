@@ -5,8 +5,10 @@ import io.jofka.node.queues.proto.Partition;
 import io.jofka.node.queues.proto.PartitionScan;
 import io.jofka.node.queues.proto.Scan;
 import io.jofka.node.queues.proto.ScanPosition;
+import io.jofka.node.queues.proto.Seek;
 import io.jofka.node.queues.proto.Source;
 import io.jofka.node.queues.proto.Span;
+import io.jofka.node.queues.proto.Start;
 import io.jofka.node.shard.Topics;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -110,6 +112,13 @@ final class SimulatedTopic {
         starts[partition] = Math.max(starts[partition], offset);
     }
 
+    Seek.To seekTo(int partition, long offset) {
+        return Seek.To.newBuilder()
+                .setPartition(partition(partition))
+                .setStart(Start.newBuilder().setOffset(offset).setEpoch(offset > start(partition) ? epoch : -1))
+                .build();
+    }
+
     /** An unclean election. */
     void truncate(int partition, long end) {
         logs.get(partition).subList((int) end, end(partition)).clear();
@@ -135,12 +144,6 @@ final class SimulatedTopic {
                     .setNext(epochEnd)
                     .setLastEpoch(epochEnd == 0 ? -1 : at(partition, epochEnd - 1).epoch)
                     .build();
-        }
-        if (position.getLastEpoch() < 0
-                && position.getOffset() > start(partition)
-                && position.getOffset() <= end(partition)) {
-            int before = at(partition, position.getOffset() - 1).epoch;
-            result.setEpochBefore(before).setLastEpoch(before);
         }
         Span.Builder span = null;
         for (long offset = position.getOffset();
