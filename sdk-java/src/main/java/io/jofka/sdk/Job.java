@@ -45,7 +45,10 @@ public final class Job<K, V> {
         outcome = Map.of("action", "release", "reason", reason);
     }
 
-    /** Like {@link #release(String)}, but after this delay, which is at most a year. One that reaches the topic's {@code retention.ms} is rejected, and the lock expires instead. */
+    /**
+     * Like {@link #release(String)}, but after this delay, which is at most a year. A delay that reaches the topic's
+     * {@code retention.ms} is rejected, and the lock expires instead.
+     */
     public void release(String reason, Duration delay) {
         outcome = Map.of(
                 "action",

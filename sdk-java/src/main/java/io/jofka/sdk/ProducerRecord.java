@@ -39,7 +39,10 @@ public record ProducerRecord<K, V>(
         return new ProducerRecord<>(topic, partition, time, key, value, headers);
     }
 
-    /** Returns a copy that queues deliver no earlier than at this time. Other consumers see it immediately. The topic must keep it that long: nothing checks that. */
+    /**
+     * Returns a copy that queues deliver no earlier than at this time. Other consumers see it immediately. The topic must
+     * keep it that long, which is not checked.
+     */
     public ProducerRecord<K, V> deliverAt(Instant time) {
         return with(DueTime.HEADER, Long.toString(time.toEpochMilli()));
     }

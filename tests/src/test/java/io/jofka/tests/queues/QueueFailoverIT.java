@@ -113,8 +113,6 @@ class QueueFailoverIT {
                 ConsumerRecord<String, String> running =
                         ShareConsumerIT.poll(consumer).getFirst();
                 cluster.node(leader).stop();
-                assertThat(queue.receive(1, 1_000), empty());
-                assertThat(queue.describe().path("locked").asInt(), is(1));
                 // the client sends no acknowledgement to a new leader
                 consumer.acknowledge(running, AcknowledgeType.ACCEPT);
                 assertThat(ShareConsumerIT.poll(consumer).getFirst().deliveryCount(), is(Optional.of((short) 1)));

@@ -162,17 +162,18 @@ class ShareConsumerIT {
 
     @Test
     void aNewSessionAfterARestartGivesBackWhatTheOldOneHeld() {
-        try (NodeProcess first = NodeProcess.start(
-                        NodeOptions.fresh("share-restart").withProperty("jofka.groups.partitions", "1"));
-                KafkaShareConsumer<String, String> consumer = consumer(first.kafka(), "held")) {
+        try (NodeProcess first =
+                NodeProcess.start(NodeOptions.fresh("share-restart").withProperty("jofka.groups.partitions", "1"))) {
             TestQueue.create(first.api(), "held", 1, "'share.record.lock.duration.ms':600000")
                     .produce(1);
-            ConsumerRecord<String, String> running = poll(consumer).getFirst();
-            first.kill();
-            try (NodeProcess _ = first.again()) {
-                consumer.acknowledge(running, AcknowledgeType.ACCEPT);
-                assertThat(poll(consumer).getFirst().deliveryCount(), is(Optional.of((short) 1)));
-                consumer.close(Duration.ofSeconds(1));
+            try (KafkaShareConsumer<String, String> consumer = consumer(first.kafka(), "held")) {
+                ConsumerRecord<String, String> running = poll(consumer).getFirst();
+                first.kill();
+                try (NodeProcess _ = first.again()) {
+                    consumer.acknowledge(running, AcknowledgeType.ACCEPT);
+                    assertThat(poll(consumer).getFirst().deliveryCount(), is(Optional.of((short) 1)));
+                    consumer.close(Duration.ofSeconds(1));
+                }
             }
         }
     }

@@ -70,6 +70,11 @@ final class OpenRecords {
         changed.put(slot, null);
     }
 
+    /** Notes that the log has records of the slots below this one, if only tombstones. */
+    void replayed(int slots) {
+        peakSlots = Math.max(peakSlots, slots);
+    }
+
     /** Stores again that the free slots are free, in case the log has lost their tombstones. */
     void dropFreeSlots() {
         for (int slot = usedSlots.nextClearBit(0); slot < peakSlots; slot = usedSlots.nextClearBit(slot + 1)) {

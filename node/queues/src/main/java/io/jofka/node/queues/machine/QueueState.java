@@ -92,6 +92,7 @@ final class QueueState {
         }
         rewinds.forEach((partition, offset) ->
                 seek(partition, partition.open.isEmpty() ? offset : Math.min(offset, partition.open.first().first)));
+        open.replayed(replayed.size());
         replayed.clear();
         replayed.trimToSize();
     }

@@ -53,7 +53,7 @@ class QueueSim {
 
     @Test
     void aResetReplacesWhatTheLogHasLost() {
-        Seeds.of(30).forEach(seed -> new History(seed).runWithLossAndReset());
+        Seeds.of(30, 107).forEach(seed -> new History(seed).runWithLossAndReset());
     }
 
     /** A record that a worker has received. */
