@@ -33,6 +33,7 @@
     <module>node/cluster</module>
     <module>node/broker</module>
     <module>node/server</module>
+    <module>node/registry</module>
     <module>node/records</module>
     <module>node/admin</module>
     <module>node/groups</module>
@@ -64,7 +65,7 @@
     <version.grpc>1.73.0</version.grpc>
     <version.fastcsv>4.1.0</version.fastcsv>
     <version.picocli>4.7.7</version.picocli>
-    <version.protobuf>4.31.1</version.protobuf>
+    <version.protobuf>4.36.2</version.protobuf>
     <version.micrometer>1.14.5</version.micrometer>
     <version.lz4>1.10.1</version.lz4>
     <version.zstd>1.5.6-10</version.zstd>
@@ -78,7 +79,10 @@
     <version.archunit>1.5.0</version.archunit>
     <version.lincheck>3.7</version.lincheck>
     <version.openapi-generator>7.25.0</version.openapi-generator>
-    <version.json-schema>1.5.6</version.json-schema>
+    <version.json-schema>2.0.8</version.json-schema>
+    <version.avro>1.12.2</version.avro>
+    <version.wire>7.2.2</version.wire>
+    <version.cel>0.15.0</version.cel>
     <version.jmh>1.37</version.jmh>
     <version.slf4j>2.0.17</version.slf4j>
 
@@ -164,7 +168,27 @@
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${version.jspecify}</version></dependency>
       <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>${version.errorprone}</version></dependency>
       <dependency><groupId>org.webjars</groupId><artifactId>swagger-ui</artifactId><version>${version.swagger-ui}</version></dependency>
-      <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${version.json-schema}</version></dependency>
+      <!-- schemas and search, without what they need for YAML, container files and generated code -->
+      <dependency>
+        <groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${version.json-schema}</version>
+        <exclusions>
+          <exclusion><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.avro</groupId><artifactId>avro</artifactId><version>${version.avro}</version>
+        <exclusions>
+          <exclusion><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.squareup.wire</groupId><artifactId>wire-schema-jvm</artifactId><version>${version.wire}</version>
+        <exclusions>
+          <exclusion><groupId>com.palantir.javapoet</groupId><artifactId>javapoet</artifactId></exclusion>
+          <exclusion><groupId>com.squareup</groupId><artifactId>kotlinpoet-jvm</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency><groupId>dev.cel</groupId><artifactId>cel</artifactId><version>${version.cel}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${version.archunit}</version></dependency>
       <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId><version>${version.lincheck}</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${version.jmh}</version></dependency>

@@ -8,6 +8,9 @@
   <name>Jofka node</name>
   <description>The server: broker, controller or both.</description>
   <dependencies>
+    <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-registry</artifactId><version>${project.version}</version></dependency>
+    <!-- the registry needs it, and the parent declares it for tests only -->
+    <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-records</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-admin</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-groups</artifactId><version>${project.version}</version></dependency>

@@ -262,6 +262,7 @@ paths:
         - {$ref: '#/components/parameters/ProduceTimeoutMs'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/TransactionHeader'}
+        - {$ref: '#/components/parameters/Coerce'}
       requestBody:
         required: true
         content:
@@ -299,6 +300,7 @@ paths:
         * `lagged`: either records were deleted before they were read, and the stream continues after them; or the
           client is too slow, and the stream ends. Resume from the cursor.
         * `unavailable`: a partition cannot be read at the moment. Sent once; the other partitions continue.
+        * `progress`: a `ProgressEvent` every second, if `progress` is true. NDJSON streams have the same as a line.
         * `problem`: no partition can be read, and the stream ends.
       parameters:
         - {name: cursor, in: query, description: Cursor from a previous response, schema: {type: string, maxLength: 65536}}
@@ -317,6 +319,11 @@ paths:
         - {$ref: '#/components/parameters/ValueContains'}
         - {$ref: '#/components/parameters/JsonPointer'}
         - {$ref: '#/components/parameters/Equals'}
+        - {$ref: '#/components/parameters/Where'}
+        - {$ref: '#/components/parameters/Order'}
+        - {$ref: '#/components/parameters/SearchTimeoutMs'}
+        - {name: to, in: query, description: "Return only records up to this time (RFC 3339, or milliseconds since 1970); latest for all that exist now. The cursor keeps the current end offsets", schema: {type: string, maxLength: 64}}
+        - {name: progress, in: query, description: Whether a stream reports its progress every second, schema: {type: boolean, default: false}}
       responses:
         '200':
           description: A page or a stream of records
@@ -332,8 +339,43 @@ paths:
               x-event-schemas:
                 record: {$ref: '#/components/schemas/LogRecord'}
                 lagged: {$ref: '#/components/schemas/LaggedEvent'}
+                progress: {$ref: '#/components/schemas/ProgressEvent'}
                 unavailable: {$ref: '#/components/schemas/UnavailablePartition'}
                 problem: {$ref: '#/components/schemas/Problem'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/topics/{topic}/records/latest:
+    parameters: [{$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/MinMetadataIndex'}]
+    get:
+      operationId: readLatest
+      x-right: read topic
+      tags: [Records]
+      summary: Read the newest committed record of a key
+      description: |
+        Scans the partition of the key backwards and, if it finds nothing, the others. Responds with 404 `UNKNOWN_KEY` or,
+        for a tombstone, `KEY_DELETED`. After `timeoutMs`, it responds with 503 `SEARCH_INCOMPLETE`; repeat the request with
+        the `cursor` of that problem.
+      parameters:
+        - {name: key, in: query, description: "The key as text, or as JSON if it has a schema", schema: {type: string, maxLength: 4096}}
+        - {name: keyBase64, in: query, description: The bytes of the key. Use instead of key, schema: {type: string, maxLength: 8192}}
+        - {name: partition, in: query, description: "The only partition to scan, or all to compare all partitions by timestamp", schema: {type: string, pattern: '^(all|[0-9]{1,10})$'}}
+        - {name: cursor, in: query, description: Cursor of an incomplete search, schema: {type: string, maxLength: 65536}}
+        - {name: timeoutMs, in: query, description: How long to scan, schema: {type: integer, format: int32, minimum: 1, maximum: 60000, default: 15000}}
+        - {$ref: '#/components/parameters/Format'}
+        - {$ref: '#/components/parameters/KeyFormat'}
+        - {$ref: '#/components/parameters/ValueFormat'}
+        - {$ref: '#/components/parameters/MaxValueBytes'}
+      responses:
+        '200': {description: The record, content: {application/json: {schema: {$ref: '#/components/schemas/LogRecord'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/topics/{topic}/schemas:
+    parameters: [{$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/MinMetadataIndex'}]
+    get:
+      operationId: getTopicSchemas
+      x-right: describe topic
+      tags: [Topics]
+      summary: Get the newest schemas of a topic, with examples
+      responses:
+        '200': {description: The schemas of keys and values, content: {application/json: {schema: {$ref: '#/components/schemas/TopicSchemas'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/topics/{topic}/records/raw:
     parameters: [{$ref: '#/components/parameters/Topic'}]
@@ -359,6 +401,8 @@ paths:
         - {$ref: '#/components/parameters/ProduceTimeoutMs'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/TransactionHeader'}
+        - {name: valueSchemaId, in: query, description: Encode the JSON body with this schema, schema: {type: integer, format: int32, minimum: 0}}
+        - {name: valueMessage, in: query, description: Protobuf message of the value. Defaults to the first, schema: {type: string, minLength: 1, maxLength: 1000}}
       requestBody: {required: true, content: {application/octet-stream: {schema: {type: string, format: binary}}, '*/*': {schema: {type: string, format: binary}}}}
       responses:
         '200':
@@ -383,6 +427,7 @@ paths:
         - {$ref: '#/components/parameters/ProduceTimeoutMs'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/TransactionHeader'}
+        - {$ref: '#/components/parameters/Coerce'}
         - {$ref: '#/components/parameters/ProducerId'}
         - {$ref: '#/components/parameters/ProducerEpoch'}
         - {$ref: '#/components/parameters/ProducerSeq'}
@@ -425,6 +470,10 @@ paths:
         - {$ref: '#/components/parameters/ValueContains'}
         - {$ref: '#/components/parameters/JsonPointer'}
         - {$ref: '#/components/parameters/Equals'}
+        - {$ref: '#/components/parameters/Where'}
+        - {$ref: '#/components/parameters/Order'}
+        - {$ref: '#/components/parameters/SearchTimeoutMs'}
+        - {name: to, in: query, description: "Last offset to return, or last time (RFC 3339)", schema: {type: string, maxLength: 64}}
       responses:
         '200': {description: A page of records, content: {application/json: {schema: {$ref: '#/components/schemas/RecordPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -1891,15 +1940,19 @@ components:
     MaxBytes: {name: maxBytes, in: query, description: Approximate maximum number of stored bytes to read, schema: {type: integer, format: int32, minimum: 1, maximum: 16777216, default: 4194304}}
     WaitMs: {name: waitMs, in: query, description: How long to wait for records if none are available, schema: {type: integer, format: int32, minimum: 0, maximum: 60000, default: 0}}
     Isolation: {name: isolation, in: query, description: Whether to return records of open transactions, schema: {type: string, enum: [readCommitted, readUncommitted], default: readCommitted}}
-    KeyFormat: {name: keyFormat, in: query, description: Encoding of keys. Defaults to format, schema: {type: string, enum: [auto, json, text, base64]}}
-    ValueFormat: {name: valueFormat, in: query, description: Encoding of values. Defaults to format, schema: {type: string, enum: [auto, json, text, base64]}}
-    Format: {name: format, in: query, description: "Encoding of keys and values. auto returns JSON objects and arrays as JSON, other UTF-8 as text, and everything else as base64. Data that does not fit the format is returned as text or base64", schema: {type: string, enum: [auto, json, text, base64], default: auto}}
+    KeyFormat: {name: keyFormat, in: query, description: Encoding of keys. Defaults to format, schema: {type: string, enum: [auto, json, text, base64, schema]}}
+    ValueFormat: {name: valueFormat, in: query, description: Encoding of values. Defaults to format, schema: {type: string, enum: [auto, json, text, base64, schema]}}
+    Format: {name: format, in: query, description: "Encoding of keys and values. auto returns JSON objects and arrays as JSON, other UTF-8 as text, and everything else as base64; it decodes data whose schema is in a subject of the topic. schema decodes data with any schema. Data that does not fit the format is returned as text or base64", schema: {type: string, enum: [auto, json, text, base64, schema], default: auto}}
     MaxValueBytes: {name: maxValueBytes, in: query, description: Truncate longer values to this size and set valueTruncated, schema: {type: integer, format: int32, minimum: 0}}
     KeyEquals: {name: keyEquals, in: query, description: Return only records with this key (text), schema: {type: string, maxLength: 4096}}
     HeaderEquals: {name: headerEquals, in: query, description: "Return only records with this header, as name:value", schema: {type: string, maxLength: 4096}}
     ValueContains: {name: valueContains, in: query, description: Return only records whose value contains this text, schema: {type: string, maxLength: 4096}}
     JsonPointer: {name: jsonPointer, in: query, description: Return only records whose JSON value has the value of equals at this JSON pointer, schema: {type: string, maxLength: 1024}}
     Equals: {name: equals, in: query, description: Value to compare with at jsonPointer, schema: {type: string, maxLength: 4096}}
+    Where: {name: where, in: query, description: "Return only records for which this CEL expression is true. It can use key, value, headers, partition, offset and timestamp", schema: {type: string, minLength: 1, maxLength: 2048}}
+    Order: {name: order, in: query, description: Whether the oldest or the newest records come first. Live tails accept only oldest, schema: {type: string, enum: [oldest, newest], default: oldest}}
+    SearchTimeoutMs: {name: timeoutMs, in: query, description: How long a filtered page may scan, schema: {type: integer, format: int32, minimum: 1, maximum: 60000, default: 1000}}
+    Coerce: {name: coerce, in: query, description: "For CSV cells: convert strings in top-level fields to the types of the schema", schema: {type: boolean, default: false}}
   schemas:
     # -------------------------------------------------------------- problems
     Problem:
@@ -2215,6 +2268,10 @@ components:
         keyBase64: {type: string, format: byte}
         value: {description: A string or any other JSON. null is a tombstone}
         valueBase64: {type: string, format: byte}
+        keySchemaId: {type: integer, format: int32, minimum: 0, description: "Encode the key with this schema. On a typed topic, defaults to the newest version of its subject"}
+        keyMessage: {type: string, description: Protobuf message of the key. Defaults to the first}
+        valueSchemaId: {type: integer, format: int32, minimum: 0, description: "Encode the value with this schema. On a typed topic, defaults to the newest version of its subject"}
+        valueMessage: {type: string, description: Protobuf message of the value. Defaults to the first}
         headers: {type: array, items: {$ref: '#/components/schemas/HeaderInput'}}
         partition: {type: integer, format: int32, minimum: 0}
         timestamp: {type: string, format: date-time, description: Defaults to the current time}
@@ -2314,6 +2371,12 @@ components:
         keyBase64: {type: string, format: byte}
         value: {description: A string or other JSON. null for a tombstone}
         valueBase64: {type: string, format: byte}
+        keySchemaId: {type: integer, format: int32, description: Schema with which the key was decoded}
+        keyMessage: {type: string, description: "Protobuf message of the key, unless it is the first of its schema"}
+        keyError: {type: string, description: Why the key could not be decoded}
+        valueSchemaId: {type: integer, format: int32, description: Schema with which the value was decoded}
+        valueMessage: {type: string, description: "Protobuf message of the value, unless it is the first of its schema"}
+        valueError: {type: string, description: Why the value could not be decoded}
         headers: {type: array, items: {$ref: '#/components/schemas/RecordHeader'}}
         valueTruncated: {type: boolean, description: Whether the value was truncated to maxValueBytes}
         valueSizeBytes: {type: integer, format: int32, description: Size of the complete value}
@@ -2326,6 +2389,8 @@ components:
       properties:
         records: {type: array, items: {$ref: '#/components/schemas/LogRecord'}}
         nextOffset: {type: integer, format: int64, description: Offset to continue from}
+        atEnd: {type: boolean, description: Whether a search has scanned everything}
+        progress: {$ref: '#/components/schemas/SearchProgress'}
         highWatermark: {type: integer, format: int64}
         logStartOffset: {type: integer, format: int64}
         lastStableOffset: {type: integer, format: int64}
@@ -2354,6 +2419,39 @@ components:
         gap: {$ref: '#/components/schemas/OffsetGap'}
         cursor: {type: string, description: Cursor to continue from}
       example: {reason: deleted, gap: {partition: 0, fromOffset: 1, toOffset: 2}, cursor: AQAB}
+    SearchProgress:
+      type: object
+      description: The progress of a search in this request.
+      required: [scanned, remaining, failed]
+      properties:
+        scanned: {type: integer, format: int64, description: Number of records scanned}
+        remaining: {type: integer, format: int64, description: Number of offsets that are not scanned yet}
+        failed: {type: integer, format: int64, description: Number of records on which a filter could not be evaluated}
+        firstFailure: {type: string, description: Position of the first such record and the reason}
+    ProgressEvent:
+      type: object
+      required: [progress, resumeCursor]
+      properties:
+        progress: {$ref: '#/components/schemas/SearchProgress'}
+        resumeCursor: {type: string, description: Cursor to continue from if the stream breaks}
+    TopicSchemas:
+      type: object
+      required: [key, value]
+      properties:
+        key: {$ref: '#/components/schemas/TopicSchema'}
+        value: {$ref: '#/components/schemas/TopicSchema'}
+    TopicSchema:
+      type: object
+      description: The newest schema for the keys or values of a topic. Without one, id and the members after it are absent.
+      required: [validation]
+      properties:
+        validation: {type: string, enum: ['off', id, full], description: The topic setting schema.key or schema.value}
+        subject: {type: string, description: Absent if subjects are named after records}
+        id: {type: integer, format: int32}
+        version: {type: integer, format: int32}
+        schemaType: {type: string, enum: [AVRO, PROTOBUF, JSON]}
+        messages: {type: array, items: {type: string}, description: The messages of a Protobuf schema}
+        exampleJson: {type: string, description: Plain JSON with all fields}
     StreamEnd:
       type: object
       description: The last line of a stream.
@@ -2361,6 +2459,7 @@ components:
       properties:
         cursor: {type: string, description: Opaque cursor to continue from}
         atEnd: {type: boolean, description: Whether the end of the log was reached}
+        progress: {$ref: '#/components/schemas/SearchProgress'}
         unavailable: {type: array, items: {$ref: '#/components/schemas/UnavailablePartition'}, description: Partitions that could not be read}
         problem: {$ref: '#/components/schemas/Problem'}
     TopicRecordPage:
@@ -2370,6 +2469,7 @@ components:
         records: {type: array, items: {$ref: '#/components/schemas/LogRecord'}}
         cursor: {type: string, description: Opaque cursor to continue from}
         atEnd: {type: boolean, description: Whether the end of the log was reached}
+        progress: {$ref: '#/components/schemas/SearchProgress'}
         scanned: {type: integer, format: int64, description: Number of records scanned by the filters}
         lagged: {type: array, items: {$ref: '#/components/schemas/OffsetGap'}, description: Ranges of deleted records that were skipped}
         unavailable: {type: array, items: {$ref: '#/components/schemas/UnavailablePartition'}, description: Partitions that cannot be read at the moment}
@@ -2390,9 +2490,9 @@ components:
         maxBytes: {type: integer, format: int32, minimum: 1, maximum: 16777216}
         waitMs: {type: integer, format: int32, minimum: 0, maximum: 60000}
         isolation: {type: string, enum: [readCommitted, readUncommitted]}
-        format: {type: string, enum: [auto, json, text, base64]}
-        keyFormat: {type: string, enum: [auto, json, text, base64]}
-        valueFormat: {type: string, enum: [auto, json, text, base64]}
+        format: {type: string, enum: [auto, json, text, base64, schema]}
+        keyFormat: {type: string, enum: [auto, json, text, base64, schema]}
+        valueFormat: {type: string, enum: [auto, json, text, base64, schema]}
         maxValueBytes: {type: integer, format: int32, minimum: 0}
       example: {positions: [{topic: orders, partition: 0, offset: 0}], maxRecords: 10}
     # -------------------------------------------------------------- offsets
@@ -2594,9 +2694,9 @@ components:
         maxBytes: {type: integer, format: int32, minimum: 1, maximum: 16777216}
         waitMs: {type: integer, format: int32, minimum: 0, maximum: 60000, description: How long to wait for a record or a new assignment}
         isolation: {type: string, enum: [readCommitted, readUncommitted]}
-        format: {type: string, enum: [auto, json, text, base64]}
-        keyFormat: {type: string, enum: [auto, json, text, base64]}
-        valueFormat: {type: string, enum: [auto, json, text, base64]}
+        format: {type: string, enum: [auto, json, text, base64, schema]}
+        keyFormat: {type: string, enum: [auto, json, text, base64, schema]}
+        valueFormat: {type: string, enum: [auto, json, text, base64, schema]}
         maxValueBytes: {type: integer, format: int32, minimum: 0}
     PollResult:
       type: object
@@ -2682,9 +2782,9 @@ components:
         waitMs: {type: integer, format: int32, minimum: 0, maximum: 60000, description: "How long to wait for the first record. Defaults to 0"}
         lockMs: {type: integer, format: int32, minimum: 1000, maximum: 43200000, description: "Defaults to share.record.lock.duration.ms"}
         acks: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/Acknowledgement'}}
-        format: {type: string, enum: [auto, json, text, base64]}
-        keyFormat: {type: string, enum: [auto, json, text, base64]}
-        valueFormat: {type: string, enum: [auto, json, text, base64]}
+        format: {type: string, enum: [auto, json, text, base64, schema]}
+        keyFormat: {type: string, enum: [auto, json, text, base64, schema]}
+        valueFormat: {type: string, enum: [auto, json, text, base64, schema]}
       example: {maxRecords: 10, waitMs: 20000}
     ReceiveResult:
       type: object
@@ -2704,6 +2804,12 @@ components:
         keyBase64: {type: string, format: byte}
         value: {description: A string or other JSON}
         valueBase64: {type: string, format: byte}
+        keySchemaId: {type: integer, format: int32, description: Schema with which the key was decoded}
+        keyMessage: {type: string, description: "Protobuf message of the key, unless it is the first of its schema"}
+        keyError: {type: string, description: Why the key could not be decoded}
+        valueSchemaId: {type: integer, format: int32, description: Schema with which the value was decoded}
+        valueMessage: {type: string, description: "Protobuf message of the value, unless it is the first of its schema"}
+        valueError: {type: string, description: Why the value could not be decoded}
         headers: {type: array, items: {$ref: '#/components/schemas/RecordHeader'}}
         receipt: {type: string, description: "Names this delivery in acknowledgements"}
         deliveryCount: {type: integer, format: int32, description: "1 for the first delivery"}
@@ -2745,6 +2851,12 @@ components:
         keyBase64: {type: string, format: byte}
         value: {description: A string or other JSON}
         valueBase64: {type: string, format: byte}
+        keySchemaId: {type: integer, format: int32, description: Schema with which the key was decoded}
+        keyMessage: {type: string, description: "Protobuf message of the key, unless it is the first of its schema"}
+        keyError: {type: string, description: Why the key could not be decoded}
+        valueSchemaId: {type: integer, format: int32, description: Schema with which the value was decoded}
+        valueMessage: {type: string, description: "Protobuf message of the value, unless it is the first of its schema"}
+        valueError: {type: string, description: Why the value could not be decoded}
         headers: {type: array, items: {$ref: '#/components/schemas/RecordHeader'}}
         valueTruncated: {type: boolean, description: "Whether the value was truncated to maxValueBytes"}
         valueSizeBytes: {type: integer, format: int32, description: "Size of the complete value"}
@@ -3306,6 +3418,10 @@ components:
         keyBase64: {type: string, format: byte}
         value: {description: A string or any other JSON. null is a tombstone}
         valueBase64: {type: string, format: byte}
+        keySchemaId: {type: integer, format: int32, minimum: 0, description: "Encode the key with this schema. On a typed topic, defaults to the newest version of its subject"}
+        keyMessage: {type: string, description: Protobuf message of the key. Defaults to the first}
+        valueSchemaId: {type: integer, format: int32, minimum: 0, description: "Encode the value with this schema. On a typed topic, defaults to the newest version of its subject"}
+        valueMessage: {type: string, description: Protobuf message of the value. Defaults to the first}
         headers: {type: array, items: {$ref: '#/components/schemas/HeaderInput'}}
         partition: {type: integer, format: int32, minimum: 0}
         timestamp: {type: string, format: date-time, description: Defaults to the current time}

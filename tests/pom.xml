@@ -61,6 +61,7 @@
     </dependency>
     <!-- holds answers against the schemas of the OpenAPI document -->
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>

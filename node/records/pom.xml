@@ -9,6 +9,7 @@
   <description>Produces and reads records.</description>
   <dependencies>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-server</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>dev.cel</groupId><artifactId>cel</artifactId></dependency>
   </dependencies>
   <profiles>
     <profile>

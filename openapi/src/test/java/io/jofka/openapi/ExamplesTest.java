@@ -9,33 +9,28 @@ import static org.hamcrest.Matchers.not;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
+import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
-import com.networknt.schema.SchemaValidatorsConfig;
-import com.networknt.schema.SpecVersion.VersionFlag;
-import com.networknt.schema.ValidationMessage;
-import com.networknt.schema.oas.OpenApi30;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SchemaRegistryConfig;
+import com.networknt.schema.dialect.Dialects;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ExamplesTest {
     private static final String AT = "https://jofka.invalid/openapi";
 
     private final Document document = Document.load();
-    private final JsonSchemaFactory factory = JsonSchemaFactory.getInstance(
-            VersionFlag.V7,
-            builder -> builder.metaSchema(OpenApi30.getInstance())
-                    .defaultMetaSchemaIri(OpenApi30.getInstance().getIri())
-                    .schemaLoaders(loaders -> loaders.schemas(
-                            iri -> iri.startsWith(AT) ? document.root().toString() : null)));
+    private final SchemaRegistry factory = SchemaRegistry.withDefaultDialect(
+            Dialects.getOpenApi30(),
+            builder -> builder.schemaRegistryConfig(SchemaRegistryConfig.builder()
+                            .formatAssertionsEnabled(true)
+                            .build())
+                    .schemas(iri -> iri.startsWith(AT) ? document.root().toString() : null));
 
-    private Set<ValidationMessage> check(String schema, JsonNode value) {
-        JsonSchema compiled = factory.getSchema(
-                SchemaLocation.of(AT + "#/components/schemas/" + schema),
-                SchemaValidatorsConfig.builder().formatAssertionsEnabled(true).build());
+    private List<com.networknt.schema.Error> check(String schema, JsonNode value) {
+        Schema compiled = factory.getSchema(SchemaLocation.of(AT + "#/components/schemas/" + schema));
         return compiled.validate(value);
     }
 

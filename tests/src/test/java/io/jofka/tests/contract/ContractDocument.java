@@ -2,39 +2,35 @@ package io.jofka.tests.contract;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
+import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
-import com.networknt.schema.SchemaValidatorsConfig;
-import com.networknt.schema.SpecVersion.VersionFlag;
-import com.networknt.schema.ValidationMessage;
-import com.networknt.schema.oas.OpenApi30;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SchemaRegistryConfig;
+import com.networknt.schema.dialect.Dialects;
 import io.jofka.tests.harness.Rest;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** The OpenAPI document as a node serves it: its operations, and whether a value is what a schema says. */
 final class ContractDocument {
     private static final String AT = "https://jofka.invalid/openapi";
 
     private final JsonNode root;
-    private final JsonSchemaFactory factory;
-    private final IdentityHashMap<JsonNode, JsonSchema> compiled = new IdentityHashMap<>();
-    private final SchemaValidatorsConfig config =
-            SchemaValidatorsConfig.builder().formatAssertionsEnabled(true).build();
+    private final SchemaRegistry factory;
+    private final IdentityHashMap<JsonNode, Schema> compiled = new IdentityHashMap<>();
 
     ContractDocument(Rest node) {
         root = node.get("//openapi", Map.of("Accept", "application/json"))
                 .orFail()
                 .json();
-        factory = JsonSchemaFactory.getInstance(
-                VersionFlag.V7,
-                builder -> builder.metaSchema(OpenApi30.getInstance())
-                        .defaultMetaSchemaIri(OpenApi30.getInstance().getIri())
-                        .schemaLoaders(loaders -> loaders.schemas(iri -> iri.startsWith(AT) ? root.toString() : null)));
+        factory = SchemaRegistry.withDefaultDialect(
+                Dialects.getOpenApi30(),
+                builder -> builder.schemaRegistryConfig(SchemaRegistryConfig.builder()
+                                .formatAssertionsEnabled(true)
+                                .build())
+                        .schemas(iri -> iri.startsWith(AT) ? root.toString() : null));
     }
 
     /** An operation with the parameters of its path and its own. */
@@ -79,15 +75,13 @@ final class ContractDocument {
     }
 
     /** What is wrong with a value; empty when the schema allows it. */
-    Set<ValidationMessage> violations(JsonNode schema, JsonNode value) {
+    List<com.networknt.schema.Error> violations(JsonNode schema, JsonNode value) {
         return compiled.computeIfAbsent(schema, this::compile).validate(value);
     }
 
-    private JsonSchema compile(JsonNode schema) {
+    private Schema compile(JsonNode schema) {
         String ref = schema.path("$ref").asText("");
-        return ref.isEmpty()
-                ? factory.getSchema(absolute(schema), config)
-                : factory.getSchema(SchemaLocation.of(AT + ref), config);
+        return ref.isEmpty() ? factory.getSchema(absolute(schema)) : factory.getSchema(SchemaLocation.of(AT + ref));
     }
 
     /** A schema that stands alone finds what it refers to only by a whole address. */

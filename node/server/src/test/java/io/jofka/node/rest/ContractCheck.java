@@ -2,12 +2,11 @@ package io.jofka.node.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
+import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
-import com.networknt.schema.SchemaValidatorsConfig;
-import com.networknt.schema.SpecVersion.VersionFlag;
-import com.networknt.schema.oas.OpenApi30;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SchemaRegistryConfig;
+import com.networknt.schema.dialect.Dialects;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -28,15 +27,12 @@ public final class ContractCheck {
 
     private static final String AT = "https://jofka.invalid/openapi";
 
-    private static final SchemaValidatorsConfig CONFIG =
-            SchemaValidatorsConfig.builder().formatAssertionsEnabled(true).build();
-
     private final ObjectMapper mapper = new ObjectMapper();
     private final OpenApiContract contract = new OpenApiContract();
     private final JsonNode document;
-    private final JsonSchemaFactory factory;
+    private final SchemaRegistry factory;
     /** The factory keeps schemas, but compiles their parts again each time. */
-    private final Map<String, JsonSchema> compiled = new ConcurrentHashMap<>();
+    private final Map<String, Schema> compiled = new ConcurrentHashMap<>();
 
     private ContractCheck() {
         try (InputStream in = Objects.requireNonNull(
@@ -45,12 +41,12 @@ public final class ContractCheck {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        factory = JsonSchemaFactory.getInstance(
-                VersionFlag.V7,
-                builder -> builder.metaSchema(OpenApi30.getInstance())
-                        .defaultMetaSchemaIri(OpenApi30.getInstance().getIri())
-                        .schemaLoaders(
-                                loaders -> loaders.schemas(iri -> iri.startsWith(AT) ? document.toString() : null)));
+        factory = SchemaRegistry.withDefaultDialect(
+                Dialects.getOpenApi30(),
+                builder -> builder.schemaRegistryConfig(SchemaRegistryConfig.builder()
+                                .formatAssertionsEnabled(true)
+                                .build())
+                        .schemas(iri -> iri.startsWith(AT) ? document.toString() : null));
     }
 
     public JsonNode document() {
@@ -107,7 +103,7 @@ public final class ContractCheck {
         try {
             JsonNode body = mapper.readTree(text);
             compiled.computeIfAbsent(
-                            schema.path("$ref").asText(), ref -> factory.getSchema(SchemaLocation.of(AT + ref), CONFIG))
+                            schema.path("$ref").asText(), ref -> factory.getSchema(SchemaLocation.of(AT + ref)))
                     .validate(body)
                     .forEach(message -> faults.add(message.toString()));
             unknown("", body, schema, faults);

@@ -1,12 +1,16 @@
 package io.jofka.node.rest.data.exchange;
 
 import io.jofka.node.common.Clock;
+import io.jofka.node.rest.data.schema.TopicSchemas;
 import io.jofka.node.rest.stream.StreamGuard;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * What all operations of the data path share: their limits, their clock, and how they respond and are measured.
  *
  * @param traces whether records get the trace of the request that produces them
+ * @param registry set by the schema registry before the first request
  */
 public record DataContext(
         DataLimits limits,
@@ -15,13 +19,25 @@ public record DataContext(
         Clock clock,
         ResponseSender answers,
         DataMetrics metrics,
-        boolean traces) {
+        boolean traces,
+        AtomicReference<TopicSchemas> registry) {
     /** Call {@code streams().start()} before the first request. */
     public static DataContext of(
             DataLimits limits, Clock clock, ResponseSender answers, DataMetrics metrics, boolean traces) {
         Admission admission = Admission.of(limits);
         metrics.watch(admission);
         return new DataContext(
-                limits, admission, new StreamGuard(clock, limits.stalledReader()), clock, answers, metrics, traces);
+                limits,
+                admission,
+                new StreamGuard(clock, limits.stalledReader()),
+                clock,
+                answers,
+                metrics,
+                traces,
+                new AtomicReference<>(TopicSchemas.NONE));
+    }
+
+    public TopicSchemas schemas() {
+        return Objects.requireNonNull(registry.get());
     }
 }

@@ -1,0 +1,41 @@
+package io.jofka.node.registry.catalog;
+
+import io.jofka.node.registry.format.ParsedSchema;
+import io.jofka.node.registry.format.SchemaType;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/** The registry as this node knows it now. Never waits for other nodes. Thread-safe. */
+public interface SchemaCatalog {
+    /** @param deleted whether it is soft-deleted */
+    record Version(String subject, int number, int id, boolean deleted) {}
+
+    /** Grows with every change; 0 if the registry was never changed. Quick enough to ask for every record. */
+    long revision();
+
+    Optional<SchemaType> type(int id);
+
+    Optional<UUID> guid(int id);
+
+    /** Several only after an import of equal schemas. */
+    List<Integer> ids(UUID guid);
+
+    /** The versions of a subject, oldest first. */
+    List<Version> versions(String subject);
+
+    /** The newest version that is not deleted. */
+    Optional<Version> latest(String subject);
+
+    /** The versions that have this schema. */
+    List<Version> usages(int id);
+
+    List<String> subjects(String prefix);
+
+    /** From a cache, or parsed now. */
+    Optional<ParsedSchema> parsed(int id);
+
+    /** Whether a subject has or references the schema whose topic the caller may describe. */
+    boolean mayRead(int id, Predicate<String> mayDescribe);
+}

@@ -1,0 +1,69 @@
+package io.jofka.node.registry.format;
+
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.schema.InvalidValue;
+import io.jofka.node.rest.data.schema.JsonView;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A valid schema. "Data" is a key or value without its schema id; for Protobuf, it begins with the message indexes.
+ * Methods that take data or JSON throw only {@link InvalidValue}, and their time and memory are in proportion to their input.
+ * Immutable and thread-safe.
+ */
+public interface ParsedSchema {
+    /** Maximum nesting of schemas and of values. */
+    int MAX_DEPTH = 100;
+
+    /** The text that the registry stores and returns. Parsing it gives an equal schema. */
+    String text();
+
+    /** Equal for schemas with the same meaning and references. Its hash is stored, so it must never change. */
+    String canonical();
+
+    /** Like {@link #canonical}, without what code generators add; for look-ups that find nothing else. */
+    default String lookupForm() {
+        return canonical();
+    }
+
+    /** The text for a {@code format} of the API, such as {@code serialized}; {@link #text} for unknown ones. */
+    default String text(String format) {
+        return text();
+    }
+
+    /**
+     * Why this schema cannot read all data of another one of the same type; empty if it can. Each reason names the field,
+     * the rule and a remedy.
+     *
+     * @param readerIsNewer which of the two the reasons call the new schema
+     * @param lenient whether the subject has the compatibility policy {@code LENIENT}
+     */
+    List<String> incompatibilities(ParsedSchema writer, boolean readerIsNewer, boolean lenient);
+
+    /** Full names of the record (Avro) or of all messages (Protobuf), or the title (JSON Schema); the default first. */
+    List<String> recordNames();
+
+    /** The one of {@link #recordNames} that the data has, if any. */
+    default Optional<String> recordName(byte[] data, int from, int to) {
+        return recordNames().stream().findFirst();
+    }
+
+    /** Checks that the data decodes completely and is valid. */
+    void check(byte[] data, int from, int to);
+
+    /** Appends the data as compact plain JSON on one line. After an exception, the caller truncates the output. */
+    void toJson(byte[] data, int from, int to, JsonView view, JsonOut out);
+
+    /**
+     * Returns the data for one JSON value. It passes {@link #check}.
+     *
+     * @param message the Protobuf message, by its full or simple name; null for the first
+     * @param coerce for CSV cells: a string in a top-level field, or as the whole value, is read as JSON where the schema
+     *     allows no string, and an empty one then as a missing field or null
+     */
+    byte[] fromJson(byte[] json, int from, int to, @Nullable String message, boolean coerce);
+
+    /** Plain JSON with all fields, as a starting point for people. */
+    String example(@Nullable String message);
+}

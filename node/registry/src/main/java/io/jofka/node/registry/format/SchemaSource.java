@@ -1,0 +1,18 @@
+package io.jofka.node.registry.format;
+
+import java.util.List;
+
+/**
+ * A schema before it is parsed.
+ *
+ * @param imports the schemas that it references, also indirectly; each comes once, after those that it references
+ * @param imported whether another registry has accepted it, so that Avro names and defaults are not checked
+ */
+public record SchemaSource(String text, List<Import> imports, boolean imported) {
+    /** @param name as in the reference: a full name (Avro), a file name (Protobuf) or a URI (JSON Schema) */
+    public record Import(String name, String text) {}
+
+    public static SchemaSource of(String text) {
+        return new SchemaSource(text, List.of(), false);
+    }
+}

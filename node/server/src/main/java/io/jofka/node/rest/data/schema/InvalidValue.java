@@ -1,0 +1,29 @@
+package io.jofka.node.rest.data.schema;
+
+/** A key or value does not fit its schema. The message is a sentence that names the rule. Has no stack trace. */
+public final class InvalidValue extends RuntimeException {
+    private final String pointer;
+
+    public InvalidValue(String rule) {
+        this("", rule);
+    }
+
+    public InvalidValue(String pointer, String rule) {
+        super(rule, null, false, false);
+        this.pointer = pointer;
+    }
+
+    /** JSON pointer to the field; empty for the whole key or value. */
+    public String pointer() {
+        return pointer;
+    }
+
+    public String rule() {
+        return String.valueOf(getMessage());
+    }
+
+    /** The same error as seen from the object or array that has this member or index. */
+    public InvalidValue within(Object member) {
+        return new InvalidValue("/" + member.toString().replace("~", "~0").replace("/", "~1") + pointer, rule());
+    }
+}

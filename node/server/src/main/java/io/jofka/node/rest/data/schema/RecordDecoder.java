@@ -1,0 +1,27 @@
+package io.jofka.node.rest.data.schema;
+
+import io.jofka.api.batch.LogRecord;
+import io.jofka.node.rest.data.json.JsonOut;
+import java.util.Optional;
+
+/** Converts keys and values that have a schema to plain JSON. Belongs to one reader; not thread-safe. */
+@FunctionalInterface
+public interface RecordDecoder {
+    int NO_SCHEMA = -1;
+
+    RecordDecoder NONE = (_, _, _, _, _, _) -> NO_SCHEMA;
+
+    /**
+     * Appends the key or value as JSON on one line, and returns the id of its schema. Appends nothing if it returns
+     * {@link #NO_SCHEMA}, which is quick, or throws. May block to fetch metadata.
+     *
+     * @param anyId whether to decode also with schemas that are not in the topic's own subjects
+     * @throws InvalidValue if the bytes should have been decoded, but cannot be
+     */
+    int decode(String topic, RecordPart part, LogRecord record, boolean anyId, JsonView view, JsonOut out);
+
+    /** The Protobuf message of the data that was decoded last, unless it is the first of its schema. */
+    default Optional<String> message() {
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,7 @@
+package io.jofka.node.rest.data.schema;
+
+/** The parts of a record that can have a schema. */
+public enum RecordPart {
+    KEY,
+    VALUE
+}

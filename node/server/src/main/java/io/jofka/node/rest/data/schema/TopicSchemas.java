@@ -1,0 +1,24 @@
+package io.jofka.node.rest.data.schema;
+
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The schemas of topics. The default methods are those of a node without a registry. Thread-safe. */
+public interface TopicSchemas {
+    TopicSchemas NONE = new TopicSchemas() {};
+
+    /** @param mayDescribe whether the reader may describe a topic, and so read the schemas of its subjects */
+    default RecordDecoder decoder(Predicate<String> mayDescribe) {
+        return RecordDecoder.NONE;
+    }
+
+    /**
+     * The bytes as which producers may have stored a key, with each version of the topic's key schema that it fits,
+     * newest first. Empty if the topic has no key schema.
+     *
+     * @param key JSON, or the text of a string without quotes
+     */
+    default List<byte[]> keyEncodings(String topic, String key, Predicate<String> mayDescribe) {
+        return List.of();
+    }
+}
