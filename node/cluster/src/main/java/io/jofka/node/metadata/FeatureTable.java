@@ -15,6 +15,12 @@ public record FeatureTable(long revision, TreePMap<String, ByteString> rows, lon
     /** A table that was never changed. */
     public static final FeatureTable EMPTY = new FeatureTable(0, TreePMap.empty(), 0);
 
+    /** The table of the schema registry. It limits its own size, and does not count towards the limit of the others. */
+    public static final String SCHEMAS = "schemas";
+
+    /** Limit of one change of that table, in the measure of {@link #size}. */
+    public static final long MAX_SCHEMAS_CHANGE_BYTES = 6L << 20;
+
     private static final int ROW_BYTES = 100;
 
     /** @param changes an empty value removes its row */

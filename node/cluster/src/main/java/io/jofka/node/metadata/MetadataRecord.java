@@ -87,9 +87,11 @@ public sealed interface MetadataRecord {
         public static final int TABLES_LEVEL = 7;
         /** From this level on, there may be queues. Earlier versions could not coordinate them. */
         static final int QUEUES_LEVEL = 8;
+        /** From this level on, there may be schemas and typed topics. Earlier versions would accept any record. */
+        public static final int SCHEMAS_LEVEL = 9;
 
         /** The highest level that this version supports. */
-        static final int METADATA_LEVEL = QUEUES_LEVEL;
+        static final int METADATA_LEVEL = SCHEMAS_LEVEL;
     }
 
     /** Sets a credential of a user; the first one creates the user. */

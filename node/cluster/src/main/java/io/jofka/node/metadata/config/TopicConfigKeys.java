@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Configuration keys of topics: the names, defaults and ranges of Kafka 4.4, and {@code durability}. */
+/** Configuration keys of topics: the names, defaults and ranges of Kafka 4.4, {@code durability} and {@code schema.*}. */
 public final class TopicConfigKeys {
     private static final String NEVER = Long.toString(Long.MAX_VALUE);
     private static final Whole ANY_TIME = new Whole(0, Long.MAX_VALUE);
@@ -26,6 +26,20 @@ public final class TopicConfigKeys {
     private static final Whole LOCAL = new Whole(-2, Long.MAX_VALUE);
     private static final String NO_TIERS =
             "No effect: tiered storage is not supported; all segments stay on the disks of the nodes.";
+
+    private static final OneOf SCHEMA_CHECKS = new OneOf(List.of("off", "id", "full"));
+
+    public static final ConfigKey SCHEMA_KEY =
+            row("schema.key", ValueType.STRING, "off", SCHEMA_CHECKS).honoured("Like schema.value, for keys.");
+    public static final ConfigKey SCHEMA_VALUE = row("schema.value", ValueType.STRING, "off", SCHEMA_CHECKS)
+            .honoured(
+                    "Which values the topic accepts: 'off' all, 'id' those with the id of a schema in the topic's subject,"
+                            + " 'full' those that are also valid for that schema.");
+    public static final ConfigKey SCHEMA_SUBJECTS = row(
+                    "schema.subjects", ValueType.STRING, "topic", new OneOf(List.of("topic", "record", "topic-record")))
+            .honoured(
+                    "How the topic's subjects are named: 'topic' for TOPIC-key and TOPIC-value, 'record' for the full name"
+                            + " of the record type, 'topic-record' for TOPIC-NAME.");
 
     private static final ConfigTable TABLE = new ConfigTable(List.of(
             row("cleanup.policy", ValueType.LIST, "delete", new ListOf(List.of("compact", "delete")))
@@ -135,6 +149,9 @@ public final class TopicConfigKeys {
             longAtLeast("retention.ms", "604800000", -1)
                     .defaultFrom("log.retention.ms")
                     .honoured("Age after which segments are deleted; -1 for no limit."),
+            SCHEMA_KEY,
+            SCHEMA_SUBJECTS,
+            SCHEMA_VALUE,
             intAtLeast("segment.bytes", "1073741824", 1 << 20)
                     .defaultFrom("log.segment.bytes")
                     .honoured("Size in bytes at which a new segment is started."),

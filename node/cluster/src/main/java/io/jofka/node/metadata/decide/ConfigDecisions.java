@@ -10,6 +10,7 @@ import io.jofka.node.metadata.MetadataCommand.AlterConfigs;
 import io.jofka.node.metadata.MetadataCommand.ConfigChange;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.metadata.MetadataLimits;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.NamedConfigs;
@@ -70,7 +71,29 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
                 }
             }
         }
-        return withEligible(image, records, verdicts);
+        return withEligible(image, withLevel(image, records), verdicts);
+    }
+
+    /** Raises the metadata level first if a record has a schema setting. */
+    static List<MetadataRecord> withLevel(MetadataImage image, List<MetadataRecord> records) {
+        if (records.stream()
+                .anyMatch(record ->
+                        record instanceof MetadataRecord.TopicConfig config && hasSchemaKey(config.entries()))) {
+            records.addAll(0, MetadataLevel.raised(image, MetadataRecord.Feature.SCHEMAS_LEVEL));
+        }
+        return records;
+    }
+
+    private static boolean hasSchemaKey(Map<String, ?> configs) {
+        return configs.keySet().stream().anyMatch(key -> key.startsWith("schema."));
+    }
+
+    private static Optional<String> conflict(MetadataImage image, Map<String, String> configs) {
+        return TopicConfigKeys.conflict(configs)
+                .or(() -> hasSchemaKey(configs)
+                        ? MetadataLevel.obstacle(image, MetadataRecord.Feature.SCHEMAS_LEVEL)
+                                .map(reason -> "Topics cannot have schema settings yet. " + reason)
+                        : Optional.empty());
     }
 
     /**
@@ -106,7 +129,7 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
     }
 
     /** Why the settings of a new topic are invalid; empty if they are valid. */
-    Optional<Outcome.Refused<?>> problem(Map<String, String> configs) {
+    Optional<Outcome.Refused<?>> problem(MetadataImage image, Map<String, String> configs) {
         for (Map.Entry<String, String> entry : new TreeMap<>(configs).entrySet()) {
             Optional<String> wrong = problem(TopicConfigKeys.table(), entry.getKey(), entry.getValue());
             if (wrong.isPresent()) {
@@ -114,8 +137,7 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
                         Fault.INVALID_CONFIG, wrong.get(), "/configs/" + QuotedText.of(entry.getKey())));
             }
         }
-        return TopicConfigKeys.conflict(configs)
-                .map(wrong -> new Outcome.Refused<>(Fault.INVALID_CONFIG, wrong, "/configs"));
+        return conflict(image, configs).map(wrong -> new Outcome.Refused<>(Fault.INVALID_CONFIG, wrong, "/configs"));
     }
 
     private Outcome<String> alterTopic(MetadataImage image, ConfigChange change, List<MetadataRecord> records) {
@@ -132,7 +154,7 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
         }
         Map<String, String> before = topic.get().configs();
         return apply(image, TopicConfigKeys.table()::key, before, change).flatMap(after -> {
-            Optional<String> conflict = TopicConfigKeys.conflict(after);
+            Optional<String> conflict = conflict(image, after);
             if (conflict.isPresent()) {
                 return Outcome.refused(Fault.INVALID_CONFIG, conflict.get(), "/configs");
             }

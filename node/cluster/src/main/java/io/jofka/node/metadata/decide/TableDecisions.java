@@ -24,7 +24,10 @@ final class TableDecisions {
     private TableDecisions() {}
 
     static Decision<Outcome<Long>> change(MetadataImage image, ChangeTable command) {
-        Optional<String> obstacle = MetadataLevel.obstacle(image, Feature.TABLES_LEVEL);
+        boolean schemas = command.table().equals(FeatureTable.SCHEMAS);
+        int level = schemas ? Feature.SCHEMAS_LEVEL : Feature.TABLES_LEVEL;
+        long maxChangeBytes = schemas ? FeatureTable.MAX_SCHEMAS_CHANGE_BYTES : MAX_CHANGE_BYTES;
+        Optional<String> obstacle = MetadataLevel.obstacle(image, level);
         if (obstacle.isPresent()) {
             return refused(Fault.FEATURE_OFF, obstacle.get());
         }
@@ -37,22 +40,22 @@ final class TableDecisions {
         long changeBytes = command.rows().entrySet().stream()
                 .mapToLong(row -> FeatureTable.size(row.getKey(), row.getValue().orElse(ByteString.EMPTY)))
                 .sum();
-        if (changeBytes > MAX_CHANGE_BYTES) {
-            return refused(
-                    Fault.POLICY_VIOLATION, "A change of a table may have at most " + MAX_CHANGE_BYTES + " bytes");
+        if (changeBytes > maxChangeBytes) {
+            return refused(Fault.POLICY_VIOLATION, "A change of a table may have at most " + maxChangeBytes + " bytes");
         }
         long revision = before.revision() + 1;
-        long growth = before.with(revision, command.rows()).bytes() - before.bytes();
+        long growth = schemas ? 0 : before.with(revision, command.rows()).bytes() - before.bytes();
         if (growth > 0
                 && image.tables().values().stream()
                                         .mapToLong(FeatureTable::bytes)
                                         .sum()
+                                - image.table(FeatureTable.SCHEMAS).bytes()
                                 + growth
                         > MAX_BYTES) {
             return refused(
                     Fault.POLICY_VIOLATION, "The tables in the metadata may have at most " + MAX_BYTES + " bytes");
         }
-        List<MetadataRecord> records = new ArrayList<>(MetadataLevel.raised(image, Feature.TABLES_LEVEL));
+        List<MetadataRecord> records = new ArrayList<>(MetadataLevel.raised(image, level));
         records.add(new MetadataRecord.TableChange(command.table(), revision, command.rows()));
         return new Decision<>(records, new Outcome.Ok<>(revision));
     }

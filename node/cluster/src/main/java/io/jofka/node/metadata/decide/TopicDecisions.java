@@ -48,7 +48,7 @@ record TopicDecisions(
                 verdicts.add(create(batch, partitions.withDefaults(image, topic)));
             }
         }
-        return new Decision<>(batch.records, verdicts);
+        return new Decision<>(ConfigDecisions.withLevel(image, batch.records), verdicts);
     }
 
     Decision<List<Outcome<RemovedTopic>>> delete(MetadataImage image, DeleteTopics command) {
@@ -96,7 +96,7 @@ record TopicDecisions(
         if (badName.isPresent()) {
             return badName.get();
         }
-        Optional<Outcome.Refused<?>> badConfig = configs.problem(topic.configs());
+        Optional<Outcome.Refused<?>> badConfig = configs.problem(batch.image, topic.configs());
         if (badConfig.isPresent()) {
             Outcome.Refused<?> no = badConfig.get();
             return Outcome.refused(no.fault(), no.detail(), no.pointer());
