@@ -29,6 +29,7 @@ servers:
 tags:
   - {name: Topics, description: "Topics, their configuration and their partitions"}
   - {name: Records, description: "Produce and read records"}
+  - {name: Schemas, description: "The schema registry, with the API of Confluent's. It has its own error format, and ignores unknown parameters and fields"}
   - {name: Offsets, description: Offsets of partitions}
   - {name: Producers, description: "Idempotent producers"}
   - {name: Groups, description: "Consumer groups and their members"}
@@ -1819,6 +1820,369 @@ paths:
       responses:
         '200': {description: The operation, content: {application/json: {schema: {$ref: '#/components/schemas/Operation'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  # ---------------------------------------------------------------- schemas
+  /subjects:
+    get:
+      operationId: listSubjects
+      x-right: inside
+      tags: [Schemas]
+      summary: List subjects
+      parameters: [{$ref: '#/components/parameters/SubjectPrefix'}, {$ref: '#/components/parameters/Deleted'}, {$ref: '#/components/parameters/DeletedOnly'}, {$ref: '#/components/parameters/AllSubjects'}, {name: configured, in: query, description: "Instead, list the subjects that have their own configuration or mode, with or without versions", schema: {type: boolean, default: false}}, {$ref: '#/components/parameters/ListOffset'}, {$ref: '#/components/parameters/ListLimit'}]
+      responses:
+        '200': {description: "The names, sorted", content: {application/json: {schema: {type: array, items: {type: string}}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+  /subjects/{subject}:
+    parameters: [{$ref: '#/components/parameters/Subject'}]
+    post:
+      operationId: lookUpSchema
+      x-right: describe subject, inside
+      tags: [Schemas]
+      summary: Find the version of a subject that has a schema
+      parameters: [{$ref: '#/components/parameters/Deleted'}, {$ref: '#/components/parameters/SchemaFormat'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/SchemaSpec'}}}}
+      responses:
+        '200': {description: "The version", content: {application/json: {schema: {$ref: '#/components/schemas/RegisteredSchema'}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+    delete:
+      operationId: deleteSubject
+      x-right: delete subject
+      tags: [Schemas]
+      summary: Delete all versions and the settings of a subject
+      parameters: [{$ref: '#/components/parameters/Permanent'}]
+      responses:
+        '200': {description: "The deleted versions", content: {application/json: {schema: {type: array, items: {type: integer, format: int32}}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+  /subjects/{subject}/versions:
+    parameters: [{$ref: '#/components/parameters/Subject'}]
+    get:
+      operationId: listSchemaVersions
+      x-right: describe subject
+      tags: [Schemas]
+      summary: List the versions of a subject
+      parameters: [{$ref: '#/components/parameters/Deleted'}, {$ref: '#/components/parameters/DeletedOnly'}, {$ref: '#/components/parameters/ListOffset'}, {$ref: '#/components/parameters/ListLimit'}]
+      responses:
+        '200': {description: "The versions, oldest first", content: {application/json: {schema: {type: array, items: {type: integer, format: int32}}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+    post:
+      operationId: registerSchema
+      x-right: write subject, inside
+      tags: [Schemas]
+      summary: Register a schema
+      description: "An incompatible schema is rejected with 409. References need the right to describe their subjects, and imports the right to alter the configuration of the cluster."
+      parameters: [{$ref: '#/components/parameters/SchemaFormat'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/SchemaSpec'}}}}
+      responses:
+        '200': {description: "The new version, or the one that already has this schema", content: {application/json: {schema: {$ref: '#/components/schemas/RegisteredSchema'}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+  /subjects/{subject}/versions/{version}:
+    parameters: [{$ref: '#/components/parameters/Subject'}, {$ref: '#/components/parameters/SchemaVersion'}]
+    get:
+      operationId: getSchemaVersion
+      x-right: describe subject
+      tags: [Schemas]
+      summary: Get a version of a subject
+      parameters: [{$ref: '#/components/parameters/Deleted'}, {$ref: '#/components/parameters/SchemaFormat'}]
+      responses:
+        '200': {description: "The version", content: {application/json: {schema: {$ref: '#/components/schemas/RegisteredSchema'}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+    delete:
+      operationId: deleteSchemaVersion
+      x-right: delete subject
+      tags: [Schemas]
+      summary: Delete a version of a subject
+      parameters: [{$ref: '#/components/parameters/Permanent'}]
+      responses:
+        '200': {description: "The deleted version", content: {application/json: {schema: {type: integer, format: int32}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+  /subjects/{subject}/versions/{version}/schema:
+    parameters: [{$ref: '#/components/parameters/Subject'}, {$ref: '#/components/parameters/SchemaVersion'}]
+    get:
+      operationId: getSchemaVersionText
+      x-right: describe subject
+      tags: [Schemas]
+      summary: Get only the schema text of a version
+      parameters: [{$ref: '#/components/parameters/Deleted'}, {$ref: '#/components/parameters/SchemaFormat'}]
+      responses:
+        '200': {description: "The text", content: {text/plain: {schema: {type: string}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+  /subjects/{subject}/versions/{version}/referencedby:
+    parameters: [{$ref: '#/components/parameters/Subject'}, {$ref: '#/components/parameters/SchemaVersion'}]
+    get:
+      operationId: listSchemaReferrers
+      x-right: describe subject
+      tags: [Schemas]
+      summary: List the schemas that reference a version
+      parameters: [{$ref: '#/components/parameters/ListOffset'}, {$ref: '#/components/parameters/ListLimit'}]
+      responses:
+        '200': {description: "Their ids", content: {application/json: {schema: {type: array, items: {type: integer, format: int32}}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+  /subjects/{subject}/metadata:
+    parameters: [{$ref: '#/components/parameters/Subject'}]
+    get:
+      operationId: findSchemaByMetadata
+      x-right: describe subject
+      tags: [Schemas]
+      summary: Get the newest version that has certain metadata properties
+      parameters: [{name: key, in: query, description: "Name of a property. May be repeated", schema: {type: string}}, {name: value, in: query, description: "Its value; one for each key", schema: {type: string}}, {$ref: '#/components/parameters/Deleted'}, {$ref: '#/components/parameters/SchemaFormat'}]
+      responses:
+        '200': {description: "The version", content: {application/json: {schema: {$ref: '#/components/schemas/RegisteredSchema'}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+  /schemas:
+    get:
+      operationId: listSchemas
+      x-right: inside
+      tags: [Schemas]
+      summary: List the versions of all subjects with their schemas
+      parameters: [{$ref: '#/components/parameters/SubjectPrefix'}, {$ref: '#/components/parameters/Deleted'}, {name: latestOnly, in: query, description: "Return only the newest version of each subject", schema: {type: boolean, default: false}}, {$ref: '#/components/parameters/AllSubjects'}, {$ref: '#/components/parameters/ListOffset'}, {$ref: '#/components/parameters/ListLimit'}]
+      responses:
+        '200': {description: "The versions, sorted by subject and version", content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/RegisteredSchema'}}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+  /schemas/types:
+    get:
+      operationId: listSchemaTypes
+      x-right: login
+      tags: [Schemas]
+      summary: List the schema types
+      responses:
+        '200': {description: "The types", content: {application/json: {schema: {type: array, items: {type: string}}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+  /schemas/max-id:
+    get:
+      operationId: getMaxSchemaId
+      x-right: describe any topic
+      tags: [Schemas]
+      summary: Get the highest schema id that was ever issued
+      responses:
+        '200': {description: "The id; 0 if there is none", content: {application/json: {schema: {$ref: '#/components/schemas/MaxSchemaId'}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+    put:
+      operationId: raiseMaxSchemaId
+      x-right: alter-configs cluster
+      tags: [Schemas]
+      summary: Reserve all schema ids up to a number
+      description: "For restores, so that the ids of permanently deleted schemas are not issued again. Needs the global mode IMPORT, unless the number is already reached."
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/MaxSchemaId'}}}}
+      responses:
+        '200': {description: "The highest id afterwards", content: {application/json: {schema: {$ref: '#/components/schemas/MaxSchemaId'}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+  /schemas/ids/{id}:
+    parameters: [{$ref: '#/components/parameters/SchemaId'}]
+    get:
+      operationId: getSchemaById
+      x-right: inside
+      tags: [Schemas]
+      summary: Get a schema by its id
+      parameters: [{$ref: '#/components/parameters/InSubject'}, {$ref: '#/components/parameters/SchemaFormat'}, {name: fetchMaxId, in: query, description: "Also return maxId", schema: {type: boolean, default: false}}]
+      responses:
+        '200': {description: "The schema", content: {application/json: {schema: {$ref: '#/components/schemas/SchemaContent'}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+  /schemas/ids/{id}/schema:
+    parameters: [{$ref: '#/components/parameters/SchemaId'}]
+    get:
+      operationId: getSchemaText
+      x-right: inside
+      tags: [Schemas]
+      summary: Get only the text of a schema
+      parameters: [{$ref: '#/components/parameters/InSubject'}, {$ref: '#/components/parameters/SchemaFormat'}]
+      responses:
+        '200': {description: "The text", content: {text/plain: {schema: {type: string}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+  /schemas/ids/{id}/subjects:
+    parameters: [{$ref: '#/components/parameters/SchemaId'}]
+    get:
+      operationId: listSchemaSubjects
+      x-right: inside
+      tags: [Schemas]
+      summary: List the subjects that have a schema
+      parameters: [{$ref: '#/components/parameters/Deleted'}, {$ref: '#/components/parameters/ListOffset'}, {$ref: '#/components/parameters/ListLimit'}]
+      responses:
+        '200': {description: "The names", content: {application/json: {schema: {type: array, items: {type: string}}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+  /schemas/ids/{id}/versions:
+    parameters: [{$ref: '#/components/parameters/SchemaId'}]
+    get:
+      operationId: listSchemaUsages
+      x-right: inside
+      tags: [Schemas]
+      summary: List the versions that have a schema
+      parameters: [{$ref: '#/components/parameters/Deleted'}, {$ref: '#/components/parameters/ListOffset'}, {$ref: '#/components/parameters/ListLimit'}]
+      responses:
+        '200': {description: "The versions", content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/SubjectVersion'}}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+  /schemas/guids/{guid}:
+    parameters: [{name: guid, in: path, required: true, description: "GUID of the schema", schema: {type: string}}]
+    get:
+      operationId: getSchemaByGuid
+      x-right: inside
+      tags: [Schemas]
+      summary: Get a schema by its GUID
+      parameters: [{$ref: '#/components/parameters/SchemaFormat'}]
+      responses:
+        '200': {description: "The schema", content: {application/json: {schema: {$ref: '#/components/schemas/SchemaContent'}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+  /compatibility/subjects/{subject}/versions:
+    parameters: [{$ref: '#/components/parameters/Subject'}]
+    post:
+      operationId: checkCompatibility
+      x-right: describe subject, inside
+      tags: [Schemas]
+      summary: Check a schema as a registration would
+      parameters: [{$ref: '#/components/parameters/Verbose'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/SchemaSpec'}}}}
+      responses:
+        '200': {description: "The result", content: {application/json: {schema: {$ref: '#/components/schemas/CompatibilityResult'}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+  /compatibility/subjects/{subject}/versions/{version}:
+    parameters: [{$ref: '#/components/parameters/Subject'}, {$ref: '#/components/parameters/SchemaVersion'}]
+    post:
+      operationId: checkCompatibilityWithVersion
+      x-right: describe subject, inside
+      tags: [Schemas]
+      summary: Check a schema against one version
+      parameters: [{$ref: '#/components/parameters/Verbose'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/SchemaSpec'}}}}
+      responses:
+        '200': {description: "The result", content: {application/json: {schema: {$ref: '#/components/schemas/CompatibilityResult'}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+  /config:
+    get:
+      operationId: getRegistryConfig
+      x-right: describe any topic
+      tags: [Schemas]
+      summary: Get the compatibility settings of the schema registry
+      responses:
+        '200': {description: "The compatibility settings", content: {application/json: {schema: {$ref: '#/components/schemas/RegistryConfig'}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+    put:
+      operationId: updateRegistryConfig
+      x-right: alter-configs cluster
+      tags: [Schemas]
+      summary: Change the compatibility settings of the schema registry
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RegistryConfigChange'}}}}
+      responses:
+        '200': {description: "The change", content: {application/json: {schema: {$ref: '#/components/schemas/RegistryConfigChange'}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+    delete:
+      operationId: resetRegistryConfig
+      x-right: alter-configs cluster
+      tags: [Schemas]
+      summary: Reset the compatibility settings of the schema registry
+      responses:
+        '200': {description: "The previous compatibility settings", content: {application/json: {schema: {$ref: '#/components/schemas/RegistryConfig'}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+  /config/{subject}:
+    parameters: [{$ref: '#/components/parameters/Subject'}]
+    get:
+      operationId: getSubjectConfig
+      x-right: describe subject
+      tags: [Schemas]
+      summary: Get the compatibility settings of a subject
+      parameters: [{$ref: '#/components/parameters/DefaultToGlobal'}]
+      responses:
+        '200': {description: "The compatibility settings", content: {application/json: {schema: {$ref: '#/components/schemas/RegistryConfig'}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+    put:
+      operationId: updateSubjectConfig
+      x-right: alter-configs subject
+      tags: [Schemas]
+      summary: Change the compatibility settings of a subject
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RegistryConfigChange'}}}}
+      responses:
+        '200': {description: "The change", content: {application/json: {schema: {$ref: '#/components/schemas/RegistryConfigChange'}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+    delete:
+      operationId: resetSubjectConfig
+      x-right: alter-configs subject
+      tags: [Schemas]
+      summary: Reset the compatibility settings of a subject
+      responses:
+        '200': {description: "The previous compatibility settings", content: {application/json: {schema: {$ref: '#/components/schemas/RegistryConfig'}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+  /mode:
+    get:
+      operationId: getRegistryMode
+      x-right: describe any topic
+      tags: [Schemas]
+      summary: Get the mode of the schema registry
+      responses:
+        '200': {description: "The mode", content: {application/json: {schema: {$ref: '#/components/schemas/RegistryMode'}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+    put:
+      operationId: updateRegistryMode
+      x-right: alter-configs cluster
+      tags: [Schemas]
+      summary: Change the mode of the schema registry
+      parameters: [{$ref: '#/components/parameters/ForceImport'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RegistryMode'}}}}
+      responses:
+        '200': {description: "The change", content: {application/json: {schema: {$ref: '#/components/schemas/RegistryMode'}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+    delete:
+      operationId: resetRegistryMode
+      x-right: alter-configs cluster
+      tags: [Schemas]
+      summary: Reset the mode of the schema registry
+      responses:
+        '200': {description: "The previous mode", content: {application/json: {schema: {$ref: '#/components/schemas/RegistryMode'}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+  /mode/{subject}:
+    parameters: [{$ref: '#/components/parameters/Subject'}]
+    get:
+      operationId: getSubjectMode
+      x-right: describe subject
+      tags: [Schemas]
+      summary: Get the mode of a subject
+      parameters: [{$ref: '#/components/parameters/DefaultToGlobal'}]
+      responses:
+        '200': {description: "The mode", content: {application/json: {schema: {$ref: '#/components/schemas/RegistryMode'}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+    put:
+      operationId: updateSubjectMode
+      x-right: alter-configs subject, inside
+      tags: [Schemas]
+      summary: Change the mode of a subject
+      parameters: [{$ref: '#/components/parameters/ForceImport'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RegistryMode'}}}}
+      responses:
+        '200': {description: "The change", content: {application/json: {schema: {$ref: '#/components/schemas/RegistryMode'}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+    delete:
+      operationId: resetSubjectMode
+      x-right: alter-configs subject
+      tags: [Schemas]
+      summary: Reset the mode of a subject
+      responses:
+        '200': {description: "The previous mode", content: {application/json: {schema: {$ref: '#/components/schemas/RegistryMode'}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+  /contexts:
+    get:
+      operationId: listSchemaContexts
+      x-right: login
+      tags: [Schemas]
+      summary: List the schema contexts
+      responses:
+        '200': {description: "Only the default context, a dot", content: {application/json: {schema: {type: array, items: {type: string}}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+  /associations/resources/{resource}:
+    parameters: [{name: resource, in: path, required: true, description: "Id of a resource", schema: {type: string}}]
+    get:
+      operationId: listAssociationsById
+      x-right: login
+      tags: [Schemas]
+      summary: List the subjects associated with a resource id
+      responses:
+        '200': {description: "Always empty, so serializers name subjects after topics", content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/SubjectVersion'}}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
+  /associations/resources/{resource}/{name}:
+    parameters: [{name: resource, in: path, required: true, description: "Namespace of a resource", schema: {type: string}}, {name: name, in: path, required: true, description: "Name of the resource", schema: {type: string}}]
+    get:
+      operationId: listAssociationsByName
+      x-right: login
+      tags: [Schemas]
+      summary: List the subjects associated with a resource name
+      responses:
+        '200': {description: "Always empty, so serializers name subjects after topics", content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/SubjectVersion'}}}}}
+        default: {$ref: '#/components/responses/RegistryError'}
   # ---------------------------------------------------------------- standard
   /problems:
     get:
@@ -1906,6 +2270,9 @@ components:
         X-Request-Id: {$ref: '#/components/headers/RequestId'}
         Retry-After: {$ref: '#/components/headers/RetryAfter'}
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    RegistryError:
+      description: The request failed
+      content: {application/json: {schema: {$ref: '#/components/schemas/RegistryError'}}}
   headers:
     RequestId: {description: "The request id of the caller if it is valid, otherwise a generated one", schema: {type: string}}
     RetryAfter: {description: Seconds to wait before retrying, schema: {type: integer, format: int32}}
@@ -1953,6 +2320,21 @@ components:
     Order: {name: order, in: query, description: Whether the oldest or the newest records come first. Live tails accept only oldest, schema: {type: string, enum: [oldest, newest], default: oldest}}
     SearchTimeoutMs: {name: timeoutMs, in: query, description: How long a filtered page may scan, schema: {type: integer, format: int32, minimum: 1, maximum: 60000, default: 1000}}
     Coerce: {name: coerce, in: query, description: "For CSV cells: convert strings in top-level fields to the types of the schema", schema: {type: boolean, default: false}}
+    Subject: {name: subject, in: path, required: true, description: "Name of the subject. Encode a slash as %2F", schema: {type: string, minLength: 1, maxLength: 1000}}
+    SchemaVersion: {name: version, in: path, required: true, description: "A version number, or latest", schema: {type: string}}
+    SchemaId: {name: id, in: path, required: true, description: "Id of the schema", schema: {type: integer, format: int32}}
+    SubjectPrefix: {name: subjectPrefix, in: query, description: "Return only subjects whose name starts with this prefix", schema: {type: string}}
+    InSubject: {name: subject, in: query, description: "The subject in which the caller uses the schema. Ids are unique across subjects", schema: {type: string}}
+    Deleted: {name: deleted, in: query, description: "Include soft-deleted versions", schema: {type: boolean, default: false}}
+    DeletedOnly: {name: deletedOnly, in: query, description: "Return only what is soft-deleted", schema: {type: boolean, default: false}}
+    AllSubjects: {name: complete, in: query, description: "Fail instead of leaving out subjects that the caller may not describe (403) or that the node may not know yet (503)", schema: {type: boolean, default: false}}
+    ListOffset: {name: offset, in: query, description: "Number of items to skip", schema: {type: integer, format: int32, default: 0}}
+    ListLimit: {name: limit, in: query, description: "Maximum number of items; -1 for all", schema: {type: integer, format: int32, default: -1}}
+    SchemaFormat: {name: format, in: query, description: "With serialized, a Protobuf schema is returned as a FileDescriptorProto in base64", schema: {type: string}}
+    Permanent: {name: permanent, in: query, description: "Remove what is already soft-deleted. Records with its ids can no longer be decoded", schema: {type: boolean, default: false}}
+    Verbose: {name: verbose, in: query, description: "Return the reasons", schema: {type: boolean, default: false}}
+    DefaultToGlobal: {name: defaultToGlobal, in: query, description: "Return the global setting if the subject has none", schema: {type: boolean, default: false}}
+    ForceImport: {name: force, in: query, description: "Allow IMPORT although there are schemas. They are kept", schema: {type: boolean, default: false}}
   schemas:
     # -------------------------------------------------------------- problems
     Problem:
@@ -3666,6 +4048,106 @@ components:
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/DemoLoad'}}
         total: {type: integer, format: int32}
+    # -------------------------------------------------------------- schemas
+    RegistryError:
+      type: object
+      required: [error_code, message]
+      properties:
+        error_code: {type: integer, format: int32, description: "Its first three digits are the HTTP status"}
+        message: {type: string}
+    SchemaReference:
+      type: object
+      required: [name, subject, version]
+      properties:
+        name: {type: string, description: "A full name (Avro), a file name (Protobuf) or a URI (JSON Schema)"}
+        subject: {type: string}
+        version: {type: integer, format: int32, description: "-1 for the newest version at the time of the registration"}
+    SchemaAttachment: {type: object, description: "Metadata or rules, which the registry stores for clients", additionalProperties: {description: Any JSON value}}
+    SchemaSpec:
+      type: object
+      required: [schema]
+      properties:
+        schema: {type: string, description: "The text of the schema"}
+        schemaType: {type: string, description: "AVRO (default), PROTOBUF or JSON"}
+        references: {type: array, items: {$ref: '#/components/schemas/SchemaReference'}}
+        metadata: {$ref: '#/components/schemas/SchemaAttachment'}
+        ruleSet: {$ref: '#/components/schemas/SchemaAttachment'}
+        id: {type: integer, format: int32, description: "The id to keep, in the mode IMPORT"}
+        guid: {type: string, description: "The GUID to keep, in the mode IMPORT"}
+        version: {type: integer, format: int32, description: "The version to keep, in the mode IMPORT. Otherwise it must be the next version"}
+        deleted: {type: boolean, description: "Whether an imported version is soft-deleted"}
+      example: {schema: '{"type":"record","name":"Order","fields":[{"name":"id","type":"long"}]}'}
+    SchemaContent:
+      type: object
+      required: [guid, schema, schemaType]
+      properties:
+        guid: {type: string}
+        schema: {type: string, description: "The text of the schema"}
+        schemaType: {type: string, description: "AVRO (default), PROTOBUF or JSON"}
+        references: {type: array, items: {$ref: '#/components/schemas/SchemaReference'}}
+        metadata: {$ref: '#/components/schemas/SchemaAttachment'}
+        ruleSet: {$ref: '#/components/schemas/SchemaAttachment'}
+        maxId: {type: integer, format: int32}
+    RegisteredSchema:
+      type: object
+      required: [subject, version, id, guid, schema, schemaType]
+      properties:
+        subject: {type: string}
+        version: {type: integer, format: int32}
+        id: {type: integer, format: int32}
+        guid: {type: string}
+        schema: {type: string, description: "The text of the schema"}
+        schemaType: {type: string, description: "AVRO (default), PROTOBUF or JSON"}
+        references: {type: array, items: {$ref: '#/components/schemas/SchemaReference'}}
+        metadata: {$ref: '#/components/schemas/SchemaAttachment'}
+        ruleSet: {$ref: '#/components/schemas/SchemaAttachment'}
+        deleted: {type: boolean, description: "Present if the version is soft-deleted"}
+    SubjectVersion:
+      type: object
+      required: [subject, version]
+      properties:
+        subject: {type: string}
+        version: {type: integer, format: int32}
+    MaxSchemaId:
+      type: object
+      required: [maxId]
+      properties:
+        maxId: {type: integer, format: int32}
+    CompatibilityResult:
+      type: object
+      required: [is_compatible]
+      properties:
+        is_compatible: {type: boolean}
+        messages: {type: array, items: {type: string}}
+    RegistryConfig:
+      type: object
+      properties:
+        compatibilityLevel: {type: string, description: "BACKWARD (default), FORWARD or FULL, each also with _TRANSITIVE, or NONE"}
+        compatibilityPolicy: {type: string, description: "STRICT (default), or LENIENT to let optional properties of JSON schemas be added and removed"}
+        compatibilityGroup: {type: string, description: "A metadata property. Only versions with the same value are compared"}
+        normalize: {type: boolean, description: "No effect: schemas are always compared by meaning"}
+        defaultMetadata: {$ref: '#/components/schemas/SchemaAttachment'}
+        overrideMetadata: {$ref: '#/components/schemas/SchemaAttachment'}
+        defaultRuleSet: {$ref: '#/components/schemas/SchemaAttachment'}
+        overrideRuleSet: {$ref: '#/components/schemas/SchemaAttachment'}
+    RegistryConfigChange:
+      type: object
+      properties:
+        compatibility: {type: string, description: "BACKWARD (default), FORWARD or FULL, each also with _TRANSITIVE, or NONE"}
+        compatibilityPolicy: {type: string, description: "STRICT (default), or LENIENT to let optional properties of JSON schemas be added and removed"}
+        compatibilityGroup: {type: string, description: "A metadata property. Only versions with the same value are compared"}
+        normalize: {type: boolean, description: "No effect: schemas are always compared by meaning"}
+        defaultMetadata: {$ref: '#/components/schemas/SchemaAttachment'}
+        overrideMetadata: {$ref: '#/components/schemas/SchemaAttachment'}
+        defaultRuleSet: {$ref: '#/components/schemas/SchemaAttachment'}
+        overrideRuleSet: {$ref: '#/components/schemas/SchemaAttachment'}
+      example: {compatibility: FULL}
+    RegistryMode:
+      type: object
+      required: [mode]
+      properties:
+        mode: {type: string, description: "READWRITE (default), READONLY, READONLY_OVERRIDE or IMPORT"}
+      example: {mode: READWRITE}
     # -------------------------------------------------------------- standard
     HealthCheck:
       type: object

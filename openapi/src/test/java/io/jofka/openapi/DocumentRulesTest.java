@@ -183,8 +183,9 @@ class DocumentRulesTest {
                 faults.add(id + ": no summary");
             }
             String problem = operation.node().at("/responses/default/$ref").asText();
-            if (!problem.equals("#/components/responses/Problem")) {
-                faults.add(id + ": default is not Problem");
+            String error = tag.path(0).asText().equals("Schemas") ? "RegistryError" : "Problem";
+            if (!problem.equals("#/components/responses/" + error)) {
+                faults.add(id + ": default is not " + error);
             }
             JsonNode status = operation.node().path("x-status");
             if (!status.isMissingNode() && !status.asText().equals("planned")) {

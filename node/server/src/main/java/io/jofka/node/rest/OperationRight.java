@@ -6,6 +6,7 @@ import io.jofka.node.access.Resource;
 import io.jofka.node.access.ResourceType;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -19,8 +20,8 @@ import java.util.Set;
  * <ul>
  * <li>{@code none}: anyone may call it, also without a login;
  * <li>{@code login}: every user may call it;
- * <li>{@code read topic}: an operation on the resource that the address names (a queue is a group), or on {@code cluster}. {@code or}
- *     separates alternatives, and {@code any topic} means at least one topic;
+ * <li>{@code read topic}: an operation on the resource that the address names (a queue is a group, and a subject counts
+ *     as {@link #topicOf its topic}), or on {@code cluster}. {@code or} separates alternatives, and {@code any topic} means at least one topic;
  * <li>{@code inside}: the handler decides about what the body names, or what the response shows.
  * </ul>
  */
@@ -32,7 +33,15 @@ public record OperationRight(boolean needsLogin, boolean isDecidedInside, List<L
             "transaction", ResourceType.TRANSACTIONAL_ID);
 
     /** @param any whether any resource of the type will do */
-    public record Permission(AclOperation operation, ResourceType type, boolean any) {}
+    public record Permission(AclOperation operation, ResourceType type, boolean any, boolean ofSubject) {}
+
+    /** The topic whose ACLs apply to a subject of the schema registry. */
+    public static String topicOf(String subject) {
+        int dash = subject.lastIndexOf('-');
+        return dash > 0 && (subject.endsWith("-key") || subject.endsWith("-value"))
+                ? subject.substring(0, dash)
+                : subject;
+    }
 
     /** @throws IllegalArgumentException if the text is invalid */
     static OperationRight parse(String text) {
@@ -56,12 +65,16 @@ public record OperationRight(boolean needsLogin, boolean isDecidedInside, List<L
     private static Permission permission(String text) {
         List<String> words = new ArrayList<>(List.of(text.strip().split(" ", -1)));
         boolean any = words.remove("any");
+        boolean ofSubject = Collections.replaceAll(words, "subject", "topic");
         ResourceType type = words.size() == 2 ? TYPES.get(words.get(1)) : null;
         if (type == null) {
             throw new IllegalArgumentException("'" + text + "' is not a right");
         }
         return new Permission(
-                AclOperation.valueOf(words.getFirst().toUpperCase(Locale.ROOT).replace('-', '_')), type, any);
+                AclOperation.valueOf(words.getFirst().toUpperCase(Locale.ROOT).replace('-', '_')),
+                type,
+                any,
+                ofSubject);
     }
 
     /**
@@ -94,6 +107,9 @@ public record OperationRight(boolean needsLogin, boolean isDecidedInside, List<L
         Set<QuotaKey> quotas = EnumSet.noneOf(QuotaKey.class);
         permissions.forEach(alternatives -> {
             Permission permission = alternatives.getFirst();
+            if (permission.ofSubject()) {
+                return;
+            }
             if (permission.type() == ResourceType.TOPIC && permission.operation() == AclOperation.WRITE) {
                 quotas.add(QuotaKey.PRODUCER_BYTE_RATE);
             } else if (permission.type() == ResourceType.TOPIC && permission.operation() == AclOperation.READ) {
@@ -112,6 +128,10 @@ public record OperationRight(boolean needsLogin, boolean isDecidedInside, List<L
     private static Resource resource(ResourceType type, Map<String, String> names) {
         if (type == ResourceType.CLUSTER) {
             return Resource.CLUSTER;
+        }
+        String subject = names.get("subject");
+        if (subject != null) {
+            return new Resource(type, topicOf(subject));
         }
         String parameter = TYPES.entrySet().stream()
                 .filter(entry -> entry.getValue() == type)
