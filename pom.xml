@@ -188,6 +188,9 @@
           <exclusion><groupId>com.squareup</groupId><artifactId>kotlinpoet-jvm</artifactId></exclusion>
         </exclusions>
       </dependency>
+      <!-- Helidon's list of dependencies has older versions than Wire needs -->
+      <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-stdlib</artifactId><version>2.0.21</version></dependency>
+      <dependency><groupId>com.squareup.okio</groupId><artifactId>okio-jvm</artifactId><version>3.18.2</version></dependency>
       <dependency><groupId>dev.cel</groupId><artifactId>cel</artifactId><version>${version.cel}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${version.archunit}</version></dependency>
       <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId><version>${version.lincheck}</version></dependency>
