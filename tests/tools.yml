@@ -12,3 +12,16 @@ dependencies:
   - shellcheck
   - typing_extensions
   - urllib3
+  # the schema registry client of python-confluent-kafka, protoc, and the checks of schemas/client.py
+  - attrs
+  - authlib
+  - cachetools
+  - certifi
+  - fastavro
+  - googleapis-common-protos
+  - httpx
+  - jsonschema
+  - libprotobuf
+  - mypy=1.20
+  - protobuf
+  - ruff=0.16
