@@ -130,7 +130,7 @@ final class RestLoad {
         addCpu(target, metric, config, cpu, perSecond * seconds * load.records(), load.size());
     }
 
-    private Map<String, Double> wrk(URI url, int connections, Map<String, String> environment, String script) {
+    Map<String, Double> wrk(URI url, int connections, Map<String, String> environment, String script) {
         Path lua = Folders.root().resolve("tests/bench/lua").resolve(script);
         String out = Commands.run(
                         Duration.ofSeconds(seconds + 60L),
