@@ -2,6 +2,7 @@ package io.jofka.node.groups.machine;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.jofka.node.common.PatternExpansion;
 import io.jofka.node.shard.Topics.Topic;
 import java.util.Collection;
 import java.util.List;

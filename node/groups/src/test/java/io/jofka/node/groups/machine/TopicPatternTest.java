@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.jofka.node.common.PatternExpansion;
 import io.jofka.node.shard.Topics.Topic;
 import java.time.Duration;
 import java.util.List;

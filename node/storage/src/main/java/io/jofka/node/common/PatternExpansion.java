@@ -1,4 +1,4 @@
-package io.jofka.node.groups.machine;
+package io.jofka.node.common;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
  * Estimates the size of an RE2 expression after its counted repetitions are written out, as its compiler does: ten
  * characters can stand for a billion. Never less than the number of parts. The compiler rejects invalid expressions.
  */
-final class PatternExpansion {
+public final class PatternExpansion {
     private static final int MAX_DEPTH = 200;
     private static final int NONE = -1;
     private static final Pattern NAMED_CLASS =
@@ -23,7 +23,7 @@ final class PatternExpansion {
     }
 
     /** Whether the expression has more than {@code max} parts, or groups nested too deeply for a recursive compiler. */
-    static boolean exceeds(String expression, int max) {
+    public static boolean exceeds(String expression, int max) {
         return new PatternExpansion(expression, max).group(0) > max;
     }
 

@@ -1,0 +1,134 @@
+package io.jofka.node.registry.jsonschema;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.networknt.schema.Error;
+import io.jofka.node.registry.format.InvalidSchema;
+import io.jofka.node.registry.format.ParsedSchema;
+import io.jofka.node.registry.format.SchemaSource;
+import io.jofka.node.rest.data.json.JsonFault;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.json.JsonScanner;
+import io.jofka.node.rest.data.json.Utf8;
+import io.jofka.node.rest.data.schema.InvalidValue;
+import io.jofka.node.rest.data.schema.JsonView;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A JSON Schema of draft 4, 6, 7, 2019-09 or 2020-12. Its data is JSON in UTF-8. */
+public final class JsonSchema implements ParsedSchema {
+    private static final long STEPS_PER_RECORD = 10_000;
+    private static final long STEPS_PER_BYTE = 100;
+    private static final long STEPS_PER_SCHEMA_PART = 4;
+    private static final long STEPS_FOR_COLUMNS = 1_000_000;
+
+    private final String text;
+    private final List<SchemaSource.Import> imports;
+    private final JsonNode tree;
+    private final SchemaGraph graph;
+    private volatile @Nullable Cells cells;
+
+    private JsonSchema(SchemaSource source) {
+        byte[] bytes = Documents.bytes(source.text());
+        tree = JsonTree.read(bytes, 0, bytes.length);
+        text = new String(compact(bytes, 0, bytes.length), UTF_8);
+        imports = source.imports();
+        graph = SchemaGraph.compile(tree, source);
+    }
+
+    /** @throws InvalidSchema if it violates its meta-schema or a limit, or a reference does not resolve */
+    public static ParsedSchema parse(SchemaSource source) {
+        try {
+            return new JsonSchema(source);
+        } catch (InvalidValue e) {
+            throw SchemaGraph.invalid("#" + e.pointer(), e.rule());
+        }
+    }
+
+    @Override
+    public String text() {
+        return text;
+    }
+
+    @Override
+    public String canonical() {
+        ObjectNode references = JsonNodeFactory.instance.objectNode();
+        imports.forEach(
+                reference -> references.put(reference.name(), JsonTree.canonical(Documents.read(reference.text()))));
+        return JsonTree.canonical(tree) + (imports.isEmpty() ? "" : JsonTree.canonical(references));
+    }
+
+    @Override
+    public List<String> incompatibilities(ParsedSchema writer, boolean readerIsNewer, boolean lenient) {
+        return canonical().equals(writer.canonical())
+                ? List.of()
+                : new Inclusion(readerIsNewer, lenient).reasons(((JsonSchema) writer).graph, graph);
+    }
+
+    @Override
+    public List<String> recordNames() {
+        // For a recursive model, pydantic writes only a $ref at the top level.
+        return Stream.of(tree, graph.root().child("$ref").node)
+                .map(schema -> schema.path("title").asText())
+                .filter(title -> !title.isEmpty())
+                .limit(1)
+                .toList();
+    }
+
+    @Override
+    public void check(byte[] data, int from, int to) {
+        Steps steps = new Steps(STEPS_PER_RECORD + STEPS_PER_SCHEMA_PART * graph.size() + STEPS_PER_BYTE * (to - from));
+        Error violation = Evaluation.violation(graph.validator(), JsonTree.read(data, from, to), steps);
+        if (violation != null) {
+            throw Violations.explain(violation);
+        }
+    }
+
+    @Override
+    public void toJson(byte[] data, int from, int to, JsonView view, JsonOut out) {
+        checkSyntax(data, from, to);
+        JsonTree.compact(data, from, to, out);
+    }
+
+    @Override
+    public byte[] fromJson(byte[] json, int from, int to, @Nullable String message, boolean coerce) {
+        int start = Math.max(from, Utf8.start(json, from, to));
+        checkSyntax(json, start, to);
+        byte[] data = compact(json, start, to);
+        if (coerce) {
+            Steps steps = new Steps(STEPS_FOR_COLUMNS);
+            Cells known = Objects.requireNonNullElseGet(cells, () -> new Cells(graph.root(), steps));
+            cells = known;
+            data = known.coerce(data, steps);
+        }
+        check(data, 0, data.length);
+        return data;
+    }
+
+    @Override
+    public String example(@Nullable String message) {
+        return Sample.of(graph.root());
+    }
+
+    private static void checkSyntax(byte[] json, int from, int to) {
+        try {
+            JsonScanner scanner = new JsonScanner(json, from, to, MAX_DEPTH);
+            scanner.value();
+            scanner.expectEnd();
+        } catch (JsonFault e) {
+            throw JsonTree.malformed(e);
+        }
+    }
+
+    private static byte[] compact(byte[] json, int from, int to) {
+        JsonOut out = new JsonOut(to - from);
+        JsonTree.compact(json, from, to, out);
+        return Arrays.copyOf(out.array(), out.length());
+    }
+}
