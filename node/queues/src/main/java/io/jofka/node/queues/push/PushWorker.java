@@ -14,6 +14,7 @@ import io.jofka.node.queues.proto.Ack;
 import io.jofka.node.queues.proto.Exchange;
 import io.jofka.node.queues.proto.PushTarget;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.schema.RecordDecoder;
 import io.jofka.node.security.AccessPolicy.Enforcement;
 import io.jofka.node.security.Authorizer;
 import io.jofka.node.security.ClientQuotas;
@@ -30,7 +31,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Receives the records of one queue on a thread of its own, and posts each on another one. */
@@ -146,15 +146,8 @@ final class PushWorker {
 
     /** Why the principal that has set the push may not read the queue; empty if it may. */
     private String obstacle() {
-        Authorizer authorizer = platform.security().control().authorizer();
-        Predicate<Resource> mayRead = resource -> authorizer
-                .rules()
-                .decide(target.getPrincipalsList(), target.getClientAddress(), AclOperation.READ, resource)
-                .allowed();
-        boolean permitted = authorizer.enforcement() != Enforcement.ENFORCE
-                || (mayRead.test(new Resource(ResourceType.GROUP, queue.name()))
-                        && queue.topics().stream()
-                                .allMatch(topic -> mayRead.test(new Resource(ResourceType.TOPIC, topic))));
+        boolean permitted = permits(AclOperation.READ, ResourceType.GROUP, queue.name())
+                && queue.topics().stream().allMatch(topic -> permits(AclOperation.READ, ResourceType.TOPIC, topic));
         boolean exists = target.getUser().isEmpty()
                 || !platform.images()
                         .current()
@@ -164,6 +157,15 @@ final class PushWorker {
         return permitted && exists
                 ? ""
                 : target.getPrincipals(0) + " has set the push, and may no longer read the queue and its topics.";
+    }
+
+    private boolean permits(AclOperation right, ResourceType type, String name) {
+        Authorizer authorizer = platform.security().control().authorizer();
+        return authorizer.enforcement() != Enforcement.ENFORCE
+                || authorizer
+                        .rules()
+                        .decide(target.getPrincipalsList(), target.getClientAddress(), right, new Resource(type, name))
+                        .allowed();
     }
 
     /** Counts bytes for the principal's quota, and returns how long it has to wait. */
@@ -214,13 +216,23 @@ final class PushWorker {
                 .setLast(delivery.record().offset())
                 .setLockId(delivery.lockId())
                 .setAction(Ack.Action.GIVE_BACK);
-        int weight = PushWorkers.weight(delivery);
+        int weight = PushWorkers.weight(delivery.sizeBytes());
+        RecordDecoder decoder =
+                platform.data().schemas().decoder(topic -> permits(AclOperation.DESCRIBE, ResourceType.TOPIC, topic));
         try {
-            if (node.requests().tryAcquire(weight, SLACK_MS, TimeUnit.MILLISECONDS)) {
+            while (node.requests().tryAcquire(weight, SLACK_MS, TimeUnit.MILLISECONDS)) {
+                int held = weight;
                 try {
-                    post(client, delivery, ack);
+                    WebhookMessage message = WebhookMessage.of(
+                            queue, delivery, decoder, platform.clock().wallMs());
+                    // JSON can need more memory than the stored record. It is not kept while waiting for that.
+                    weight = PushWorkers.weight(message.body().remaining());
+                    if (weight <= held) {
+                        post(client, message, ack);
+                        break;
+                    }
                 } finally {
-                    node.requests().release(weight);
+                    node.requests().release(held);
                 }
             }
         } catch (InterruptedException stopping) {
@@ -234,9 +246,7 @@ final class PushWorker {
         }
     }
 
-    private void post(WebhookClient client, Deliveries.Delivery delivery, Ack.Builder ack) {
-        WebhookMessage message =
-                WebhookMessage.of(queue, delivery, platform.clock().wallMs());
+    private void post(WebhookClient client, WebhookMessage message, Ack.Builder ack) {
         try {
             WebhookResponse response = client.post(message.headers(), message.body(), target.getTimeoutMs());
             if (response.status() / 100 == 2) {

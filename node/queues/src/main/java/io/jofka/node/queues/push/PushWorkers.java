@@ -68,8 +68,8 @@ public final class PushWorkers implements AutoCloseable {
         shared.platform().images().onChange((_, _) -> follow());
     }
 
-    static int weight(Deliveries.Delivery delivery) {
-        return Math.min(SLOTS, 1 + delivery.sizeBytes() / SLOT_BYTES);
+    static int weight(int bytes) {
+        return Math.min(SLOTS, 1 + bytes / SLOT_BYTES);
     }
 
     /** A record is a view of its batches, which a slow request must not keep in memory. */

@@ -12,6 +12,10 @@ import io.jofka.node.rest.data.exchange.MediaTypes;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.json.JsonText;
 import io.jofka.node.rest.data.json.Utf8;
+import io.jofka.node.rest.data.schema.InvalidValue;
+import io.jofka.node.rest.data.schema.JsonView;
+import io.jofka.node.rest.data.schema.RecordDecoder;
+import io.jofka.node.rest.data.schema.RecordPart;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -27,20 +31,30 @@ record WebhookMessage(Map<String, String> headers, ByteBuffer body) {
     private static final RecordFormat FORMAT =
             new RecordFormat(RecordFormat.Style.AUTO, RecordFormat.Style.AUTO, -1, false);
 
-    static WebhookMessage of(QueueRef queue, Deliveries.Delivery delivery, long nowMs) {
+    static WebhookMessage of(QueueRef queue, Deliveries.Delivery delivery, RecordDecoder decoder, long nowMs) {
         PushTarget target = queue.definition().getPush();
         LogRecord record = delivery.record();
         TopicPartition partition = delivery.partition();
         ByteBuffer body = Objects.requireNonNullElse(record.value(), ByteBuffer.allocate(0));
+        JsonOut out = new JsonOut(256);
         if (target.getWholeRecord()) {
-            JsonOut out = new JsonOut(256 + delivery.sizeBytes());
-            new RecordWriter(out, FORMAT, MAX_DEPTH).write(delivery.topic(), partition.partition(), record);
+            new RecordWriter(out, FORMAT, MAX_DEPTH, decoder, true)
+                    .write(delivery.topic(), partition.partition(), record);
+        } else if (record.value() != null) {
+            try {
+                int _ = decoder.decode(delivery.topic(), RecordPart.VALUE, record, false, JsonView.PLAIN, out);
+            } catch (InvalidValue undecodable) {
+                // The stored bytes are posted, with their own media type.
+            }
+        }
+        boolean isJson = out.length() > 0;
+        if (isJson) {
             body = ByteBuffer.wrap(out.array(), 0, out.length());
         }
         String id = "msg_" + queue.definition().getId() + "_"
                 + partition.topicId().toString().replace("-", "") + "_" + partition.partition() + "_" + record.offset();
         Map<String, String> headers = new TreeMap<>(Signatures.headers(target, id, nowMs, body));
-        headers.put("Content-Type", target.getWholeRecord() ? MediaTypes.JSON : mediaType(record, body));
+        headers.put("Content-Type", isJson ? MediaTypes.JSON : mediaType(record, body));
         headers.put("Jofka-Delivery-Count", Integer.toString(delivery.range().getDeliveries()));
         return new WebhookMessage(headers, body);
     }

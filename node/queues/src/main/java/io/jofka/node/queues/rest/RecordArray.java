@@ -22,7 +22,7 @@ final class RecordArray implements AutoCloseable {
     private long bytes;
 
     RecordArray(DataContext context, RecordFormat format, long maxBytes) {
-        this.writer = new RecordWriter(out, format, context.limits().maxJsonDepth());
+        this.writer = new RecordWriter(context, out, format, true);
         this.memory = context.admission().bodies();
         this.maxBytes = maxBytes;
     }
@@ -38,7 +38,9 @@ final class RecordArray implements AutoCloseable {
         }
         records++;
         bytes += sizeBytes;
+        long decoded = writer.decodedBytes();
         var _ = writer.begin(topic, partition, record);
+        memory.force(writer.decodedBytes() - decoded);
         return true;
     }
 
@@ -51,6 +53,6 @@ final class RecordArray implements AutoCloseable {
 
     @Override
     public void close() {
-        memory.leave(bytes);
+        memory.leave(bytes + writer.decodedBytes());
     }
 }

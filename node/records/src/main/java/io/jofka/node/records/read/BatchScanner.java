@@ -20,6 +20,7 @@ final class BatchScanner {
     private final ReadOptions options;
     private final InflationLimits inflation;
     private final RecordSink sink;
+    private final long maxDecodedBytes;
     private int records;
     private int scanned;
 
@@ -27,6 +28,7 @@ final class BatchScanner {
         this.options = options;
         this.inflation = inflation;
         this.sink = sink;
+        this.maxDecodedBytes = sink.decodedBytes() + options.maxBytes();
     }
 
     /** Number of records returned so far. */
@@ -40,7 +42,9 @@ final class BatchScanner {
     }
 
     boolean isFull() {
-        return records >= options.maxRecords() || (options.isFiltered() && scanned >= options.maxScan());
+        return records >= options.maxRecords()
+                || sink.decodedBytes() >= maxDecodedBytes
+                || (options.isFiltered() && scanned >= options.maxScan());
     }
 
     /** @param nextOffset the position after all bytes have been scanned */

@@ -1,6 +1,7 @@
 package io.jofka.node.records.read;
 
 import io.jofka.api.batch.LogRecord;
+import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.stream.GuardedStream;
 import io.jofka.node.rest.stream.SseEncoder;
@@ -27,10 +28,14 @@ public final class EventWriter implements RecordSink {
     private int passed;
 
     public EventWriter(
-            GuardedStream stream, Supplier<String> cursor, RecordFormat format, int maxDepth, boolean withTopic) {
+            DataContext context,
+            GuardedStream stream,
+            Supplier<String> cursor,
+            RecordFormat format,
+            boolean withTopic) {
         this.stream = stream;
         this.cursor = cursor;
-        this.writer = new RecordWriter(out, format, maxDepth);
+        this.writer = new RecordWriter(context, out, format, withTopic);
         this.withTopic = withTopic;
     }
 
@@ -49,15 +54,19 @@ public final class EventWriter implements RecordSink {
     @Override
     public void record(Position position, LogRecord record) {
         begin(position, record.offset() + 1);
-        writer.write(withTopic ? position.topic() : "", position.partition().partition(), record);
+        writer.write(position.topic(), position.partition().partition(), record);
         end();
+    }
+
+    @Override
+    public long decodedBytes() {
+        return writer.decodedBytes();
     }
 
     @Override
     public void unreadable(Position position, long offset, long lastOffset, String why) {
         begin(position, lastOffset + 1);
-        writer.unreadable(
-                withTopic ? position.topic() : "", position.partition().partition(), offset, lastOffset, why);
+        writer.unreadable(position.topic(), position.partition().partition(), offset, lastOffset, why);
         end();
     }
 

@@ -5,6 +5,7 @@ import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.batch.LogRecord;
+import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.exchange.MediaTypes;
 import io.jofka.node.rest.data.exchange.ResponseSender;
 import io.jofka.node.rest.data.json.JsonOut;
@@ -27,30 +28,33 @@ public final class JsonPageResponse implements RecordSink {
     private final ServerResponse response;
     private final JsonOut out = new JsonOut(FIRST_BYTES);
     private final RecordWriter writer;
-    private final boolean withTopic;
+
     private @Nullable OutputStream stream;
     private boolean first = true;
 
-    public JsonPageResponse(
-            ResponseSender answers, ServerResponse response, RecordFormat format, int maxDepth, boolean withTopic) {
-        this.answers = answers;
+    public JsonPageResponse(DataContext context, ServerResponse response, RecordFormat format, boolean withTopic) {
+        this.answers = context.answers();
         this.response = response;
-        this.writer = new RecordWriter(out, format, maxDepth);
-        this.withTopic = withTopic;
+        this.writer = new RecordWriter(context, out, format, withTopic);
+
         out.ascii("{\"records\":[");
     }
 
     @Override
     public void record(Position position, LogRecord record) {
         separate();
-        writer.write(withTopic ? position.topic() : "", position.partition().partition(), record);
+        writer.write(position.topic(), position.partition().partition(), record);
+    }
+
+    @Override
+    public long decodedBytes() {
+        return writer.decodedBytes();
     }
 
     @Override
     public void unreadable(Position position, long offset, long lastOffset, String why) {
         separate();
-        writer.unreadable(
-                withTopic ? position.topic() : "", position.partition().partition(), offset, lastOffset, why);
+        writer.unreadable(position.topic(), position.partition().partition(), offset, lastOffset, why);
     }
 
     private void separate() {

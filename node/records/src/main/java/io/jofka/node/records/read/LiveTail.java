@@ -35,8 +35,7 @@ public record LiveTail(DataContext context, MetadataImages images, MultiPartitio
             RecordFormat format) {
         SseEncoder.headers(response);
         try (GuardedStream stream = context.streams().open(request, response)) {
-            EventWriter events = new EventWriter(
-                    stream, positions::cursor, format, context.limits().maxJsonDepth(), false);
+            EventWriter events = new EventWriter(context, stream, positions::cursor, format, false);
             events.open();
             if (HeadRequest.is(request)) {
                 return;

@@ -48,8 +48,7 @@ record PartitionRead(DataContext context, PageReader pages, OffsetService offset
             RecordFormat format) {
         long start = OffsetSpec.of(params).resolve(offsets, partition, options.isolation());
         Position position = new Position(topic, partition, start);
-        JsonPageResponse answer = new JsonPageResponse(
-                context.answers(), response, format, context.limits().maxJsonDepth(), false);
+        JsonPageResponse answer = new JsonPageResponse(context, response, format, false);
         PageReader.Page page = pages.read(List.of(position), options, answer);
         Refused refused = position.refused();
         if (refused != null && page.records() == 0) {

@@ -16,7 +16,7 @@ public record ReadOptionFields(
         @Nullable String keyFormat,
         @Nullable String valueFormat,
         @Nullable Integer maxValueBytes) {
-    private static final List<String> STYLES = List.of("auto", "json", "text", "base64");
+    private static final List<String> STYLES = List.of("auto", "json", "text", "base64", "schema");
 
     public ReadOptions options(DataLimits limits) {
         return new ReadOptions(

@@ -11,7 +11,6 @@ import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.TopicLookup;
 import io.jofka.node.rest.data.exchange.DataContext;
-import io.jofka.node.rest.data.exchange.DataLimits;
 import io.jofka.node.rest.data.exchange.ResponseSender;
 
 /** Handles requests that read. Each method answers the request or throws a problem. Thread-safe. */
@@ -26,11 +25,11 @@ public final class ReadRoutes {
 
     public ReadRoutes(DataContext context, MetadataImages images, FetchService log, OffsetService offsets) {
         this.images = images;
-        DataLimits limits = context.limits();
+
         ResponseSender answers = context.answers();
         PageReader pages = new PageReader(context, log);
         MultiPartitionReader reader = new MultiPartitionReader(pages);
-        TopicPage page = new TopicPage(reader, limits, answers);
+        TopicPage page = new TopicPage(context, reader);
         this.topics = new TopicRead(
                 context,
                 images,

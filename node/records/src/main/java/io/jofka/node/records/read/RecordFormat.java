@@ -16,8 +16,10 @@ public record RecordFormat(Style key, Style value, int maxValueBytes, boolean on
 
     /** Representations of bytes. */
     public enum Style {
-        /** Objects and arrays as JSON, other text as a string. */
+        /** Objects, arrays and data with a schema of the topic as JSON, other text as a string. */
         AUTO,
+        /** Like {@link #AUTO}, but decodes data with any schema. */
+        SCHEMA,
         /** Any valid JSON value as JSON. */
         JSON,
         TEXT,
@@ -34,7 +36,7 @@ public record RecordFormat(Style key, Style value, int maxValueBytes, boolean on
     }
 
     private static Style style(Parameters params, String name, String absent) {
-        return style(params.choice(name, absent, "auto", "json", "text", "base64"));
+        return style(params.choice(name, absent, "auto", "json", "text", "base64", "schema"));
     }
 
     static Style style(String name) {
@@ -42,6 +44,7 @@ public record RecordFormat(Style key, Style value, int maxValueBytes, boolean on
             case "json" -> Style.JSON;
             case "text" -> Style.TEXT;
             case "base64" -> Style.BASE64;
+            case "schema" -> Style.SCHEMA;
             default -> Style.AUTO;
         };
     }

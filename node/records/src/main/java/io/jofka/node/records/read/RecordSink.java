@@ -9,4 +9,7 @@ public interface RecordSink {
 
     /** A range of offsets whose records are corrupt. */
     void unreadable(Position position, long offset, long lastOffset, String why);
+
+    /** Size of the JSON that schemas have decoded so far. */
+    long decodedBytes();
 }

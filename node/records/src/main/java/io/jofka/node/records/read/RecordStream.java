@@ -35,7 +35,7 @@ record RecordStream(DataContext context, MetadataImages images, MultiPartitionRe
         response.header(TYPE);
         response.header(NO_STORE);
         try (GuardedStream stream = context.streams().openFinite(response.outputStream(), Thread.currentThread())) {
-            Lines lines = new Lines(stream, format, context.limits().maxJsonDepth());
+            Lines lines = new Lines(context, stream, format);
             try {
                 List<MultiPartitionReader.Unavailable> unavailable = copy(positions, options, lines, maxRecords);
                 lines.out
@@ -89,20 +89,25 @@ record RecordStream(DataContext context, MetadataImages images, MultiPartitionRe
         private final GuardedStream stream;
         private final RecordWriter writer;
 
-        Lines(GuardedStream stream, RecordFormat format, int maxDepth) {
+        Lines(DataContext context, GuardedStream stream, RecordFormat format) {
             this.stream = stream;
-            this.writer = new RecordWriter(out, format, maxDepth);
+            this.writer = new RecordWriter(context, out, format, false);
         }
 
         @Override
         public void record(Position position, LogRecord record) {
-            writer.write("", position.partition().partition(), record);
+            writer.write(position.topic(), position.partition().partition(), record);
             end();
         }
 
         @Override
+        public long decodedBytes() {
+            return writer.decodedBytes();
+        }
+
+        @Override
         public void unreadable(Position position, long offset, long lastOffset, String why) {
-            writer.unreadable("", position.partition().partition(), offset, lastOffset, why);
+            writer.unreadable(position.topic(), position.partition().partition(), offset, lastOffset, why);
             end();
         }
 

@@ -2,19 +2,57 @@ package io.jofka.node.records.read;
 
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.RecordHeader;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.ResourceType;
 import io.jofka.node.records.read.RecordFormat.Style;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.json.JsonText;
 import io.jofka.node.rest.data.json.Utf8;
+import io.jofka.node.rest.data.schema.InvalidValue;
+import io.jofka.node.rest.data.schema.JsonView;
+import io.jofka.node.rest.data.schema.RecordDecoder;
+import io.jofka.node.rest.data.schema.RecordPart;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
 /** Writes records as JSON objects. Belongs to one response; not thread-safe. */
-public record RecordWriter(JsonOut out, RecordFormat format, int maxDepth) {
-    /**
-     * Writes one object. An empty {@code topic} and a null key are omitted; a null value is written as {@code null}.
-     */
+public final class RecordWriter {
+    private final JsonOut out;
+    private final RecordFormat format;
+    private final int maxDepth;
+    private final RecordDecoder decoder;
+    private final boolean withTopic;
+    private long decodedBytes;
+
+    public RecordWriter(JsonOut out, RecordFormat format, int maxDepth, RecordDecoder decoder, boolean withTopic) {
+        this.out = out;
+        this.format = format;
+        this.maxDepth = maxDepth;
+        this.decoder = decoder;
+        this.withTopic = withTopic;
+    }
+
+    /** Decodes with the schemas that the current caller may read. */
+    public RecordWriter(DataContext context, JsonOut out, RecordFormat format, boolean withTopic) {
+        this(out, format, context.limits().maxJsonDepth(), context.schemas().decoder(mayDescribe()), withTopic);
+    }
+
+    /** Tells whether the current caller may describe a topic, and so read its schemas. */
+    public static Predicate<String> mayDescribe() {
+        CallerAccess caller = CallerAccess.current();
+        return topic -> caller.shows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
+    }
+
+    /** Size of all JSON that was decoded so far, which can be far larger than the stored bytes. */
+    public long decodedBytes() {
+        return decodedBytes;
+    }
+
+    /** Writes one object. A null key is omitted; a null value is written as {@code null}. */
     public void write(String topic, int partition, LogRecord record) {
         begin(topic, partition, record).raw('}');
     }
@@ -22,17 +60,22 @@ public record RecordWriter(JsonOut out, RecordFormat format, int maxDepth) {
     /** Like {@link #write}, but leaves the object open for more members. */
     public JsonOut begin(String topic, int partition, LogRecord record) {
         out.raw('{');
-        if (!topic.isEmpty()) {
+        if (withTopic) {
             out.ascii("\"topic\":").string(topic).raw(',');
         }
         out.ascii("\"partition\":").number(partition);
         out.ascii(",\"offset\":").number(record.offset());
         out.ascii(",\"timestampMs\":").number(record.timestampMs());
         ByteBuffer key = record.key();
-        if (key != null) {
+        if (key != null && !decode(topic, RecordPart.KEY, record, key)) {
             member("\"key\":", "\"keyBase64\":", format.key(), key, key.remaining());
         }
-        value(record.value());
+        ByteBuffer value = record.value();
+        if (value == null) {
+            out.ascii(",\"value\":null");
+        } else if (!decode(topic, RecordPart.VALUE, record, value)) {
+            value(value, format.value());
+        }
         headers(record.headers());
         return out;
     }
@@ -40,7 +83,7 @@ public record RecordWriter(JsonOut out, RecordFormat format, int maxDepth) {
     /** Writes a placeholder for corrupt records. */
     void unreadable(String topic, int partition, long offset, long lastOffset, String why) {
         out.raw('{');
-        if (!topic.isEmpty()) {
+        if (withTopic) {
             out.ascii("\"topic\":").string(topic).raw(',');
         }
         out.ascii("\"partition\":").number(partition);
@@ -49,19 +92,60 @@ public record RecordWriter(JsonOut out, RecordFormat format, int maxDepth) {
         out.ascii(",\"unreadable\":").string(why).raw('}');
     }
 
-    private void value(@Nullable ByteBuffer value) {
-        if (value == null) {
-            out.ascii(",\"value\":null");
-            return;
+    /** Writes a key or value that has a schema. Returns false, and writes nothing, for any other. */
+    private boolean decode(String topic, RecordPart part, LogRecord record, ByteBuffer stored) {
+        boolean isKey = part == RecordPart.KEY;
+        Style style = isKey ? format.key() : format.value();
+        if (style != Style.AUTO && style != Style.SCHEMA) {
+            return false;
         }
+        String prefix = isKey ? ",\"key" : ",\"value";
+        int mark = out.length();
+        int start = out.ascii(isKey ? ",\"key\":" : ",\"value\":").length();
+        int id;
+        try {
+            id = decoder.decode(topic, part, record, style == Style.SCHEMA, JsonView.PLAIN, out);
+        } catch (InvalidValue invalid) {
+            out.length(mark);
+            if (isKey) {
+                member("\"key\":", "\"keyBase64\":", Style.BASE64, stored, stored.remaining());
+            } else {
+                value(stored, Style.BASE64);
+            }
+            out.ascii(prefix).ascii("Error\":").string(reason(invalid));
+            return true;
+        }
+        if (id == RecordDecoder.NO_SCHEMA) {
+            out.length(mark);
+            return false;
+        }
+        int size = out.length() - start;
+        decodedBytes += size;
+        if (!isKey && format.maxValueBytes() >= 0 && size > format.maxValueBytes()) {
+            byte[] json = Arrays.copyOfRange(out.array(), start, out.length());
+            out.length(mark);
+            value(ByteBuffer.wrap(json), Style.TEXT);
+        }
+        out.ascii(prefix).ascii("SchemaId\":").number(id);
+        decoder.message()
+                .ifPresent(name -> out.ascii(prefix).ascii("Message\":").string(name));
+        return true;
+    }
+
+    /** Names the field and the rule. */
+    public static String reason(InvalidValue invalid) {
+        return invalid.pointer().isEmpty() ? invalid.rule() : invalid.pointer() + ": " + invalid.rule();
+    }
+
+    private void value(ByteBuffer value, Style requested) {
         int size = value.remaining();
         int limit = format.maxValueBytes();
         if (limit < 0 || size <= limit) {
-            member("\"value\":", "\"valueBase64\":", format.value(), value, size);
+            member("\"value\":", "\"valueBase64\":", requested, value, size);
             return;
         }
         // Truncated JSON is not valid JSON, so previews are text.
-        Style style = format.value() == Style.BASE64 ? Style.BASE64 : Style.TEXT;
+        Style style = requested == Style.BASE64 ? Style.BASE64 : Style.TEXT;
         byte[] bytes = array(value);
         int from = from(value);
         int shown = style == Style.TEXT ? Utf8.wholeCharacters(bytes, from, from + limit) - from : limit;
@@ -113,7 +197,7 @@ public record RecordWriter(JsonOut out, RecordFormat format, int maxDepth) {
 
     private boolean isShownAsJson(Style style, byte[] bytes, int from, int to) {
         return switch (style) {
-            case AUTO -> JsonText.isObjectOrArray(bytes, from, to, maxDepth);
+            case AUTO, SCHEMA -> JsonText.isObjectOrArray(bytes, from, to, maxDepth);
             case JSON -> JsonText.isJson(bytes, from, to, maxDepth);
             case TEXT, BASE64 -> false;
         };

@@ -2,13 +2,13 @@ package io.jofka.node.records.read;
 
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
-import io.jofka.node.rest.data.exchange.DataLimits;
+import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.exchange.ResponseSender;
 import io.jofka.node.rest.data.json.JsonOut;
 import java.util.List;
 
 /** A JSON page of many partitions, with the cursor to continue from. Thread-safe. */
-public record TopicPage(MultiPartitionReader reader, DataLimits limits, ResponseSender answers) {
+public record TopicPage(DataContext context, MultiPartitionReader reader) {
 
     void send(
             ServerRequest request,
@@ -17,7 +17,7 @@ public record TopicPage(MultiPartitionReader reader, DataLimits limits, Response
             ReadOptions options,
             RecordFormat format,
             boolean withTopic) {
-        JsonPageResponse answer = new JsonPageResponse(answers, response, format, limits.maxJsonDepth(), withTopic);
+        JsonPageResponse answer = new JsonPageResponse(context, response, format, withTopic);
         MultiPartitionReader.Result result = reader.read(positions, options, answer);
         JsonOut out = answer.members();
         out.ascii(",\"cursor\":\"").ascii(positions.cursor()).raw('"');
@@ -26,7 +26,7 @@ public record TopicPage(MultiPartitionReader reader, DataLimits limits, Response
             out.ascii(",\"scanned\":").number(result.scanned());
         }
         lags(out, result.lags(), withTopic);
-        unavailable(answers, request, out, result.unavailable(), withTopic);
+        unavailable(context.answers(), request, out, result.unavailable(), withTopic);
         answer.end();
     }
 

@@ -36,8 +36,7 @@ record MemberPoll(
         ReadOptions options = session.partitions().equals(before)
                 ? poll.options()
                 : poll.options().withWait(0);
-        JsonPageResponse answer = new JsonPageResponse(
-                context.answers(), response, poll.format(), context.limits().maxJsonDepth(), true);
+        JsonPageResponse answer = new JsonPageResponse(context, response, poll.format(), true);
         MemberReader.Page page = reader.read(session, withoutPosition, options, answer);
         JsonOut out = answer.members().raw(',');
         writer.members(out, session);

@@ -41,8 +41,7 @@ record MemberTail(DataContext context, MemberCalls calls, MemberReader reader, M
         List<Unavailable> withoutPosition = calls.settle(session);
         SseEncoder.headers(response);
         try (GuardedStream stream = context.streams().open(request, response)) {
-            EventWriter events = new EventWriter(
-                    stream, session::cursor, format, context.limits().maxJsonDepth(), true);
+            EventWriter events = new EventWriter(context, stream, session::cursor, format, true);
             events.open();
             try {
                 follow(request, session, withoutPosition, options, events, stream);
