@@ -44,7 +44,7 @@ public final class BatchChecks {
      * trusted blindly.
      */
     public static BatchCheck records(ByteBuffer batches, InflationLimits limits) {
-        return records(batches, limits, (header, record, timestampMs, keyBytes) -> {});
+        return records(batches, limits, (header, record, timestampMs, parts) -> {});
     }
 
     /** Like {@link #records(ByteBuffer, InflationLimits)}, and passes each valid record to the visitor. */
@@ -62,9 +62,9 @@ public final class BatchChecks {
          * @param header header of the batch
          * @param record index of the record in its batch, from 0
          * @param timestampMs create time as sent
-         * @param keyBytes length of the key, -1 for null
+         * @param parts valid only during the call
          */
-        void record(BatchHeader header, int record, long timestampMs, int keyBytes);
+        void record(BatchHeader header, int record, long timestampMs, RecordView parts);
     }
 
     /**
@@ -72,7 +72,7 @@ public final class BatchChecks {
      * within the batch.
      */
     public static BatchCheck storedRecords(ByteBuffer batches, InflationLimits limits) {
-        return storedRecords(batches, limits, (header, record, timestampMs, keyBytes) -> {});
+        return storedRecords(batches, limits, (header, record, timestampMs, parts) -> {});
     }
 
     /** Like {@link #storedRecords(ByteBuffer, InflationLimits)}, and passes each valid record to the visitor. */
@@ -181,6 +181,7 @@ public final class BatchChecks {
             boolean dense,
             RecordVisitor visitor) {
         RecordCursor cursor = RecordCursor.open(batches, position, header, limits);
+        RecordView parts = new RecordView(cursor);
         int last = -1;
         for (int i = 0; i < header.recordCount(); i++) {
             cursor.next();
@@ -189,7 +190,7 @@ public final class BatchChecks {
                         "Record " + i + " of the batch has the offset delta " + cursor.offsetDelta + ".");
             }
             last = cursor.offsetDelta;
-            visitor.record(header, i, header.baseTimestampMs() + cursor.timestampDelta, cursor.keyLength);
+            visitor.record(header, i, header.baseTimestampMs() + cursor.timestampDelta, parts);
         }
         if (!cursor.atEnd()) {
             throw BadBatch.invalid(cursor.remaining() + " bytes follow the last record of the batch.");

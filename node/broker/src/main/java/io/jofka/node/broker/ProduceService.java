@@ -39,6 +39,7 @@ public interface ProduceService {
      * @param first what a producer that the partition does not know may start with
      * @param order present if such a producer may also start with any sequence once this rules out an earlier batch;
      *     holds only on the node that received the batches
+     * @param duplicateOnly whether to store nothing: unless the batch is a duplicate, the answer is {@code INVALID_RECORD}
      */
     record ProduceOptions(
             Acks acks,
@@ -46,9 +47,10 @@ public interface ProduceService {
             boolean trusted,
             Optional<Transaction> transaction,
             FirstSequence first,
-            Optional<BatchOrder.Check> order) {
+            Optional<BatchOrder.Check> order,
+            boolean duplicateOnly) {
         public ProduceOptions(Acks acks, int timeoutMs, boolean trusted, Optional<Transaction> transaction) {
-            this(acks, timeoutMs, trusted, transaction, FirstSequence.ANY_IF_FORGOTTEN, Optional.empty());
+            this(acks, timeoutMs, trusted, transaction, FirstSequence.ANY_IF_FORGOTTEN, Optional.empty(), false);
         }
 
         public ProduceOptions(Acks acks, int timeoutMs, boolean trusted) {
@@ -58,12 +60,17 @@ public interface ProduceService {
         /** For clients that build their batches themselves, and may have several in flight. */
         public static ProduceOptions pipelined(
                 Acks acks, int timeoutMs, Optional<Transaction> transaction, Optional<BatchOrder.Check> order) {
-            return new ProduceOptions(acks, timeoutMs, false, transaction, FirstSequence.ZERO, order);
+            return new ProduceOptions(acks, timeoutMs, false, transaction, FirstSequence.ZERO, order, false);
         }
 
         /** For an attempt that does not directly follow the arrival of the batches. */
         public ProduceOptions delayed(int leftMs) {
-            return new ProduceOptions(acks, leftMs, trusted, transaction, first, order.map(BatchOrder.Check::delayed));
+            return new ProduceOptions(
+                    acks, leftMs, trusted, transaction, first, order.map(BatchOrder.Check::delayed), duplicateOnly);
+        }
+
+        public ProduceOptions asDuplicateOnly() {
+            return new ProduceOptions(acks, timeoutMs, trusted, transaction, first, order, true);
         }
     }
 

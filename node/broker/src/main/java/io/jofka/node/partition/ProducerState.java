@@ -2,6 +2,7 @@ package io.jofka.node.partition;
 
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.batch.ControlRecord;
+import io.jofka.api.fault.Fault;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -152,5 +153,15 @@ public final class ProducerState {
         for (ProducerEntry entry : idle.subList(0, most)) {
             entries.remove(entry.producerId());
         }
+    }
+
+    /** Whether the sequence numbers of the batch are already in the log. */
+    public boolean hasStored(BatchHeader batch) {
+        return batch.hasProducerId()
+                && switch (SequenceCheck.of(entry(batch.producerId()), batch, true, FirstSequence.ANY)) {
+                    case SequenceCheck.Duplicate _ -> true;
+                    case SequenceCheck.Refused refused -> refused.fault() == Fault.DUPLICATE_SEQUENCE;
+                    case SequenceCheck.InSequence _ -> false;
+                };
     }
 }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +64,9 @@ public final class DemoLoads implements AutoCloseable {
         /** Too many loads are already running. */
         record Full() implements Outcome {}
 
+        /** The topic would reject the records. */
+        record Typed() implements Outcome {}
+
         /** The topic cannot be created; {@code code} is that of the problem. */
         record Refused(String code, String detail) implements Outcome {}
     }
@@ -96,6 +100,9 @@ public final class DemoLoads implements AutoCloseable {
             if (!topic.isGood() && !topic.code().equals("TOPIC_ALREADY_EXISTS")) {
                 return new Outcome.Refused(topic.code(), topic.problem());
             }
+            if (!topic.isGood() && isTyped(calls, plan)) {
+                return new Outcome.Typed();
+            }
             return new Outcome.Started(begin(plan, calls, topic.isGood(), DemoWorker.hasQueue(calls, plan)));
         } catch (IOException e) {
             return new Outcome.Refused("", "The node cannot call its own REST API: " + e.getMessage());
@@ -122,6 +129,16 @@ public final class DemoLoads implements AutoCloseable {
                 .build()
                 .toString();
         return calls.call("POST", "/api/v1/topics", spec, CALL_MS);
+    }
+
+    private static boolean isTyped(DemoClient calls, DemoPlan plan) throws IOException, InterruptedException {
+        DemoClient.Answer schemas = calls.call("GET", "/api/v1/topics/" + plan.topic() + "/schemas", "", CALL_MS);
+        return schemas.isGood()
+                && Stream.of("key", "value")
+                        .anyMatch(part -> !schemas.body()
+                                .getJsonObject(part)
+                                .getString("validation")
+                                .equals("off"));
     }
 
     private synchronized DemoLoad begin(DemoPlan plan, DemoClient calls, boolean fresh, boolean isQueue) {

@@ -58,6 +58,9 @@ public final class DemoResource {
                         .header(HttpHeaders.LOCATION, "/api/v1/demo/" + load.id())
                         .entity(load)
                         .build();
+            case DemoLoads.Outcome.Typed _ ->
+                throw BodyFields.invalid(
+                        "/topic", "The topic requires a schema, but the records of a demo load have none.");
             case DemoLoads.Outcome.Full _ ->
                 throw new ProblemException(Problem.of(
                                 Fault.TOO_MANY_REQUESTS,

@@ -202,15 +202,16 @@ class IdempotencyKeyTest {
     @Test
     void aRequestThatRunsRefusesItsRepeat() {
         byte[] digest = new byte[32];
-        KeyedRequest begun =
-                server.idempotency.begin(new IdempotencyKey("User:ann", "k6"), digest, 4, System.currentTimeMillis());
+        KeyedRequest begun = server.idempotency.begin(
+                new IdempotencyKey("User:ann", "k6"), digest, 4, System.currentTimeMillis(), "");
         assertThat(begun, instanceOf(KeyedRequest.Fresh.class));
-        KeyedRequest second =
-                server.idempotency.begin(new IdempotencyKey("User:ann", "k6"), digest, 4, System.currentTimeMillis());
+        KeyedRequest second = server.idempotency.begin(
+                new IdempotencyKey("User:ann", "k6"), digest, 4, System.currentTimeMillis(), "");
         assertThat(((KeyedRequest.Refused) second).fault(), is(Fault.REQUEST_RUNNING));
         server.idempotency.release(((KeyedRequest.Fresh) begun).ticket());
         assertThat(
-                server.idempotency.begin(new IdempotencyKey("User:ann", "k6"), digest, 4, System.currentTimeMillis()),
+                server.idempotency.begin(
+                        new IdempotencyKey("User:ann", "k6"), digest, 4, System.currentTimeMillis(), ""),
                 instanceOf(KeyedRequest.Resumed.class));
     }
 
@@ -259,7 +260,8 @@ class IdempotencyKeyTest {
     }
 
     private KeyedRequest begin(DataServer at, String principal, String key) {
-        return at.idempotency.begin(new IdempotencyKey(principal, key), new byte[32], 4, System.currentTimeMillis());
+        return at.idempotency.begin(
+                new IdempotencyKey(principal, key), new byte[32], 4, System.currentTimeMillis(), "");
     }
 
     @Test

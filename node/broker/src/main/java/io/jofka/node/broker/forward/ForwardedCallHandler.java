@@ -81,7 +81,8 @@ record ForwardedCallHandler(
                 request.getTrusted(),
                 transaction,
                 request.getStartsAtZero() ? FirstSequence.ZERO : FirstSequence.ANY_IF_FORGOTTEN,
-                Optional.empty());
+                Optional.empty(),
+                request.getDuplicateOnly());
         return produce.produce(
                         partition(request.getPartition()),
                         ByteBuffer.wrap(request.getBatches().toByteArray()),

@@ -306,6 +306,7 @@ final class ForwardingProduce implements ProduceService {
                         })
                 .setTimeoutMs(options.timeoutMs())
                 .setTrusted(options.trusted())
+                .setDuplicateOnly(options.duplicateOnly())
                 .setStartsAtZero(options.first() == FirstSequence.ZERO)
                 .setBatches(ByteString.copyFrom(batches))
                 .build()

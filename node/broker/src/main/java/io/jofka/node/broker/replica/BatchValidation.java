@@ -8,15 +8,18 @@ import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.batch.BatchRewriter;
 import io.jofka.api.batch.Compression;
 import io.jofka.api.batch.InflationLimits;
+import io.jofka.api.batch.RecordView;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceService.ProduceOptions;
+import io.jofka.node.broker.RecordCheck;
 import io.jofka.node.metadata.TopicSettings;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks batches against the rules of a topic before they enter its log. Runs in the sender's thread, in parallel for
@@ -31,15 +34,21 @@ record BatchValidation(InflationLimits limits) {
         record Bad(ProduceOutcome.Refused refusal) implements Validated {}
     }
 
-    Validated validate(ByteBuffer batches, ProduceOptions options, PartitionSettings settings, long nowMs) {
-        Validated asSent = check(batches, options, settings, nowMs);
+    /** @param content sees every record; the caller asks for its result */
+    Validated validate(
+            ByteBuffer batches,
+            ProduceOptions options,
+            PartitionSettings settings,
+            long nowMs,
+            @Nullable RecordCheck content) {
+        Validated asSent = check(batches, options, settings, nowMs, content);
         if (asSent instanceof Validated.Bad(ProduceOutcome.Refused refusal)
                 && !options.trusted()
                 && (refusal.fault() == Fault.INVALID_RECORD
                         || (refusal.fault() == Fault.INVALID_TIMESTAMP
                                 && !settings.topic().logAppendTime()))) {
             return IrregularBatches.rebuilt(batches, limits)
-                    .map(rebuilt -> check(joined(rebuilt), options, settings, nowMs))
+                    .map(rebuilt -> check(joined(rebuilt), options, settings, nowMs, content))
                     .orElse(asSent);
         }
         return asSent;
@@ -55,7 +64,12 @@ record BatchValidation(InflationLimits limits) {
         return all.flip();
     }
 
-    private Validated check(ByteBuffer batches, ProduceOptions options, PartitionSettings settings, long nowMs) {
+    private Validated check(
+            ByteBuffer batches,
+            ProduceOptions options,
+            PartitionSettings settings,
+            long nowMs,
+            @Nullable RecordCheck content) {
         boolean trusted = options.trusted();
         TopicSettings topic = settings.topic();
         if (batches.remaining() > topic.segmentBytes()) {
@@ -75,8 +89,8 @@ record BatchValidation(InflationLimits limits) {
         if (objection.isPresent()) {
             return objection.get();
         }
-        if (!trusted || needsRecords(headers, topic, nowMs)) {
-            RecordRules rules = new RecordRules(topic, nowMs);
+        if (!trusted || content != null || needsRecords(headers, topic, nowMs)) {
+            RecordRules rules = new RecordRules(topic, nowMs, content);
             BatchCheck records = trusted
                     ? BatchChecks.storedRecords(batches, limits, rules)
                     : BatchChecks.records(batches, limits, rules);
@@ -192,6 +206,7 @@ record BatchValidation(InflationLimits limits) {
         /** Maximum number of errors listed. */
         private static final int MAX_ERRORS = 100;
 
+        private final @Nullable RecordCheck content;
         private final boolean keyed;
         private final boolean timed;
         private final long earliestMs;
@@ -202,7 +217,8 @@ record BatchValidation(InflationLimits limits) {
         private int index;
         private boolean badTime;
 
-        RecordRules(TopicSettings topic, long nowMs) {
+        RecordRules(TopicSettings topic, long nowMs, @Nullable RecordCheck content) {
+            this.content = content;
             keyed = topic.compact();
             timed = !topic.logAppendTime();
             earliestMs = topic.timestampBeforeMaxMs() >= nowMs ? Long.MIN_VALUE : nowMs - topic.timestampBeforeMaxMs();
@@ -212,12 +228,12 @@ record BatchValidation(InflationLimits limits) {
         }
 
         @Override
-        public void record(BatchHeader header, int record, long timestampMs, int keyBytes) {
+        public void record(BatchHeader header, int record, long timestampMs, RecordView parts) {
             maxTimestamp = Math.max(record == 0 ? -1 : maxTimestamp, timestampMs);
             if (record == header.recordCount() - 1) {
                 maxTimestamps.add(maxTimestamp);
             }
-            if (keyed && keyBytes < 0) {
+            if (keyed && parts.keyLength() < 0) {
                 add("Records in a compacted topic must have a key.");
             } else if (header.isLogAppendTime()) {
                 badTime = true;
@@ -226,6 +242,9 @@ record BatchValidation(InflationLimits limits) {
                 // -1 means "no timestamp", which Kafka's LogValidator accepts
                 badTime = true;
                 add("The timestamp " + timestampMs + " is not between " + earliestMs + " and " + latestMs + ".");
+            }
+            if (content != null) {
+                content.record(index, parts);
             }
             index++;
         }

@@ -10,6 +10,7 @@ import io.jofka.node.broker.PartitionDamage;
 import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.broker.ProduceService;
 import io.jofka.node.broker.ProducerIds;
+import io.jofka.node.broker.RecordCheck;
 import io.jofka.node.broker.ReplicaDescriptions;
 import io.jofka.node.broker.TransactionAdmission;
 import io.jofka.node.broker.TransactionMarkers;
@@ -210,6 +211,11 @@ public final class Broker {
     /** Adds a check before each append; call it before {@link #start}. */
     public void checkAppends(AppendCheck check) {
         produce.add(check);
+    }
+
+    /** Sets the check of the content of records; a node has only one. */
+    public void checkRecords(RecordCheck.Source source) {
+        produce.checkRecords(source);
     }
 
     /** For the partitions that this node leads. */

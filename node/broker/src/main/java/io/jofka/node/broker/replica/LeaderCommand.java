@@ -43,6 +43,7 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
         final @Nullable Marker marker;
         final @Nullable Transaction transaction;
         final BatchOrder.@Nullable Check order;
+        final boolean duplicateOnly;
         private final FirstSequence firstSequence;
         final CompletableFuture<ProduceOutcome> future = new CompletableFuture<>();
 
@@ -58,6 +59,7 @@ abstract sealed class LeaderCommand extends FlatCombiner.Node<LeaderCommand> {
             this.ack = ack;
             this.deadlineNanos = deadlineNanos;
             this.marker = marker;
+            this.duplicateOnly = options != null && options.duplicateOnly();
             this.transaction = options == null ? null : options.transaction().orElse(null);
             this.order = options == null ? null : options.order().orElse(null);
             this.firstSequence = options == null ? FirstSequence.ANY_IF_FORGOTTEN : options.first();

@@ -208,9 +208,14 @@ final class LeaderExecutor {
             refuse(append);
             return;
         }
-        if (gatheredBytes > 0
-                && gatheredBytes + append.sizeBytes() > context.config().drainBytes()) {
+        if (append.duplicateOnly
+                || (gatheredBytes > 0
+                        && gatheredBytes + append.sizeBytes() > context.config().drainBytes())) {
             flush();
+        }
+        if (append.duplicateOnly && !machine.producers().hasStored(append.headers.getFirst())) {
+            append.future.complete(new ProduceOutcome.Refused(Fault.INVALID_RECORD, "The batch is not a duplicate."));
+            return;
         }
         var first = append.firstSequence(leader, machine);
         if (first.isEmpty()) {

@@ -8,6 +8,7 @@ import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceService;
 import io.jofka.node.broker.ProduceService.Acks;
 import io.jofka.node.broker.ProduceService.ProduceOptions;
+import io.jofka.node.broker.RecordCheck;
 import io.jofka.node.broker.replica.BatchValidation.Validated;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.TopicPartition;
@@ -29,6 +30,7 @@ final class LocalProduceService implements ProduceService {
     private final Clock clock;
     private final BrokerMetrics metrics;
     private final List<AppendCheck> checks = new CopyOnWriteArrayList<>();
+    private volatile RecordCheck.Source recordChecks = (_, _) -> null;
 
     LocalProduceService(
             PartitionLookup partitions,
@@ -51,7 +53,7 @@ final class LocalProduceService implements ProduceService {
         if (!(found instanceof PartitionLookup.Found.Here)) {
             notStored(partition, batches, options);
         }
-        return produce(found, batches, options, deadlineNanos);
+        return produce(found, batches, options, deadlineNanos, true);
     }
 
     private static void notStored(TopicPartition partition, ByteBuffer batches, ProduceOptions options) {
@@ -66,9 +68,13 @@ final class LocalProduceService implements ProduceService {
     }
 
     private CompletableFuture<ProduceOutcome> produce(
-            PartitionLookup.Found found, ByteBuffer batches, ProduceOptions options, long deadlineNanos) {
+            PartitionLookup.Found found,
+            ByteBuffer batches,
+            ProduceOptions options,
+            long deadlineNanos,
+            boolean mayBlock) {
         return switch (found) {
-            case PartitionLookup.Found.Here h -> append(h.leader(), batches, options, deadlineNanos);
+            case PartitionLookup.Found.Here h -> append(h.leader(), batches, options, deadlineNanos, mayBlock);
             case PartitionLookup.Found.NotHere n -> refused(new ProduceOutcome.Refused(n.fault(), n.detail()));
             case PartitionLookup.Found.Opening o ->
                 o.opened().thenCompose(later -> {
@@ -76,72 +82,109 @@ final class LocalProduceService implements ProduceService {
                         return refused(new ProduceOutcome.Refused(
                                 Fault.LEADER_NOT_AVAILABLE, "The partition did not open in time."));
                     }
-                    return produce(later, batches, options.delayed(options.timeoutMs()), deadlineNanos);
+                    return produce(later, batches, options.delayed(options.timeoutMs()), deadlineNanos, false);
                 });
         };
     }
 
     /** Appends only during this leadership, even if this node leads the partition again later. */
     CompletableFuture<ProduceOutcome> produce(LeaderReplica leader, ByteBuffer batches, ProduceOptions options) {
-        return append(leader, batches, options, clock.nanos() + options.timeoutMs() * NANOS_PER_MS);
+        return append(leader, batches, options, clock.nanos() + options.timeoutMs() * NANOS_PER_MS, false);
     }
 
     private CompletableFuture<ProduceOutcome> append(
-            LeaderReplica leader, ByteBuffer batches, ProduceOptions options, long deadlineNanos) {
+            LeaderReplica leader, ByteBuffer batches, ProduceOptions options, long deadlineNanos, boolean mayBlock) {
         if (options.acks() == Acks.ALL && isolation.isIsolated(leader)) {
             notStored(leader.partition(), batches, options);
             return refused(new ProduceOutcome.Refused(
                     Fault.LEADER_NOT_AVAILABLE,
                     "The leader is isolated from the controllers and from at least one in-sync replica."));
         }
-        return switch (checked(leader, validation.validate(batches, options, leader.settings(), clock.wallMs()))) {
+        RecordCheck content = null;
+        Validated validated;
+        try {
+            content = recordChecks.begin(leader.partition(), mayBlock);
+            validated =
+                    checked(leader, validation.validate(batches, options, leader.settings(), clock.wallMs(), content));
+        } catch (RuntimeException bug) {
+            LOGGER.log(System.Logger.Level.ERROR, "checking records for " + leader.partition() + " failed", bug);
+            validated =
+                    new Validated.Bad(new ProduceOutcome.Refused(Fault.INTERNAL, "The records could not be checked."));
+        }
+        return switch (validated) {
             case Validated.Bad(ProduceOutcome.Refused why) -> {
                 notStored(leader.partition(), batches, options);
-                yield refused(new ProduceOutcome.Refused(
-                        why.fault(),
-                        why.detail(),
-                        why.recordErrors(),
-                        leader.offsets().logStartOffset()));
+                yield refused(withLogStart(leader, why));
             }
-            case Validated.Good g -> {
-                int bytes = g.batches().remaining();
-                CompletableFuture<ProduceOutcome> future =
-                        leader.append(g.batches(), g.headers(), options, deadlineNanos);
-                BatchHeader first = g.headers().getFirst();
-                if (options.first() == FirstSequence.ZERO && first.hasProducerId() && !first.isTransactional()) {
-                    future = future.thenApply(outcome -> LateRetry.resolve(leader, first, outcome));
-                }
-                if (future.isDone()) {
-                    ended(leader, options, future.resultNow(), bytes, g.headers());
-                } else {
-                    var _ = future.thenAccept(outcome -> ended(leader, options, outcome, bytes, g.headers()));
-                }
-                yield future;
-            }
+            case Validated.Good good ->
+                content == null || options.duplicateOnly()
+                        ? submit(leader, good, options, deadlineNanos)
+                        : submitChecked(leader, good, options, deadlineNanos, content);
         };
+    }
+
+    /** A batch that fails the check may have passed it before, and its producer must then learn that it is stored. */
+    private CompletableFuture<ProduceOutcome> submitChecked(
+            LeaderReplica leader,
+            Validated.Good good,
+            ProduceOptions options,
+            long deadlineNanos,
+            RecordCheck content) {
+        ProduceOutcome.Refused why = content.refusal().orElse(null);
+        if (why == null) {
+            return submit(leader, good, options, deadlineNanos);
+        }
+        return submit(leader, good, options.asDuplicateOnly(), deadlineNanos).thenApply(outcome -> {
+            if (outcome instanceof ProduceOutcome.Refused refused && refused.fault() == Fault.INVALID_RECORD) {
+                content.refused();
+                return withLogStart(leader, why);
+            }
+            return outcome;
+        });
+    }
+
+    private static ProduceOutcome.Refused withLogStart(LeaderReplica leader, ProduceOutcome.Refused why) {
+        return new ProduceOutcome.Refused(
+                why.fault(), why.detail(), why.recordErrors(), leader.offsets().logStartOffset());
+    }
+
+    private CompletableFuture<ProduceOutcome> submit(
+            LeaderReplica leader, Validated.Good good, ProduceOptions options, long deadlineNanos) {
+        int bytes = good.batches().remaining();
+        CompletableFuture<ProduceOutcome> future =
+                leader.append(good.batches(), good.headers(), options, deadlineNanos);
+        BatchHeader first = good.headers().getFirst();
+        if (options.first() == FirstSequence.ZERO && first.hasProducerId() && !first.isTransactional()) {
+            future = future.thenApply(outcome -> LateRetry.resolve(leader, first, outcome));
+        }
+        if (future.isDone()) {
+            ended(leader, options, future.resultNow(), bytes, good.headers());
+        } else {
+            var _ = future.thenAccept(outcome -> ended(leader, options, outcome, bytes, good.headers()));
+        }
+        return future;
     }
 
     void add(AppendCheck check) {
         checks.add(check);
     }
 
+    void checkRecords(RecordCheck.Source source) {
+        recordChecks = source;
+    }
+
     private Validated checked(LeaderReplica leader, Validated validated) {
         if (checks.isEmpty() || !(validated instanceof Validated.Good good)) {
             return validated;
         }
-        try {
-            for (AppendCheck check : checks) {
-                Optional<ProduceOutcome.Refused> refusal =
-                        check.refusal(leader.partition(), good.batches().asReadOnlyBuffer());
-                if (refusal.isPresent()) {
-                    return new Validated.Bad(refusal.get());
-                }
+        for (AppendCheck check : checks) {
+            Optional<ProduceOutcome.Refused> refusal =
+                    check.refusal(leader.partition(), good.batches().asReadOnlyBuffer());
+            if (refusal.isPresent()) {
+                return new Validated.Bad(refusal.get());
             }
-            return good;
-        } catch (RuntimeException bug) {
-            LOGGER.log(System.Logger.Level.ERROR, "checking records for " + leader.partition() + " failed", bug);
-            return new Validated.Bad(new ProduceOutcome.Refused(Fault.INTERNAL, "The records could not be checked."));
         }
+        return good;
     }
 
     private void ended(

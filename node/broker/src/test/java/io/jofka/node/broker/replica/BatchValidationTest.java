@@ -39,7 +39,8 @@ class BatchValidationTest {
                 batches,
                 new ProduceOptions(Acks.ALL, 1_000, false),
                 PartitionSettings.of(TopicSettings.of(configs), 86_400_000L, true),
-                NOW);
+                NOW,
+                null);
     }
 
     private Validated validate(ByteBuffer batches) {
@@ -141,12 +142,15 @@ class BatchValidationTest {
         PartitionSettings compacted =
                 PartitionSettings.of(TopicSettings.of(Map.of("cleanup.policy", "compact")), 86_400_000L, true);
         ByteBuffer noKey = Batches.keyed(NOW, "a", null);
-        assertThat(validation.validate(noKey, TRUSTED, compacted, NOW) instanceof Validated.Bad, is(true));
+        assertThat(validation.validate(noKey, TRUSTED, compacted, NOW, null) instanceof Validated.Bad, is(true));
         PartitionSettings plain = PartitionSettings.of(TopicSettings.of(Map.of()), 86_400_000L, true);
         assertThat(
-                validation.validate(Batches.of(NOW + 2 * HOUR, "a"), TRUSTED, plain, NOW) instanceof Validated.Bad,
+                validation.validate(Batches.of(NOW + 2 * HOUR, "a"), TRUSTED, plain, NOW, null)
+                        instanceof Validated.Bad,
                 is(true));
-        assertThat(validation.validate(Batches.of(NOW, "a"), TRUSTED, plain, NOW) instanceof Validated.Good, is(true));
+        assertThat(
+                validation.validate(Batches.of(NOW, "a"), TRUSTED, plain, NOW, null) instanceof Validated.Good,
+                is(true));
     }
 
     @Test
@@ -236,7 +240,8 @@ class BatchValidationTest {
                                 ByteBuffer.allocate(0),
                                 TRUSTED,
                                 PartitionSettings.of(TopicSettings.of(Map.of()), 86_400_000L, true),
-                                NOW)
+                                NOW,
+                                null)
                         instanceof Validated.Bad,
                 is(true));
     }

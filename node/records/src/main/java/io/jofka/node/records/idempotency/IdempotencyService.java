@@ -17,6 +17,7 @@ import io.jofka.node.records.idempotency.KeyEntry.PartitionResult;
 import io.jofka.node.records.idempotency.KeyShard.Unavailable;
 import io.jofka.node.records.idempotency.KeyedRequest.Ticket;
 import io.jofka.node.records.idempotency.ProducerPool.Lease;
+import io.jofka.node.rest.ProblemException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -61,28 +62,25 @@ public final class IdempotencyService {
      * @param digest SHA-256 of everything that makes up the request
      * @param partitions current partition count of the topic
      * @param timeMs timestamp for records that have none
+     * @param schemas see {@link KeyEntry}
      */
-    public KeyedRequest begin(IdempotencyKey key, byte[] digest, int partitions, long timeMs) {
-        return begin(key, digest, partitions, timeMs, Lease::epoch);
+    public KeyedRequest begin(IdempotencyKey key, byte[] digest, int partitions, long timeMs, String schemas) {
+        return begin(key, digest, partitions, timeMs, schemas, Lease::epoch);
     }
 
     /** @param prepare called before the start of a new request is recorded; returns the epoch to store with it */
     public KeyedRequest begin(
-            IdempotencyKey key, byte[] digest, int partitions, long timeMs, Function<Lease, Short> prepare) {
+            IdempotencyKey key,
+            byte[] digest,
+            int partitions,
+            long timeMs,
+            String schemas,
+            Function<Lease, Short> prepare) {
         try {
             TopicImage found =
                     topic.topic().orElseThrow(() -> new Unavailable("their topic could not be created in time"));
-            int hash = Murmur2.hash(key.text().getBytes(StandardCharsets.UTF_8)) & Integer.MAX_VALUE;
-            TopicPartition shard =
-                    new TopicPartition(found.id(), hash % found.partitions().size());
-            shards.keySet().removeIf(known -> !known.topicId().equals(found.id()));
-            KeyShard keys = shards.computeIfAbsent(
-                    shard,
-                    _ -> new KeyShard(
-                            shard,
-                            log,
-                            config,
-                            Math.ceilDiv(config.maxKeys(), found.partitions().size())));
+            TopicPartition shard = shardOf(key, found);
+            KeyShard keys = keys(shard, found);
             Decision decision = keys.decide(
                     key,
                     digest,
@@ -93,8 +91,9 @@ public final class IdempotencyService {
                 KeyedRequest begun;
                 if (decision instanceof Decision.Start) {
                     Lease lease = producers.take(areAllNodesUpgraded());
-                    KeyEntry entry =
-                            KeyEntry.started(key, digest, lease.producerId(), prepare.apply(lease), partitions, timeMs);
+                    KeyEntry entry = KeyEntry.started(
+                                    key, digest, lease.producerId(), prepare.apply(lease), partitions, timeMs)
+                            .encodedWith(schemas);
                     Ticket ticket = new Ticket(key, shard, entry, Optional.of(lease));
                     Decision confirmed = record(ticket);
                     begun = confirmed instanceof Decision.Start
@@ -115,6 +114,39 @@ public final class IdempotencyService {
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             return shuttingDown();
+        }
+    }
+
+    private static TopicPartition shardOf(IdempotencyKey key, TopicImage found) {
+        int hash = Murmur2.hash(key.text().getBytes(StandardCharsets.UTF_8)) & Integer.MAX_VALUE;
+        return new TopicPartition(found.id(), hash % found.partitions().size());
+    }
+
+    private KeyShard keys(TopicPartition shard, TopicImage found) {
+        shards.keySet().removeIf(known -> !known.topicId().equals(found.id()));
+        return shards.computeIfAbsent(
+                shard,
+                _ -> new KeyShard(
+                        shard,
+                        log,
+                        config,
+                        Math.ceilDiv(config.maxKeys(), found.partitions().size())));
+    }
+
+    /** The first request with this key, without starting one. Throws a problem if the keys cannot be read. */
+    public Optional<KeyEntry> find(IdempotencyKey key) {
+        TopicImage found = images.current().topic(IdempotencyConfig.TOPIC).orElse(null);
+        try {
+            return found == null
+                    ? Optional.empty()
+                    : keys(shardOf(key, found), found)
+                            .lookUp(key)
+                            .filter(entry -> clock.wallMs() - entry.timeMs() <= config.expiryMs());
+        } catch (Unavailable e) {
+            throw new ProblemException(e.fault, String.valueOf(e.getMessage()));
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw new ProblemException(Fault.SHUTTING_DOWN, "The node is shutting down.");
         }
     }
 

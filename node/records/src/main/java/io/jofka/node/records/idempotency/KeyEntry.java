@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param principal of the caller; see {@link IdempotencyKey}
  * @param partitions partition count of the topic when the request began: it determines the partition of each record
  * @param timeMs when the request began; also the timestamp of records that have none
+ * @param schemas with which the records were encoded, in ASCII; empty without typed topics
  * @param done whether the whole request is appended; {@code results} is empty before
  */
 public record KeyEntry(
@@ -28,9 +29,13 @@ public record KeyEntry(
         String principal,
         int partitions,
         long timeMs,
+        String schemas,
         boolean done,
         List<PartitionResult> results) {
     private static final byte VERSION = 1;
+    /** Ends the principal if schemas follow; never occurs in UTF-8. */
+    private static final byte SEPARATOR = (byte) 0xff;
+
     private static final int DIGEST_BYTES = 32;
     private static final int FIXED_BYTES = 2 + DIGEST_BYTES + 8 + 4 + 8 + 4;
     private static final int RESULT_BYTES = 4 + 8 + 8 + 8;
@@ -50,7 +55,11 @@ public record KeyEntry(
 
     static KeyEntry started(
             IdempotencyKey key, byte[] digest, long producerId, short epoch, int partitions, long timeMs) {
-        return new KeyEntry(digest, producerId, epoch, key.principal(), partitions, timeMs, false, List.of());
+        return new KeyEntry(digest, producerId, epoch, key.principal(), partitions, timeMs, "", false, List.of());
+    }
+
+    KeyEntry encodedWith(String choices) {
+        return new KeyEntry(digest, producerId, epoch, principal, partitions, timeMs, choices, done, results);
     }
 
     /** Whether both are records of the same start. */
@@ -64,7 +73,7 @@ public record KeyEntry(
     }
 
     KeyEntry finished(List<PartitionResult> all) {
-        return new KeyEntry(digest, producerId, epoch, principal, partitions, timeMs, true, all);
+        return new KeyEntry(digest, producerId, epoch, principal, partitions, timeMs, schemas, true, all);
     }
 
     boolean isOf(byte[] other) {
@@ -73,7 +82,8 @@ public record KeyEntry(
 
     ByteBuffer encode() {
         byte[] name = principal.getBytes(StandardCharsets.UTF_8);
-        ByteBuffer out = ByteBuffer.allocate(FIXED_BYTES + results.size() * RESULT_BYTES + Short.BYTES + name.length);
+        ByteBuffer out = ByteBuffer.allocate(
+                FIXED_BYTES + results.size() * RESULT_BYTES + Short.BYTES + name.length + 1 + schemas.length());
         out.put(VERSION).put((byte) (done ? 1 : 0)).put(digest);
         out.putLong(producerId).putInt(partitions).putLong(timeMs).putInt(results.size());
         for (PartitionResult result : results) {
@@ -81,7 +91,11 @@ public record KeyEntry(
             out.putLong(result.lastOffset()).putLong(result.logAppendTimeMs());
         }
         // earlier versions ignore what follows the results
-        return out.putShort(epoch).put(name).flip();
+        out.putShort(epoch).put(name);
+        if (!schemas.isEmpty()) {
+            out.put(SEPARATOR).put(schemas.getBytes(StandardCharsets.US_ASCII));
+        }
+        return out.flip();
     }
 
     /** Empty if the bytes are not an entry of this version. */
@@ -106,8 +120,17 @@ public record KeyEntry(
                 results.add(new PartitionResult(in.getInt(), in.getLong(), in.getLong(), in.getLong()));
             }
             short epoch = in.hasRemaining() ? in.getShort() : 0;
-            String principal = StandardCharsets.UTF_8.decode(in).toString();
-            return Optional.of(new KeyEntry(digest, producerId, epoch, principal, partitions, timeMs, done, results));
+            int end = in.position();
+            while (end < in.limit() && in.get(end) != SEPARATOR) {
+                end++;
+            }
+            String principal =
+                    StandardCharsets.UTF_8.decode(in.duplicate().limit(end)).toString();
+            String schemas = StandardCharsets.US_ASCII
+                    .decode(in.position(Math.min(end + 1, in.limit())))
+                    .toString();
+            return Optional.of(
+                    new KeyEntry(digest, producerId, epoch, principal, partitions, timeMs, schemas, done, results));
         } catch (BufferUnderflowException tooShort) {
             return Optional.empty();
         }

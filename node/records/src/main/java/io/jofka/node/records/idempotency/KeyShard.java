@@ -126,6 +126,16 @@ final class KeyShard {
         }
     }
 
+    Optional<KeyEntry> lookUp(IdempotencyKey key) throws Unavailable, InterruptedException {
+        lock();
+        try {
+            load();
+            return find(key);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     void release(IdempotencyKey key) {
         synchronized (machine) {
             machine.release(key);

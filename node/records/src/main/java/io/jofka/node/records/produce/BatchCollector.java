@@ -22,6 +22,7 @@ public final class BatchCollector {
     private final boolean oneBatch;
     private final long nowMs;
     private final List<RecordHeader> trace;
+    private final RecordEncoding encoding;
 
     private final List<PartitionBatchBuilder> batches = new ArrayList<>(2);
     private @Nullable Map<Integer, PartitionBatchBuilder> byPartition;
@@ -45,17 +46,26 @@ public final class BatchCollector {
             PartitionChooser placement,
             boolean oneBatch,
             long nowMs,
-            List<RecordHeader> trace) {
+            List<RecordHeader> trace,
+            RecordEncoding encoding) {
         this.target = target;
         this.fixedPartition = fixedPartition;
         this.placement = placement;
         this.oneBatch = oneBatch;
         this.nowMs = nowMs;
         this.trace = trace;
+        this.encoding = encoding;
+    }
+
+    boolean hasTypedValues() {
+        return encoding.hasTypedValues();
     }
 
     /** Adds the record, or reports why it is invalid. */
     public void add(RecordFields record, RecordLocation location, RecordErrors errors) {
+        if (!encoding.apply(record, location, errors)) {
+            return;
+        }
         trace.forEach(record::headerIfAbsent);
         int partition = partitionOf(record, location, errors);
         if (partition < 0 || !addDueTime(record, location, errors)) {

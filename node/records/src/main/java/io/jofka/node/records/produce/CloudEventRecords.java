@@ -15,7 +15,8 @@ import java.util.List;
 
 /**
  * CloudEvents 1.0 in JSON, single or batched. Each event becomes a record in structured mode (Kafka binding 3.3): the
- * value is the event exactly as it was sent, the key its {@code partitionkey}. Thread-safe.
+ * value is the event exactly as it was sent, the key its {@code partitionkey}. The schema of a typed topic describes only
+ * the data, so it gets events in binary mode. Thread-safe.
  *
  * @param batch whether the body is an array of events
  */
@@ -78,8 +79,7 @@ record CloudEventRecords(DataLimits limits, boolean batch) implements RecordSour
         } while (json.more(']'));
     }
 
-    private static void event(
-            JsonScanner json, byte[] body, String pointer, BatchCollector records, RecordErrors errors) {
+    private void event(JsonScanner json, byte[] body, String pointer, BatchCollector records, RecordErrors errors) {
         if (json.peek() != '{') {
             json.value();
             errors.add(Fault.INVALID_RECORD, pointer, "An event must be an object.");
@@ -112,9 +112,40 @@ record CloudEventRecords(DataLimits limits, boolean batch) implements RecordSour
                     "An event must have id, source and type, each a non-empty string, and specversion 1.0.");
             return;
         }
-        record.value = ByteBuffer.wrap(body, start, json.position() - start);
-        record.header("content-type", ByteBuffer.wrap(CONTENT_TYPE));
+        record.keyInput.given(PartInput.Form.TEXT, pointer + "/partitionkey");
+        if (records.hasTypedValues()) {
+            toBinaryMode(
+                    new JsonScanner(body, start, json.position(), limits.maxJsonDepth()),
+                    body,
+                    pointer,
+                    record,
+                    errors);
+        } else {
+            record.value = ByteBuffer.wrap(body, start, json.position() - start);
+            record.header("content-type", ByteBuffer.wrap(CONTENT_TYPE));
+        }
         records.add(record, RecordLocation.DOCUMENT, errors);
+    }
+
+    /** Reads a valid event again: its data becomes the value, and its attributes become headers. */
+    private void toBinaryMode(JsonScanner json, byte[] body, String pointer, RecordFields record, RecordErrors errors) {
+        json.expect('{');
+        do {
+            json.name();
+            String name = JsonText.string(json.text());
+            if (json.peek() == 'n' || name.equals("datacontenttype")) {
+                json.value();
+            } else if (name.equals("data")) {
+                record.valueInput.pointer = pointer + "/data";
+                record.value = RecordReader.content(json, body, record.valueInput);
+            } else if (name.equals("data_base64")) {
+                record.valueInput.pointer = pointer + "/data_base64";
+                record.value = RecordReader.base64(json, RecordLocation.DOCUMENT, record.valueInput.pointer, errors);
+            } else {
+                record.header("ce_" + name, RecordReader.anyValue(json, body));
+                RawRecord.requireHeaderLimits(record, limits);
+            }
+        } while (json.more('}'));
     }
 
     private static int attribute(JsonScanner json, RecordFields record, String pointer, RecordErrors errors) {

@@ -50,9 +50,13 @@ public record IdempotentProduce(
         check(call);
         TopicTarget target = call.target();
         long now = clock.wallMs();
-        BatchCollector records = records(call, key, target.partitions(), now);
+
         // Read the records before storing the key: a rejected request must leave no trace.
-        source.read(body, records);
+        BatchCollector records = call.encoding().readKeyed(idempotency, ofCaller(key), () -> {
+            BatchCollector read = records(call, key, target.partitions(), now);
+            source.read(body, read);
+            return read;
+        });
         switch (begin(call, body, ofCaller(key), now)) {
             case KeyedRequest.Fresh(Ticket ticket) -> append(call, records, ticket);
             case KeyedRequest.Resumed(Ticket ticket) -> {
@@ -89,10 +93,11 @@ public record IdempotentProduce(
                         .collect(Collectors.joining());
         boolean isUpgraded = idempotency.areAllNodesUpgraded();
         int partitions = call.target().partitions();
+        String schemas = call.encoding().choices();
         KeyedRequest begun =
-                idempotency.begin(key, digest(call, isUpgraded ? content : query, body), partitions, nowMs);
+                idempotency.begin(key, digest(call, isUpgraded ? content : query, body), partitions, nowMs, schemas);
         return begun instanceof KeyedRequest.Refused refused && refused.fault() == Fault.KEY_REUSED
-                ? idempotency.begin(key, digest(call, isUpgraded ? query : content, body), partitions, nowMs)
+                ? idempotency.begin(key, digest(call, isUpgraded ? query : content, body), partitions, nowMs, schemas)
                 : begun;
     }
 
@@ -125,11 +130,12 @@ public record IdempotentProduce(
     private static BatchCollector records(ProduceCall call, String key, int partitions, long timeMs) {
         int keyless = (Murmur2.hash(key.getBytes(StandardCharsets.UTF_8)) & 0x7fff_ffff) % partitions;
         PartitionChooser placement = PartitionChooser.byKey(partitions, (none, size) -> keyless);
-        return new BatchCollector(call.target(), call.partition(), placement, true, timeMs, call.trace());
+        return call.collector(placement, true, timeMs, call.encoding().of(call.target()));
     }
 
     private static BatchCollector rebuilt(
             ProduceCall call, String key, RequestBody body, RecordSource source, KeyEntry entry) {
+        call.encoding().repeat(entry);
         BatchCollector records = records(call, key, entry.partitions(), entry.timeMs());
         source.read(body, records);
         return records;

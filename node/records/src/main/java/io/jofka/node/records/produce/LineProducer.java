@@ -5,6 +5,7 @@ import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.common.Clock;
 import io.jofka.node.records.produce.BodyChunks.Chunk;
 import io.jofka.node.rest.Problem;
+import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.DataLimits;
 import io.jofka.node.rest.data.json.JsonFault;
 import io.jofka.node.rest.data.json.JsonScanner;
@@ -62,7 +63,7 @@ final class LineProducer {
 
     private LineBatch newBatch() {
         return new LineBatch(
-                new BatchCollector(call.target(), call.partition(), placement, false, clock.wallMs(), call.trace()));
+                call.collector(placement, false, clock.wallMs(), call.encoding().ofNextBatch(call.target())));
     }
 
     void run(BodyChunks chunks) {
@@ -133,10 +134,13 @@ final class LineProducer {
                 open.records().add(fields, RecordLocation.DOCUMENT, errors);
             }
             if (errors.isEmpty()) {
-                open.stored(line, size);
+                // the defaults of a schema can make a record much larger than its line
+                open.stored(line, Math.max(size, fields.sizeBytes()));
             } else {
                 open.failed(line, errors.problem(), size);
             }
+        } catch (ProblemException noSchema) {
+            open.failed(line, noSchema.problem(), size);
         } catch (JsonFault fault) {
             open.failed(
                     line,

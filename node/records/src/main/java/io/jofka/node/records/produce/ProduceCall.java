@@ -8,6 +8,7 @@ import io.jofka.node.broker.ProduceService.Acks;
 import io.jofka.node.broker.ProduceService.ProduceOptions;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.DataContext;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,13 +26,15 @@ public record ProduceCall(
         int partition,
         ProduceOptions options,
         @Nullable Producer producer,
-        List<RecordHeader> trace) {
+        List<RecordHeader> trace,
+        RequestEncoding encoding) {
     private static final int DEFAULT_TIMEOUT_MS = 30_000;
     private static final int MAX_TIMEOUT_MS = 60_000;
     private static final ProduceOptions ALL = new ProduceOptions(Acks.ALL, DEFAULT_TIMEOUT_MS, true);
 
     /** @param trusted whether this node builds the batches itself */
     static ProduceCall of(
+            DataContext context,
             ServerRequest request,
             ServerResponse response,
             TopicTarget target,
@@ -61,11 +64,25 @@ public record ProduceCall(
         ProduceOptions options = trusted && acks == Acks.ALL && timeoutMs == DEFAULT_TIMEOUT_MS
                 ? ALL
                 : new ProduceOptions(acks, timeoutMs, trusted);
-        return new ProduceCall(request, response, target, partition, options, producer, List.of());
+        return new ProduceCall(
+                request,
+                response,
+                target,
+                partition,
+                options,
+                producer,
+                List.of(),
+                new RequestEncoding(context, params.flag("coerce").orElse(false)));
     }
 
     /** The same call, whose records get the trace of the request. */
     ProduceCall traced() {
-        return new ProduceCall(request, response, target, partition, options, producer, TraceHeaders.of(request));
+        return new ProduceCall(
+                request, response, target, partition, options, producer, TraceHeaders.of(request), encoding);
+    }
+
+    /** See {@link BatchCollector}. */
+    BatchCollector collector(PartitionChooser placement, boolean oneBatch, long nowMs, RecordEncoding records) {
+        return new BatchCollector(target, partition, placement, oneBatch, nowMs, trace, records);
     }
 }

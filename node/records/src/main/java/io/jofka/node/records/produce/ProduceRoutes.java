@@ -2,32 +2,38 @@ package io.jofka.node.records.produce;
 
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
+import io.jofka.api.fault.Fault;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.broker.PartitionServices;
+import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProducerIds;
 import io.jofka.node.common.Clock;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.records.idempotency.IdempotencyService;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.exchange.DataLimits;
 import io.jofka.node.rest.data.exchange.MediaTypes;
 import io.jofka.node.rest.data.exchange.RequestBody;
+import io.jofka.node.rest.data.json.JsonOut;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
 
 /** Handles requests that write. Each method answers the request or throws a problem. Thread-safe. */
 public final class ProduceRoutes {
-    private static final Set<String> RECORD_PARAMETERS = Set.of("acks", "timeoutMs");
+    private static final Set<String> RECORD_PARAMETERS = Set.of("acks", "timeoutMs", "coerce", "dryRun");
     private static final List<String> JSON_ONLY = List.of(MediaTypes.JSON);
     private static final List<String> NDJSON_ONLY = List.of(MediaTypes.NDJSON);
     private static final List<String> RECORD_BODIES =
             List.of(MediaTypes.JSON, MediaTypes.NDJSON, MediaTypes.CLOUD_EVENT, MediaTypes.CLOUD_EVENTS);
     private static final List<String> BATCH_BODIES = List.of(MediaTypes.BATCHES);
 
+    private final DataContext context;
     private final TopicTargets topics;
     private final AdmissionLimit requests;
     private final DataLimits limits;
@@ -54,6 +60,7 @@ public final class ProduceRoutes {
             ProducerIds producerIds,
             IdempotencyService idempotency,
             StickyPartitions sticky) {
+        this.context = context;
         this.topics = topics;
         this.limits = context.limits();
         this.traces = context.traces();
@@ -81,7 +88,15 @@ public final class ProduceRoutes {
         MediaTypes.ofResponse(request.headers(), type.equals(MediaTypes.NDJSON) ? NDJSON_ONLY : JSON_ONLY);
         Parameters params = Parameters.of(request.query(), RECORD_PARAMETERS);
         TopicTarget target = topics.find(topic);
-        ProduceCall call = traced(ProduceCall.of(request, response, target, partition, params, true));
+        ProduceCall call = traced(ProduceCall.of(context, request, response, target, partition, params, true));
+        if (params.flag("dryRun").orElse(false)) {
+            if (!type.equals(MediaTypes.JSON)) {
+                throw ProblemException.at(
+                        Fault.INVALID_PARAMETER, "?dryRun", "A dry run requires a body of type application/json.");
+            }
+            requests.admit(() -> dryRun(call));
+            return;
+        }
         requests.admit(() -> {
             switch (type) {
                 case MediaTypes.NDJSON -> lines.serve(call);
@@ -90,6 +105,14 @@ public final class ProduceRoutes {
                 default -> produce(call, json);
             }
         });
+    }
+
+    private void dryRun(ProduceCall call) {
+        try (RequestEncoding encoding = call.encoding();
+                RequestBody body = RequestBody.read(call.request(), limits.maxBodyBytes(), bodies)) {
+            json.read(body, call.collector((_, _) -> 0, false, clock.wallMs(), encoding.of(call.target())));
+        }
+        context.answers().json(call.response(), new JsonOut(32).ascii("{\"results\":[],\"failed\":0}"));
     }
 
     private ProduceCall traced(ProduceCall call) {
@@ -101,12 +124,17 @@ public final class ProduceRoutes {
         MediaTypes.ofResponse(request.headers(), JSON_ONLY);
         Parameters params = Parameters.of(request.query(), RawRecord.PARAMETERS);
         TopicTarget target = topics.find(topic);
-        ProduceCall call = traced(ProduceCall.of(request, response, target, RawRecord.partition(params), params, true));
+        ProduceCall call =
+                traced(ProduceCall.of(context, request, response, target, RawRecord.partition(params), params, true));
         RecordSource source = switch (MediaTypes.bare(request.headers())) {
             case MediaTypes.CLOUD_EVENT -> event;
             case MediaTypes.CLOUD_EVENTS -> events;
             default -> new RawRecord(limits, request.headers(), params);
         };
+        if (!(source instanceof RawRecord) && (params.has("valueSchemaId") || params.has("valueMessage"))) {
+            throw new ProblemException(
+                    Fault.INVALID_PARAMETER, "With valueSchemaId or valueMessage, send a CloudEvent in binary mode.");
+        }
         requests.admit(() -> produce(call, source));
     }
 
@@ -120,7 +148,7 @@ public final class ProduceRoutes {
             CallerAccess.current().require(AclOperation.ALTER, ResourceType.TOPIC, topic);
         }
         TopicTarget target = topics.find(topic);
-        ProduceCall call = ProduceCall.of(request, response, target, partition, params, hasGaps);
+        ProduceCall call = ProduceCall.of(context, request, response, target, partition, params, hasGaps);
         requests.admit(() -> batches.serve(call, hasGaps));
     }
 
@@ -131,28 +159,61 @@ public final class ProduceRoutes {
 
     /** Reads the whole body before it appends anything. */
     private void produce(ProduceCall call, RecordSource source) {
-        if (TransactionalProduce.isAsked(call)) {
-            try (RequestBody body = RequestBody.read(call.request(), limits.maxBodyBytes(), bodies)) {
-                transactional.serve(call, body, source);
+        try (RequestEncoding _ = call.encoding()) {
+            boolean isTransactional = TransactionalProduce.isAsked(call);
+            if (!isTransactional && !call.request().headers().contains(IdempotentProduce.KEY)) {
+                producePlain(call, source);
+                return;
             }
-            return;
-        }
-        if (call.request().headers().contains(IdempotentProduce.KEY)) {
             try (RequestBody body = RequestBody.read(call.request(), limits.maxBodyBytes(), bodies)) {
-                idempotent.serve(call, body, source);
+                if (isTransactional) {
+                    transactional.serve(call, body, source);
+                } else {
+                    idempotent.serve(call, body, source);
+                }
             }
-            return;
         }
+    }
+
+    private void producePlain(ProduceCall call, RecordSource source) {
         TopicTarget target = call.target();
+        Producer producer = call.producer();
         PartitionChooser placement = PartitionChooser.byKey(target.partitions(), sticky.of(target.topic()));
-        BatchCollector records = new BatchCollector(
-                target, call.partition(), placement, call.producer() != null, clock.wallMs(), call.trace());
+        BatchCollector records = call.collector(
+                placement, producer != null, clock.wallMs(), call.encoding().of(target));
         try (RequestBody body = RequestBody.read(call.request(), limits.maxBodyBytes(), bodies)) {
-            source.read(body, records);
+            try {
+                source.read(body, records);
+            } catch (ProblemException invalid) {
+                if (producer != null
+                        && call.encoding().hasRejected()
+                        && answeredAsDuplicate(call, producer, body, source)) {
+                    return;
+                }
+                throw invalid;
+            }
         }
-        if (call.producer() != null) {
-            records.writtenBy(call.producer());
+        if (producer != null) {
+            records.writtenBy(producer);
         }
         results.send(call, records, appends.append(target, records, call.options()));
+    }
+
+    /** Records that do not fit now may have been stored before the schemas changed. Their sequence numbers tell. */
+    private boolean answeredAsDuplicate(ProduceCall call, Producer producer, RequestBody body, RecordSource source) {
+        BatchCollector blanks = call.collector((_, _) -> call.partition(), true, clock.wallMs(), (record, _, _) -> {
+            record.key = ByteBuffer.allocate(0);
+            record.value = null;
+            return true;
+        });
+        source.read(body, blanks);
+        blanks.writtenBy(producer);
+        List<ProduceOutcome> outcomes =
+                appends.append(call.target(), blanks, call.options().asDuplicateOnly());
+        if (outcomes.getFirst() instanceof ProduceOutcome.Refused refused && refused.fault() == Fault.INVALID_RECORD) {
+            return false;
+        }
+        results.send(call, blanks, outcomes);
+        return true;
     }
 }

@@ -8,7 +8,11 @@ import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.DataLimits;
 import io.jofka.node.rest.data.exchange.HeaderText;
+import io.jofka.node.rest.data.exchange.MediaTypes;
 import io.jofka.node.rest.data.exchange.RequestBody;
+import io.jofka.node.rest.data.json.JsonFault;
+import io.jofka.node.rest.data.json.JsonScanner;
+import io.jofka.node.rest.data.schema.RecordEncoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
@@ -19,7 +23,8 @@ import java.util.Set;
  * name}. With {@code ce-*} headers, the record is a CloudEvent in binary mode. One instance per request.
  */
 record RawRecord(DataLimits limits, ServerRequestHeaders headers, Parameters params) implements RecordSource {
-    static final Set<String> PARAMETERS = Set.of("acks", "timeoutMs", "key", "partition", "timestampMs");
+    static final Set<String> PARAMETERS =
+            Set.of("acks", "timeoutMs", "key", "partition", "timestampMs", "valueSchemaId", "valueMessage");
 
     static final String PREFIX = "jofka-header-";
 
@@ -34,19 +39,46 @@ record RawRecord(DataLimits limits, ServerRequestHeaders headers, Parameters par
         record.clear();
         params.text("key").ifPresent(key -> record.key = ByteBuffer.wrap(key.getBytes(StandardCharsets.UTF_8)));
         record.timestampMs = params.whole("timestampMs", 0, RecordReader.MAX_TIMESTAMP_MS, -1L);
-        headers(record);
-        record.value = ByteBuffer.wrap(body.array(), 0, body.length());
+        record.keyInput.given(PartInput.Form.TEXT, params.has("key") ? "?key" : "");
+        PartInput value = record.valueInput;
+        value.schemaId = params.whole("valueSchemaId", 0, Integer.MAX_VALUE, RecordEncoder.DEFAULT_SCHEMA);
+        value.message = params.text("valueMessage", RecordReader.MAX_MESSAGE).orElse(null);
+        boolean isEncoded = value.namesSchema() || (records.hasTypedValues() && isJson(body));
+        value.given(isEncoded ? PartInput.Form.JSON : PartInput.Form.BYTES, "");
+        headers(record, isEncoded);
+        record.value = isEncoded ? json(body) : ByteBuffer.wrap(body.array(), 0, body.length());
         RecordErrors errors = new RecordErrors();
         records.add(record, RecordLocation.DOCUMENT, errors);
         errors.refuseIfAny();
     }
 
-    private void headers(RecordFields record) {
+    /** A body that begins with a schema id is none, whatever its type says. */
+    private boolean isJson(RequestBody body) {
+        String type = MediaTypes.bare(headers);
+        return (type.equals(MediaTypes.JSON) || type.endsWith("+json"))
+                && (body.length() == 0 || Byte.toUnsignedInt(body.array()[0]) > 1);
+    }
+
+    private ByteBuffer json(RequestBody body) {
+        try {
+            JsonScanner json = JsonScanner.ofBody(body.array(), 0, body.length(), limits.maxJsonDepth());
+            json.value();
+            json.expectEnd();
+            return ByteBuffer.wrap(body.array(), json.tokenStart(), json.tokenLength());
+        } catch (JsonFault fault) {
+            throw new ProblemException(
+                    Fault.MALFORMED_REQUEST,
+                    "The body is not valid JSON: " + fault.getMessage() + " (at byte " + fault.position() + ").");
+        }
+    }
+
+    /** @param isEncoded whether the stored value will no longer have the type of the body */
+    private void headers(RecordFields record, boolean isEncoded) {
         boolean cloudEvent = CloudEventHeaders.isBinaryMode(headers);
         if (cloudEvent) {
             CloudEventHeaders.copy(headers, record);
         }
-        if (headers.contains(HeaderNames.CONTENT_TYPE)) {
+        if (!isEncoded && headers.contains(HeaderNames.CONTENT_TYPE)) {
             record.header(
                     "content-type",
                     HeaderText.utf8(
@@ -61,6 +93,10 @@ record RawRecord(DataLimits limits, ServerRequestHeaders headers, Parameters par
                 }
             }
         }
+        requireHeaderLimits(record, limits);
+    }
+
+    static void requireHeaderLimits(RecordFields record, DataLimits limits) {
         if (record.headers().size() > limits.maxHeadersPerRecord()
                 || record.headerBytes() > limits.maxHeaderBytesPerRecord()) {
             throw new ProblemException(

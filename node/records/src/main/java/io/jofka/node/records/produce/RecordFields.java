@@ -1,6 +1,7 @@
 package io.jofka.node.records.produce;
 
 import io.jofka.api.batch.RecordHeader;
+import io.jofka.node.rest.data.schema.RecordPart;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,9 @@ public final class RecordFields {
 
     @Nullable
     ByteBuffer value;
+
+    final PartInput keyInput = new PartInput(RecordPart.KEY);
+    final PartInput valueInput = new PartInput(RecordPart.VALUE);
 
     /** Empty if not specified; only in requests for several topics. */
     public String topic = "";
@@ -34,6 +38,8 @@ public final class RecordFields {
     void clear() {
         key = null;
         value = null;
+        keyInput.clear();
+        valueInput.clear();
         topic = "";
         partition = -1;
         timestampMs = -1;
@@ -58,6 +64,12 @@ public final class RecordFields {
     void headerIfAbsent(RecordHeader header) {
         if (headers().stream().noneMatch(one -> one.name().equals(header.name()))) {
             header(header.name(), header.value());
+        }
+    }
+
+    void replaceHeader(String name, ByteBuffer headerValue) {
+        if (headers != null) {
+            headers.replaceAll(one -> one.name().equals(name) ? new RecordHeader(name, headerValue) : one);
         }
     }
 

@@ -4,6 +4,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.rest.data.exchange.DataLimits;
 import io.jofka.node.rest.data.json.JsonScanner;
 import io.jofka.node.rest.data.json.JsonText;
+import io.jofka.node.rest.data.schema.RecordEncoder;
 import java.nio.ByteBuffer;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -32,12 +33,20 @@ public final class RecordReader {
     private static final int OFFSET = 1_024;
     private static final int DELAY_MS = 2_048;
     private static final int DELIVER_AT = 4_096;
+    private static final int KEY_SCHEMA_ID = 1 << 13;
+    private static final int VALUE_SCHEMA_ID = 1 << 14;
+    private static final int KEY_MESSAGE = 1 << 15;
+    private static final int VALUE_MESSAGE = 1 << 16;
+    private static final int KEY_ERROR = 1 << 17;
+    private static final int VALUE_ERROR = 1 << 18;
+    static final int MAX_MESSAGE = 1_000;
 
     /** Returned instead of a number for null, or after reporting a fault. */
     private static final long ABSENT = Long.MIN_VALUE;
 
     private static final String RECORD_MEMBERS =
-            "key, keyBase64, value, valueBase64, headers, timestamp, timestampMs, partition, delayMs, deliverAt";
+            "key, keyBase64, value, valueBase64, headers, timestamp, timestampMs, partition, delayMs, deliverAt,"
+                    + " keySchemaId, keyMessage, valueSchemaId, valueMessage";
 
     private final DataLimits limits;
     private final boolean withTopics;
@@ -93,9 +102,14 @@ public final class RecordReader {
             RecordLocation location,
             RecordErrors errors) {
         switch (member) {
-            case KEY -> into.key = anyValue(json, body);
-            case VALUE -> into.value = anyValue(json, body);
-            // where a record was read, so that the output of a read can be sent again
+            case KEY -> into.key = content(json, body, into.keyInput);
+            case VALUE -> into.value = content(json, body, into.valueInput);
+            case KEY_SCHEMA_ID -> into.keyInput.schemaId = schemaId(json, body, location, "/keySchemaId", errors);
+            case VALUE_SCHEMA_ID -> into.valueInput.schemaId = schemaId(json, body, location, "/valueSchemaId", errors);
+            case KEY_MESSAGE -> into.keyInput.message = message(json, location, "/keyMessage", errors);
+            case VALUE_MESSAGE -> into.valueInput.message = message(json, location, "/valueMessage", errors);
+            // what a read adds, so that its output can be sent again
+            case KEY_ERROR, VALUE_ERROR -> json.value();
             case TOPIC -> {
                 String topic = topic(json, location, errors);
                 if (withTopics) {
@@ -158,9 +172,53 @@ public final class RecordReader {
                         : json.tokenIs("keyBase64")
                                 ? KEY_BASE64
                                 : json.tokenIs("timestamp") ? TIMESTAMP : json.tokenIs("deliverAt") ? DELIVER_AT : 0;
-            case 11 -> json.tokenIs("valueBase64") ? VALUE_BASE64 : json.tokenIs("timestampMs") ? TIMESTAMP_MS : 0;
+            case 11 ->
+                json.tokenIs("valueBase64")
+                        ? VALUE_BASE64
+                        : json.tokenIs("timestampMs") ? TIMESTAMP_MS : json.tokenIs("keySchemaId") ? KEY_SCHEMA_ID : 0;
+            case 8 -> json.tokenIs("keyError") ? KEY_ERROR : 0;
+            case 10 -> json.tokenIs("keyMessage") ? KEY_MESSAGE : json.tokenIs("valueError") ? VALUE_ERROR : 0;
+            case 12 -> json.tokenIs("valueMessage") ? VALUE_MESSAGE : 0;
+            case 13 -> json.tokenIs("valueSchemaId") ? VALUE_SCHEMA_ID : 0;
             default -> 0;
         };
+    }
+
+    static @Nullable ByteBuffer content(JsonScanner json, byte[] body, PartInput input) {
+        input.form = json.peek() == '"' ? PartInput.Form.STRING : PartInput.Form.JSON;
+        return anyValue(json, body);
+    }
+
+    private static int schemaId(
+            JsonScanner json, byte[] body, RecordLocation location, String member, RecordErrors errors) {
+        long id = number(json, body, location, member, Fault.INVALID_RECORD, errors);
+        if (id >= 0 && id <= Integer.MAX_VALUE) {
+            return (int) id;
+        }
+        if (id != ABSENT) {
+            errors.add(Fault.INVALID_RECORD, location.pointer(member), "A schema id must be 0 to 2147483647.");
+        }
+        return RecordEncoder.DEFAULT_SCHEMA;
+    }
+
+    private static @Nullable String message(
+            JsonScanner json, RecordLocation location, String member, RecordErrors errors) {
+        int first = json.peek();
+        if (first == '"') {
+            json.string();
+            if (json.tokenLength() > 0 && json.tokenLength() <= MAX_MESSAGE) {
+                return JsonText.string(json.text());
+            }
+        } else {
+            json.value();
+        }
+        if (first != 'n') {
+            errors.add(
+                    Fault.INVALID_RECORD,
+                    location.pointer(member),
+                    "The name must be a string of 1 to " + MAX_MESSAGE + " characters.");
+        }
+        return null;
     }
 
     /** Reads any value: the text of a string, the bytes of other JSON, or null for {@code null}. */
@@ -174,8 +232,7 @@ public final class RecordReader {
         return first == 'n' ? null : ByteBuffer.wrap(body, json.tokenStart(), json.tokenLength());
     }
 
-    private static @Nullable ByteBuffer base64(
-            JsonScanner json, RecordLocation location, String member, RecordErrors errors) {
+    static @Nullable ByteBuffer base64(JsonScanner json, RecordLocation location, String member, RecordErrors errors) {
         int first = json.peek();
         if (first == '"') {
             json.string();

@@ -18,6 +18,7 @@ import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.RequestBody;
 import io.jofka.node.rest.data.exchange.TransactionCursor;
+import io.jofka.node.rest.data.schema.RecordPart;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * A produce request within a transaction. Everything that the partitions need follows from the cursor and the body, so
@@ -70,8 +72,36 @@ record TransactionalProduce(
                             + " Producer headers.");
         }
         long index = index(call, cursor);
-        BatchCollector records = records(call, cursor);
-        source.read(body, records);
+        RequestEncoding.ForTopic encoding = call.encoding().of(call.target());
+        BatchCollector records = records(call, cursor, encoding);
+        try {
+            source.read(body, records);
+            // a repeated request could choose other partitions
+            if (call.partition() < 0 && encoding.hasChangedSince(RecordPart.KEY, cursor.index())) {
+                throw schemaChanged(call, "");
+            }
+            store(call, cursor, records, index);
+        } catch (ProblemException e) {
+            // the first attempt may have stored the records with another version
+            boolean mayBeStored = call.encoding().hasRejected() || e.problem().fault() == Fault.DUPLICATE_SEQUENCE;
+            if (mayBeStored
+                    && Stream.of(RecordPart.values())
+                            .anyMatch(part -> encoding.hasChangedSince(part, cursor.index()))) {
+                throw schemaChanged(call, " " + e.problem().detail());
+            }
+            throw e;
+        }
+    }
+
+    private static ProblemException schemaChanged(ProduceCall call, String more) {
+        return new ProblemException(
+                Fault.TRANSACTION_ABORTABLE,
+                "A schema of topic '" + call.target().topic().name()
+                        + "' may have changed after the last request of the transaction; abort it and begin again."
+                        + more);
+    }
+
+    private void store(ProduceCall call, TransactionCursor cursor, BatchCollector records, long index) {
         TopicTarget target = call.target();
         Map<TopicPartition, Integer> added = new HashMap<>();
         for (PartitionBatchBuilder batch : records.batches()) {
@@ -106,7 +136,7 @@ record TransactionalProduce(
         return images.current().index();
     }
 
-    private BatchCollector records(ProduceCall call, TransactionCursor cursor) {
+    private BatchCollector records(ProduceCall call, TransactionCursor cursor, RecordEncoding encoding) {
         int partitions = call.target().partitions();
         byte[] seed = ByteBuffer.allocate(Long.BYTES + Short.BYTES + Integer.BYTES)
                 .putLong(cursor.producerId())
@@ -115,7 +145,7 @@ record TransactionalProduce(
                 .array();
         int keyless = (Murmur2.hash(seed) & Integer.MAX_VALUE) % partitions;
         PartitionChooser placement = PartitionChooser.byKey(partitions, (none, size) -> keyless);
-        return new BatchCollector(call.target(), call.partition(), placement, true, clock.wallMs(), call.trace());
+        return call.collector(placement, true, clock.wallMs(), encoding);
     }
 
     /** Appends to all partitions, or throws a problem; the request can then be repeated, and stores the rest. */

@@ -73,7 +73,8 @@ public class RestParseBench {
 
     @Benchmark
     public ByteBuffer parseOurs() {
-        BatchCollector records = new BatchCollector(TARGET, -1, (key, size) -> 0, false, TIME_MS, List.of());
+        BatchCollector records =
+                new BatchCollector(TARGET, -1, (key, size) -> 0, false, TIME_MS, List.of(), (_, _, _) -> true);
         parser.read(body, body.length, records);
         return records.batches().getFirst().build();
     }

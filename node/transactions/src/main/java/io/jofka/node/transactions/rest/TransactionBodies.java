@@ -10,6 +10,7 @@ import io.jofka.node.records.produce.RecordArray;
 import io.jofka.node.records.produce.RecordErrors;
 import io.jofka.node.records.produce.RecordLocation;
 import io.jofka.node.records.produce.RecordReader;
+import io.jofka.node.records.produce.RequestEncoding;
 import io.jofka.node.records.produce.StickyPartitions;
 import io.jofka.node.records.produce.TopicTargets;
 import io.jofka.node.rest.CallerAccess;
@@ -46,12 +47,12 @@ public final class TransactionBodies {
      * @param keyless selects the partition of all records without a key; -1 to balance them
      * @param nowMs timestamp for records without one
      */
-    TopicBatches read(RequestBody body, int keyless, long nowMs) {
+    TopicBatches read(RequestBody body, int keyless, long nowMs, RequestEncoding encoding) {
         TopicBatches records = new TopicBatches(target -> {
             int partitions = target.partitions();
             PartitionChooser placement = PartitionChooser.byKey(
                     partitions, keyless < 0 ? sticky.of(target.topic()) : (none, size) -> keyless % partitions);
-            return new BatchCollector(target, -1, placement, true, nowMs, List.of());
+            return new BatchCollector(target, -1, placement, true, nowMs, List.of(), encoding.of(target));
         });
         RecordErrors errors = new RecordErrors();
         RecordArray array = new RecordArray(limits, reader);

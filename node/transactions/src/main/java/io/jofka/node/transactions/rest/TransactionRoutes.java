@@ -16,6 +16,7 @@ import io.jofka.node.records.idempotency.KeyEntry.PartitionResult;
 import io.jofka.node.records.idempotency.KeyedRequest;
 import io.jofka.node.records.idempotency.KeyedRequest.Ticket;
 import io.jofka.node.records.produce.IdempotentProduce;
+import io.jofka.node.records.produce.RequestEncoding;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
@@ -31,7 +32,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongFunction;
+import java.util.function.Function;
 
 /** A whole transaction in one request. Thread-safe. */
 public final class TransactionRoutes {
@@ -41,6 +42,7 @@ public final class TransactionRoutes {
     private static final int MAX_TIMEOUT_MS = 60_000;
     private static final int RESULT_BYTES = 64;
 
+    private final DataContext context;
     private final DataLimits limits;
     private final AdmissionLimit requests;
     private final AdmissionLimit bodies;
@@ -55,6 +57,7 @@ public final class TransactionRoutes {
             TransactionBodies reader,
             RequestTransactions transactions,
             IdempotencyService idempotency) {
+        this.context = context;
         this.limits = context.limits();
         this.requests = context.admission().requests();
         this.bodies = context.admission().bodies();
@@ -72,11 +75,12 @@ public final class TransactionRoutes {
                 Parameters.of(request.query(), "timeoutMs").whole("timeoutMs", 1, MAX_TIMEOUT_MS, DEFAULT_TIMEOUT_MS);
         CallerAccess.current().requireQuota(QuotaKey.PRODUCER_BYTE_RATE);
         requests.admit(() -> {
-            try (RequestBody body = RequestBody.read(request, limits.maxBodyBytes(), bodies)) {
+            try (RequestBody body = RequestBody.read(request, limits.maxBodyBytes(), bodies);
+                    RequestEncoding encoding = new RequestEncoding(context, false)) {
                 if (request.headers().contains(IdempotentProduce.KEY)) {
-                    produceOnce(response, IdempotentProduce.key(request), body, timeoutMs);
+                    produceOnce(response, IdempotentProduce.key(request), body, encoding, timeoutMs);
                 } else {
-                    TopicBatches records = reader.read(body, -1, clock.wallMs());
+                    TopicBatches records = reader.read(body, -1, clock.wallMs(), encoding);
                     send(response, records, transactions.write(records, timeoutMs));
                 }
             }
@@ -89,21 +93,33 @@ public final class TransactionRoutes {
         answers.json(response, out);
     }
 
-    private void produceOnce(ServerResponse response, String key, RequestBody body, int timeoutMs) {
+    private void produceOnce(
+            ServerResponse response, String key, RequestBody body, RequestEncoding encoding, int timeoutMs) {
         int keyless = Murmur2.hash(key.getBytes(StandardCharsets.UTF_8)) & Integer.MAX_VALUE;
         long now = clock.wallMs();
-        TopicBatches records = reader.read(body, keyless, now);
+        TopicBatches records = encoding.readKeyed(
+                idempotency, IdempotentProduce.ofCaller(key), () -> reader.read(body, keyless, now, encoding));
+        String schemas = encoding.choices();
         KeyedRequest begun = idempotency.begin(
                 IdempotentProduce.ofCaller(key),
                 digest(records, body),
                 1,
                 now,
+                schemas,
                 lease -> transactions.prepare(lease.producerId()));
-        serve(response, begun, timeMs -> timeMs == now ? records : reader.read(body, keyless, timeMs), timeoutMs);
+        Function<KeyEntry, TopicBatches> request = first -> {
+            if (first.timeMs() == now && first.schemas().equals(schemas)) {
+                return records;
+            }
+            encoding.repeat(first);
+            return reader.read(body, keyless, first.timeMs(), encoding);
+        };
+        serve(response, begun, request, timeoutMs);
     }
 
-    /** @param request builds the records with a timestamp */
-    private void serve(ServerResponse response, KeyedRequest keyed, LongFunction<TopicBatches> request, int timeoutMs) {
+    /** @param request builds the records as the first request did */
+    private void serve(
+            ServerResponse response, KeyedRequest keyed, Function<KeyEntry, TopicBatches> request, int timeoutMs) {
         switch (keyed) {
             case KeyedRequest.Fresh(Ticket ticket) -> write(response, ticket, request, timeoutMs);
             case KeyedRequest.Resumed(Ticket ticket) -> write(response, ticket, request, timeoutMs);
@@ -111,7 +127,7 @@ public final class TransactionRoutes {
                 response.header(REPLAYED);
                 send(
                         response,
-                        request.apply(entry.timeMs()),
+                        request.apply(entry),
                         entry.results().stream()
                                 .map(one -> new Appended(
                                         one.baseOffset(), one.lastOffset(), one.logAppendTimeMs(), -1, false))
@@ -121,10 +137,11 @@ public final class TransactionRoutes {
         }
     }
 
-    private void write(ServerResponse response, Ticket ticket, LongFunction<TopicBatches> request, int timeoutMs) {
+    private void write(
+            ServerResponse response, Ticket ticket, Function<KeyEntry, TopicBatches> request, int timeoutMs) {
         boolean done = false;
         try {
-            TopicBatches records = request.apply(ticket.entry().timeMs());
+            TopicBatches records = request.apply(ticket.entry());
             List<KeyedRequest> overtaken = new ArrayList<>(1);
             List<Appended> stored = transactions.writeOnce(
                     ticket.entry(),

@@ -2,6 +2,9 @@ package io.jofka.node.rest.data.schema;
 
 /** A key or value does not fit its schema. The message is a sentence that names the rule. Has no stack trace. */
 public final class InvalidValue extends RuntimeException {
+    private static final int MAX_POINTER = 200;
+    private static final int MAX_RULE = 300;
+
     private final String pointer;
 
     public InvalidValue(String rule) {
@@ -20,6 +23,20 @@ public final class InvalidValue extends RuntimeException {
 
     public String rule() {
         return String.valueOf(getMessage());
+    }
+
+    public String shortPointer() {
+        return shortened(pointer, MAX_POINTER);
+    }
+
+    /** The place and the rule as a text of limited length. */
+    public String describe(RecordPart part) {
+        return "Invalid " + part.text() + (pointer.isEmpty() ? "" : " at " + shortPointer()) + ": "
+                + shortened(rule(), MAX_RULE);
+    }
+
+    private static String shortened(String text, int max) {
+        return text.length() <= max ? text : text.substring(0, text.offsetByCodePoints(max, -1)) + "...";
     }
 
     /** The same error as seen from the object or array that has this member or index. */

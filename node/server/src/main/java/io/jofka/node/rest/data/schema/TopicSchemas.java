@@ -12,6 +12,21 @@ public interface TopicSchemas {
         return RecordDecoder.NONE;
     }
 
+    /** Whether any schema was ever registered. */
+    default boolean isUsed() {
+        return false;
+    }
+
+    /** Whether the topic requires a schema for keys or values. Quick. */
+    default boolean isTyped(String topic) {
+        return false;
+    }
+
+    /** @param choices shared by the encoders of a request */
+    default RecordEncoder encoder(String topic, RecordPart part, Predicate<String> mayDescribe, SchemaChoices choices) {
+        return RecordEncoder.NONE;
+    }
+
     /**
      * The bytes as which producers may have stored a key, with each version of the topic's key schema that it fits,
      * newest first. Empty if the topic has no key schema.

@@ -1,0 +1,202 @@
+package io.jofka.node.records.produce;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.records.idempotency.IdempotencyKey;
+import io.jofka.node.records.idempotency.IdempotencyService;
+import io.jofka.node.records.idempotency.KeyEntry;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.DataContext;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.json.JsonText;
+import io.jofka.node.rest.data.schema.InvalidValue;
+import io.jofka.node.rest.data.schema.RecordEncoder;
+import io.jofka.node.rest.data.schema.RecordPart;
+import io.jofka.node.rest.data.schema.SchemaChoices;
+import io.jofka.node.rest.data.schema.TopicSchemas;
+import java.nio.ByteBuffer;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Encodes the records of one request with the schemas of their topics. What defaults add to them counts as part of the
+ * body until {@link #close}. Used by the thread of the request.
+ */
+public final class RequestEncoding implements AutoCloseable {
+    private final DataContext context;
+    private final TopicSchemas schemas;
+    private final boolean coerce;
+    private SchemaChoices choices = new SchemaChoices();
+    private long addedBytes;
+    private boolean hasRejected;
+
+    public RequestEncoding(DataContext context, boolean coerce) {
+        this.context = context;
+        this.schemas = context.schemas();
+        this.coerce = coerce;
+    }
+
+    public ForTopic of(TopicTarget target) {
+        return new ForTopic(target.topic().name(), true);
+    }
+
+    /** For one batch of a stream, which limits its memory itself and follows changes of the schemas. */
+    RecordEncoding ofNextBatch(TopicTarget target) {
+        choices = new SchemaChoices();
+        return new ForTopic(target.topic().name(), false);
+    }
+
+    /** See {@link SchemaChoices#text}. */
+    public String choices() {
+        return choices.text();
+    }
+
+    /** From now on, encodes as the first request with this idempotency key did. */
+    public void repeat(KeyEntry first) {
+        close();
+        choices = SchemaChoices.ofRetry(first.schemas());
+    }
+
+    /** Whether a record was rejected that may have fitted the schemas of an earlier time. */
+    boolean hasRejected() {
+        return hasRejected;
+    }
+
+    /** Reads a request that may repeat one from before a change of the schemas. */
+    public <T> T readKeyed(IdempotencyService idempotency, IdempotencyKey key, Supplier<T> read) {
+        try {
+            return read.get();
+        } catch (ProblemException invalid) {
+            Optional<KeyEntry> first = hasRejected ? idempotency.find(key) : Optional.empty();
+            repeat(first.orElseThrow(() -> invalid));
+        }
+        try {
+            return read.get();
+        } catch (ProblemException again) {
+            throw again.problem().fault() != Fault.INVALID_RECORD
+                    ? again
+                    : new ProblemException(
+                            Fault.KEY_REUSED,
+                            "This idempotency key was used for another request, or with a schema that no longer exists. "
+                                    + again.problem().detail());
+        }
+    }
+
+    private void charge(int bytes) {
+        int limit = context.limits().maxBodyBytes();
+        if (addedBytes + bytes > limit) {
+            hasRejected = true;
+            throw new ProblemException(
+                    Fault.BODY_TOO_LARGE,
+                    "Encoding adds more than the limit of " + limit
+                            + " bytes to the records. Send fewer in one request.");
+        }
+        context.admission().bodies().enter(bytes);
+        addedBytes += bytes;
+    }
+
+    @Override
+    public void close() {
+        if (addedBytes > 0) {
+            context.admission().bodies().leave(addedBytes);
+            addedBytes = 0;
+        }
+    }
+
+    /** Creates no encoder for a topic without schemas. */
+    public final class ForTopic implements RecordEncoding {
+        private final String topic;
+        private final boolean isCharged;
+        private final boolean mayBeTyped;
+        private final Map<RecordPart, RecordEncoder> encoders = new EnumMap<>(RecordPart.class);
+
+        private ForTopic(String topic, boolean isCharged) {
+            this.topic = topic;
+            this.isCharged = isCharged;
+            this.mayBeTyped = choices.isRetry() || schemas.isTyped(topic);
+        }
+
+        /** See {@link RecordEncoder#hasChangedSince}. */
+        boolean hasChangedSince(RecordPart part, long index) {
+            return encoders.getOrDefault(part, RecordEncoder.NONE).hasChangedSince(index);
+        }
+
+        private RecordEncoder encoder(RecordPart part) {
+            RecordEncoder known = encoders.get(part);
+            if (known == null) {
+                CallerAccess caller = CallerAccess.current();
+                known = schemas.encoder(
+                        topic, part, name -> caller.shows(AclOperation.DESCRIBE, ResourceType.TOPIC, name), choices);
+                encoders.put(part, known);
+            }
+            return known;
+        }
+
+        @Override
+        public boolean hasTypedValues() {
+            return mayBeTyped && encoder(RecordPart.VALUE).isTyped();
+        }
+
+        @Override
+        public boolean apply(RecordFields record, RecordLocation location, RecordErrors errors) {
+            if (!mayBeTyped && !record.keyInput.namesSchema() && !record.valueInput.namesSchema()) {
+                return true;
+            }
+            int before = errors.count();
+            record.key = stored(record.key, record.keyInput, record, location, errors);
+            record.value = stored(record.value, record.valueInput, record, location, errors);
+            return errors.count() == before;
+        }
+
+        private @Nullable ByteBuffer stored(
+                @Nullable ByteBuffer given,
+                PartInput input,
+                RecordFields record,
+                RecordLocation location,
+                RecordErrors errors) {
+            try {
+                return given == null ? null : encoded(given, input, record);
+            } catch (InvalidValue invalid) {
+                hasRejected |= mayBeTyped || schemas.isUsed();
+                input.report(invalid, location, errors);
+                return given;
+            }
+        }
+
+        private ByteBuffer encoded(ByteBuffer given, PartInput input, RecordFields record) {
+            RecordEncoder encoder = encoder(input.part);
+            if (!encoder.isTyped() && !input.namesSchema()) {
+                return given;
+            }
+            ByteBuffer idHeader = input.part.idIn(record.headers());
+            if (input.form == PartInput.Form.BYTES) {
+                if (input.namesSchema()) {
+                    String member = input.part.text();
+                    throw new InvalidValue(
+                            "Bytes are stored as they are; omit " + member + "SchemaId and " + member + "Message.");
+                }
+                encoder.check(given, idHeader);
+                return given;
+            }
+            ByteBuffer json = given;
+            if (input.form != PartInput.Form.JSON) {
+                JsonOut quoted = new JsonOut(given.remaining() + 2).string(JsonText.string(given));
+                json = ByteBuffer.wrap(quoted.array(), 0, quoted.length());
+            }
+            RecordEncoder.Encoded encoded = encoder.encode(
+                    json, input.schemaId, input.message, coerce || input.form == PartInput.Form.TEXT, idHeader);
+            if (encoded.idHeader() != null) {
+                record.replaceHeader(input.part.idHeader(), encoded.idHeader());
+            }
+            if (isCharged && encoded.data().remaining() > json.remaining()) {
+                charge(encoded.data().remaining() - json.remaining());
+            }
+            return encoded.data();
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.jofka.node.registry.typed;
+
+import io.jofka.node.registry.catalog.SchemaCatalog;
+import io.jofka.node.registry.catalog.SchemaCatalog.Version;
+import io.jofka.node.registry.format.ParsedSchema;
+import io.jofka.node.registry.format.SchemaType;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.json.JsonText;
+import io.jofka.node.rest.data.schema.InvalidValue;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the bytes as which producers may have stored one key. Single use. */
+final class KeyEncodings {
+    private final SchemaCatalog catalog;
+    private final List<byte[]> readings = new ArrayList<>();
+    private final Set<ByteBuffer> usual = new LinkedHashSet<>();
+    private final Set<ByteBuffer> rare = new LinkedHashSet<>();
+
+    /** @param key JSON, or the text of a string without quotes */
+    KeyEncodings(SchemaCatalog catalog, String key) {
+        this.catalog = catalog;
+        byte[] text = key.getBytes(StandardCharsets.UTF_8);
+        if (JsonText.isJson(text, 0, text.length, ParsedSchema.MAX_DEPTH)) {
+            readings.add(text);
+        }
+        JsonOut quoted = new JsonOut(text.length + 2).string(key);
+        readings.add(Arrays.copyOf(quoted.array(), quoted.length()));
+    }
+
+    List<byte[]> in(TopicRule rule, Predicate<String> mayDescribe) {
+        for (String subject : rule.hasOneSubject() ? List.of(rule.subject()) : catalog.subjects(rule.subject())) {
+            // spares parsing the schemas of all other topics
+            if (!rule.hasOneSubject() && (subject.endsWith("-key") || subject.endsWith("-value"))) {
+                continue;
+            }
+            for (Version version : catalog.versions(subject).reversed()) {
+                if (catalog.mayRead(version.id(), mayDescribe)) {
+                    catalog.parsed(version.id()).ifPresent(schema -> addVersion(rule, version, schema));
+                }
+            }
+        }
+        usual.addAll(rare);
+        return usual.stream().map(ByteBuffer::array).toList();
+    }
+
+    private void addVersion(TopicRule rule, Version version, ParsedSchema schema) {
+        SchemaType type = catalog.type(version.id()).orElse(SchemaType.AVRO);
+        for (String name : schema.recordNames().isEmpty() ? List.of("") : schema.recordNames()) {
+            if (rule.subject(name).equals(version.subject())) {
+                encode(schema, type == SchemaType.PROTOBUF ? name : null)
+                        .ifPresent(data -> addForms(version.id(), type, data));
+            }
+        }
+    }
+
+    private Optional<byte[]> encode(ParsedSchema schema, @Nullable String message) {
+        for (byte[] json : readings) {
+            try {
+                return Optional.of(schema.fromJson(json, 0, json.length, message, false));
+            } catch (InvalidValue doesNotFit) {
+                // the other reading or another version may fit
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void addForms(int id, SchemaType type, byte[] data) {
+        usual.add(WireFormat.withId(id, data, data.length));
+        byte[] payload = Arrays.copyOfRange(data, WireFormat.payloadStart(data, type), data.length);
+        rare.add(ByteBuffer.wrap(payload)); // with the id in a header
+        if (type == SchemaType.PROTOBUF && data[0] == 0) {
+            rare.add(WireFormat.withId(id, payload, payload.length)); // KafkaJS writes no message indexes
+        }
+        catalog.guid(id).ifPresent(guid -> rare.add(WireFormat.withGuid(guid, data, data.length)));
+    }
+}

@@ -1,0 +1,129 @@
+package io.jofka.node.registry.typed;
+
+import io.jofka.api.batch.LogRecord;
+import io.jofka.api.batch.RecordHeader;
+import io.jofka.node.registry.format.ParsedSchema;
+import io.jofka.node.registry.format.SchemaType;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.schema.InvalidValue;
+import io.jofka.node.rest.data.schema.JsonView;
+import io.jofka.node.rest.data.schema.RecordDecoder;
+import io.jofka.node.rest.data.schema.RecordPart;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Decodes for one reader. What it remembers of topics and rights lasts until the metadata changes. Not thread-safe. */
+final class PlainJsonDecoder implements RecordDecoder {
+    /** Where a queue has read a dead letter. */
+    private static final String ORIGIN = "__dlq.errors.topic";
+
+    private static final int MAX_TOPIC_NAME = 249;
+    private static final int MAX_RIGHTS = 256;
+
+    private final SchemaLookup lookup;
+    private final Predicate<String> mayDescribe;
+    private final WireFormat wire = new WireFormat();
+    private final Map<RecordPart, SchemaLookup.Subjects> recent = new EnumMap<>(RecordPart.class);
+    private final Map<TopicSchema, Boolean> rights = new HashMap<>();
+    private long index = -1;
+    private Optional<String> message = Optional.empty();
+
+    PlainJsonDecoder(SchemaLookup lookup, Predicate<String> mayDescribe) {
+        this.lookup = lookup;
+        this.mayDescribe = mayDescribe;
+    }
+
+    @Override
+    public int decode(String topic, RecordPart part, LogRecord record, boolean anyId, JsonView view, JsonOut out) {
+        ByteBuffer data = part == RecordPart.KEY ? record.key() : record.value();
+        if (data == null || !wire.read(data, part.idIn(record.headers()))) {
+            return NO_SCHEMA;
+        }
+        int length = out.length();
+        boolean mayBeNumber = part == RecordPart.KEY && data.remaining() == Long.BYTES;
+        try {
+            SchemaLookup.Subjects subjects = subjects(topic, part);
+            boolean isExpected = (anyId || subjects.rule.isTyped()) && !mayBeNumber;
+            TopicSchema schema = subjects.revision == 0 && !isExpected ? null : find(subjects, record, anyId);
+            if (schema == null || !(schema.isOwn || anyId)) {
+                if (isExpected) {
+                    throw new InvalidValue("Schema " + wire.idText()
+                            + (schema == null
+                                    ? " is unknown."
+                                    : " is not in a subject of this topic. Read it with format=schema."));
+                }
+                return NO_SCHEMA;
+            }
+            mayBeNumber &= !(schema.isOwn && subjects.rule.isTyped());
+            write(schema, data, view, out);
+            return schema.id;
+        } catch (InvalidValue invalid) {
+            out.length(length);
+            if (mayBeNumber) {
+                return NO_SCHEMA;
+            }
+            throw invalid;
+        } finally {
+            wire.release();
+        }
+    }
+
+    private SchemaLookup.Subjects subjects(String topic, RecordPart part) {
+        long now = lookup.images.current().index();
+        if (now != index || rights.size() > MAX_RIGHTS) {
+            index = now;
+            recent.clear();
+            rights.clear();
+        }
+        SchemaLookup.Subjects known = recent.get(part);
+        if (known == null || !known.rule.topic().equals(topic)) {
+            known = lookup.subjects(lookup.rule(topic, part));
+            recent.put(part, known);
+        }
+        return known;
+    }
+
+    private @Nullable TopicSchema find(SchemaLookup.Subjects subjects, LogRecord record, boolean anyId) {
+        TopicSchema schema = subjects.find(wire);
+        if (schema != null && (schema.isOwn || anyId)) {
+            return schema;
+        }
+        for (RecordHeader header : record.headers()) {
+            ByteBuffer name = header.name().equals(ORIGIN) ? header.value() : null;
+            if (name != null && name.remaining() <= MAX_TOPIC_NAME) {
+                String origin = StandardCharsets.UTF_8.decode(name.duplicate()).toString();
+                TopicSchema original = lookup.subjects(lookup.rule(origin, subjects.rule.part()))
+                        .find(wire);
+                if (original != null && original.isOwn) {
+                    return original;
+                }
+            }
+        }
+        return subjects.search(wire);
+    }
+
+    private void write(TopicSchema schema, ByteBuffer data, JsonView view, JsonOut out) {
+        if (!rights.computeIfAbsent(schema, one -> lookup.catalog.mayRead(one.id, mayDescribe))) {
+            throw new InvalidValue(
+                    "Decoding with schema " + schema.id + " requires the right to describe one of its subjects.");
+        }
+        ParsedSchema parsed = schema.parsed();
+        wire.load(data, data.position(), data.remaining(), schema.type);
+        parsed.toJson(wire.array, wire.from, wire.to, view, out);
+        message = schema.type == SchemaType.PROTOBUF && wire.to > wire.from && wire.array[wire.from] != 0
+                ? parsed.recordName(wire.array, wire.from, wire.to)
+                        .filter(name -> !name.equals(parsed.recordNames().getFirst()))
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<String> message() {
+        return message;
+    }
+}

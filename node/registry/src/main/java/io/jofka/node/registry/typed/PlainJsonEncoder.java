@@ -1,0 +1,164 @@
+package io.jofka.node.registry.typed;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.registry.catalog.SchemaCatalog.Version;
+import io.jofka.node.registry.format.SchemaType;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.schema.InvalidValue;
+import io.jofka.node.rest.data.schema.RecordEncoder;
+import io.jofka.node.rest.data.schema.SchemaChoices;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Encodes the keys or the values that one request posts to a topic. Not thread-safe. */
+final class PlainJsonEncoder implements RecordEncoder {
+    private final SchemaLookup lookup;
+    private final Rejections rejections;
+    private final TopicRule rule;
+    private final Predicate<String> mayDescribe;
+    private final SchemaChoices choices;
+    private final PartCheck check;
+    private final boolean isTyped;
+    private final Map<String, Integer> newestByName = new HashMap<>();
+    private final Map<Integer, TopicSchema> permitted = new HashMap<>();
+    private long stableSince = -1;
+
+    PlainJsonEncoder(
+            SchemaLookup lookup,
+            Rejections rejections,
+            TopicRule rule,
+            Predicate<String> mayDescribe,
+            SchemaChoices choices) {
+        this.lookup = lookup;
+        this.rejections = rejections;
+        this.rule = rule;
+        this.mayDescribe = mayDescribe;
+        this.choices = choices;
+        this.check = new PartCheck(lookup, rule, () -> choices.catchUp(lookup::catchUp));
+        this.isTyped = choices.isRetry() ? choices.get(choiceName()).isPresent() : rule.isTyped();
+        if (isTyped) {
+            choices.put(choiceName(), DEFAULT_SCHEMA);
+        }
+    }
+
+    private String choiceName() {
+        return rule.topic() + "-" + rule.part().text();
+    }
+
+    @Override
+    public boolean isTyped() {
+        return isTyped;
+    }
+
+    @Override
+    public boolean hasChangedSince(long index) {
+        return stableSince > index;
+    }
+
+    @Override
+    public Encoded encode(
+            ByteBuffer json, int schemaId, @Nullable String message, boolean coerce, @Nullable ByteBuffer idHeader) {
+        try {
+            int id = schemaId;
+            if (id == DEFAULT_SCHEMA) {
+                id = idHeader == null
+                        ? newestByName.computeIfAbsent(message == null ? "" : message, this::newest)
+                        : check.schema(idHeader).id;
+            }
+            TopicSchema schema = permitted.computeIfAbsent(id, this::readable);
+            boolean hasMessages = schema.type == SchemaType.PROTOBUF;
+            if (message != null
+                    && !hasMessages
+                    && !schema.parsed().recordNames().contains(message)) {
+                throw new InvalidValue("Schema " + id + " has no record named '" + Parameters.shown(message) + "'.");
+            }
+            int from = json.arrayOffset() + json.position();
+            byte[] data = schema.parsed()
+                    .fromJson(json.array(), from, from + json.remaining(), hasMessages ? message : null, coerce);
+            Encoded encoded = idHeader == null
+                    ? new Encoded(WireFormat.withId(id, data, data.length), null)
+                    : withHeader(schema, data, idHeader);
+            checkUnlessRetry(encoded.data(), encoded.idHeader(), true);
+            return encoded;
+        } catch (InvalidValue invalid) {
+            throw reported(invalid);
+        }
+    }
+
+    @Override
+    public void check(ByteBuffer data, @Nullable ByteBuffer idHeader) {
+        try {
+            checkUnlessRetry(data, idHeader, false);
+        } catch (InvalidValue invalid) {
+            throw reported(invalid);
+        }
+    }
+
+    /** Only the leader can decide on a retry, which may be stored already. */
+    private void checkUnlessRetry(ByteBuffer data, @Nullable ByteBuffer idHeader, boolean isEncodedHere) {
+        if (isTyped && !choices.isRetry()) {
+            check.check(data, idHeader, isEncodedHere);
+        }
+    }
+
+    private InvalidValue reported(InvalidValue invalid) {
+        rejections.report(rule.topic(), 1, invalid.describe(rule.part()));
+        return invalid;
+    }
+
+    /** Keeps the form of a record that was read, so that its key has the same bytes again. */
+    private Encoded withHeader(TopicSchema schema, byte[] data, ByteBuffer given) {
+        int start = WireFormat.payloadStart(data, schema.type);
+        boolean isGuid = given.hasRemaining() && given.get(given.position()) == 1;
+        ByteBuffer header = lookup.catalog
+                .guid(schema.id)
+                .filter(_ -> isGuid)
+                .map(guid -> WireFormat.withGuid(guid, data, start))
+                .orElseGet(() -> WireFormat.withId(schema.id, data, start));
+        return new Encoded(ByteBuffer.wrap(data, start, data.length - start), header);
+    }
+
+    private TopicSchema readable(int id) {
+        TopicSchema schema = check.schema(WireFormat.withId(id, new byte[0], 0));
+        if (!lookup.catalog.mayRead(id, mayDescribe)
+                && !(choices.catchUp(lookup::catchUp) && lookup.catalog.mayRead(id, mayDescribe))) {
+            throw new ProblemException(
+                    Fault.FORBIDDEN, "Using schema " + id + " requires the right to describe one of its subjects.");
+        }
+        return schema;
+    }
+
+    private int newest(String recordName) {
+        String member = rule.part().text();
+        if (!isTyped) {
+            throw new InvalidValue(member + "Message requires " + member + "SchemaId, because schema." + member
+                    + " of the topic is off.");
+        }
+        String choice = choiceName() + " " + recordName;
+        Optional<Integer> earlier = choices.get(choice);
+        if (earlier.isPresent()) {
+            return earlier.get();
+        }
+        if (!rule.hasOneSubject() && recordName.isEmpty()) {
+            throw new InvalidValue("The subjects of the topic are named after records. Give " + member
+                    + "SchemaId, or the full name of the record as " + member + "Message.");
+        }
+        boolean isCurrent = choices.catchUp(lookup::catchUp);
+        String subject = rule.subject(recordName);
+        Optional<Version> newest = lookup.catalog.latest(subject);
+        stableSince = lookup.subjects(rule).stableSince;
+        if (newest.isEmpty()) {
+            String shown = "'" + rule.subject(Parameters.shown(recordName)) + "'";
+            throw isCurrent
+                    ? new InvalidValue("Subject " + shown + " has no version. Register a schema first.")
+                    : SchemaLookup.behind("subject " + shown);
+        }
+        choices.put(choice, newest.get().id());
+        return newest.get().id();
+    }
+}

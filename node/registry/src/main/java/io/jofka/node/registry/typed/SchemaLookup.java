@@ -1,0 +1,177 @@
+package io.jofka.node.registry.typed;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Clock;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.registry.catalog.SchemaCatalog;
+import io.jofka.node.registry.catalog.SchemaCatalog.Version;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.schema.RecordPart;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the schemas of records in the subjects of their topics. Known ids cost no allocation. Thread-safe. */
+final class SchemaLookup {
+    /** Entries in each of the two caches; one takes less than 500 bytes. */
+    private static final int CACHED = 1 << 14;
+
+    private static final int CATCH_UP_MS = 2_000;
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private record Found(
+            Subjects in,
+            boolean isGuid,
+            long high,
+            long low,
+            @Nullable TopicSchema schema) {
+        boolean isFor(Subjects subjects, WireFormat id) {
+            return in == subjects && low == id.low && high == id.high && isGuid == id.isGuid;
+        }
+    }
+
+    private record Change(long revision, long index) {}
+
+    final SchemaCatalog catalog;
+    final MetadataImages images;
+    private final Clock clock;
+    private final Map<TopicRule, Subjects> byRule = new ConcurrentHashMap<>();
+    private final AtomicReferenceArray<@Nullable Found> byId = new AtomicReferenceArray<>(CACHED);
+    private volatile Change lastChange = new Change(0, 0);
+    private volatile long nextCatchUpNanos;
+
+    SchemaLookup(SchemaCatalog catalog, MetadataImages images, Clock clock) {
+        this.catalog = catalog;
+        this.images = images;
+        this.clock = clock;
+        this.nextCatchUpNanos = clock.nanos();
+        images.onChange((_, after) -> {
+            if (catalog.revision() != lastChange.revision()) {
+                lastChange = new Change(catalog.revision(), after.index());
+            }
+        });
+    }
+
+    TopicRule rule(String topic, RecordPart part) {
+        return TopicRule.of(
+                topic, images.current().topic(topic).map(TopicImage::configs).orElse(Map.of()), part);
+    }
+
+    Subjects subjects(TopicRule rule) {
+        Subjects known = byRule.get(rule);
+        if (known == null || known.revision != catalog.revision()) {
+            if (byRule.size() >= CACHED) {
+                byRule.clear();
+            }
+            known = new Subjects(rule, known);
+            byRule.put(rule, known);
+        }
+        return known;
+    }
+
+    /**
+     * Waits for all committed metadata. After a failure it fails at once for a while, so that a request does not wait again
+     * for each of its partitions.
+     */
+    boolean catchUp() {
+        if (clock.nanos() - nextCatchUpNanos < 0 || images.contact() == MetadataImages.ControllerContact.LOST) {
+            return false;
+        }
+        try {
+            if (images.catchUp(CATCH_UP_MS)) {
+                return true;
+            }
+            nextCatchUpNanos = clock.nanos() + PAUSE_NANOS;
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+        }
+        return false;
+    }
+
+    static ProblemException behind(String what) {
+        return new ProblemException(
+                Fault.METADATA_BEHIND, "This node cannot look up " + what + ", because no active controller answers.");
+    }
+
+    /** The subjects for the keys or values of a topic, at one revision of the registry. */
+    final class Subjects {
+        final TopicRule rule;
+        final long revision = catalog.revision();
+        /** Empty also if subjects are named after records. */
+        final Optional<Version> newest;
+        /** A metadata index since which the newest versions are certainly the same. */
+        final long stableSince;
+
+        private final int hash;
+        /** Apart from the shared cache, which bytes that merely look like ids would flush. */
+        private volatile @Nullable Found lastMiss;
+
+        private volatile long nextSearchNanos;
+
+        private Subjects(TopicRule rule, @Nullable Subjects before) {
+            this.rule = rule;
+            hash = rule.hashCode() * 0x9E3779B1;
+            newest = rule.hasOneSubject() ? catalog.latest(rule.subject()) : Optional.empty();
+            nextSearchNanos = before == null ? clock.nanos() : before.nextSearchNanos;
+            Change change = lastChange;
+            if (before != null && rule.hasOneSubject() && before.newest.equals(newest)) {
+                stableSince = before.stableSince;
+            } else {
+                stableSince = change.revision() == catalog.revision()
+                        ? change.index()
+                        : images.current().index();
+            }
+        }
+
+        /** Null if the registry has no such schema. */
+        @Nullable
+        TopicSchema find(WireFormat id) {
+            int slot = (hash + (int) id.low) & (CACHED - 1);
+            Found known = byId.get(slot);
+            return known != null && known.isFor(this, id) ? known.schema() : resolve(id, slot);
+        }
+
+        private @Nullable TopicSchema resolve(WireFormat id, int slot) {
+            Found miss = lastMiss;
+            if (miss != null && miss.isFor(this, id)) {
+                return null;
+            }
+            TopicSchema best = null;
+            for (int number : id.isGuid ? catalog.ids(new UUID(id.high, id.low)) : List.of((int) id.low)) {
+                TopicSchema one = catalog.type(number)
+                        .map(type -> new TopicSchema(catalog, rule, number, type))
+                        .orElse(null);
+                if (one != null && (best == null || one.isLive || (one.isOwn && !best.isOwn))) {
+                    best = one;
+                }
+            }
+            Found found = new Found(this, id.isGuid, id.high, id.low, best);
+            if (best == null) {
+                lastMiss = found;
+            } else {
+                byId.set(slot, found);
+            }
+            return best;
+        }
+
+        /** For readers: catches up for a schema that these subjects lack, unless that was in vain a moment ago. */
+        @Nullable
+        TopicSchema search(WireFormat id) {
+            if (clock.nanos() - nextSearchNanos < 0) {
+                return find(id);
+            }
+            Subjects now = catchUp() ? subjects(rule) : this;
+            TopicSchema schema = now.find(id);
+            if (schema == null || !schema.isOwn) {
+                now.nextSearchNanos = clock.nanos() + PAUSE_NANOS;
+            }
+            return schema;
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.jofka.node.registry.typed;
+
+import io.helidon.http.Method;
+import io.jofka.node.broker.RecordCheck;
+import io.jofka.node.common.NodeContext;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.registry.catalog.SchemaCatalog;
+import io.jofka.node.rest.data.schema.RecordDecoder;
+import io.jofka.node.rest.data.schema.RecordEncoder;
+import io.jofka.node.rest.data.schema.RecordPart;
+import io.jofka.node.rest.data.schema.SchemaChoices;
+import io.jofka.node.rest.data.schema.TopicSchemas;
+import io.jofka.node.server.FeatureContext;
+import io.jofka.node.server.Platform;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Connects the registry to the data path. Thread-safe. */
+public final class TypedTopics implements TopicSchemas, RecordCheck.Source {
+    private final SchemaLookup lookup;
+    private final Rejections rejections;
+
+    TypedTopics(NodeContext node, MetadataImages images, SchemaCatalog catalog) {
+        this.lookup = new SchemaLookup(catalog, images, node.clock());
+        this.rejections = new Rejections(node);
+    }
+
+    public static void install(FeatureContext context, SchemaCatalog catalog) {
+        Platform platform = context.platform();
+        TypedTopics topics = new TypedTopics(platform.node(), platform.images(), catalog);
+        platform.data().registry().set(topics);
+        context.broker().checkRecords(topics);
+        context.extensions()
+                .routes()
+                .add(
+                        Method.GET,
+                        "topics/{topic}/schemas",
+                        "getTopicSchemas",
+                        new TopicSchemasRoute(topics.lookup, platform.data().answers()));
+    }
+
+    @Override
+    public @Nullable RecordCheck begin(TopicPartition partition, boolean mayBlock) {
+        TopicImage topic = lookup.images.current().topic(partition.topicId()).orElse(null);
+        return topic != null && TopicRule.hasTypedPart(topic)
+                ? new SchemaGate(lookup, rejections, topic, mayBlock)
+                : null;
+    }
+
+    @Override
+    public boolean isUsed() {
+        return lookup.catalog.revision() > 0;
+    }
+
+    @Override
+    public boolean isTyped(String topic) {
+        return lookup.images
+                .current()
+                .topic(topic)
+                .filter(TopicRule::hasTypedPart)
+                .isPresent();
+    }
+
+    @Override
+    public RecordEncoder encoder(String topic, RecordPart part, Predicate<String> mayDescribe, SchemaChoices choices) {
+        return new PlainJsonEncoder(lookup, rejections, lookup.rule(topic, part), mayDescribe, choices);
+    }
+
+    @Override
+    public RecordDecoder decoder(Predicate<String> mayDescribe) {
+        return new PlainJsonDecoder(lookup, mayDescribe);
+    }
+
+    @Override
+    public List<byte[]> keyEncodings(String topic, String key, Predicate<String> mayDescribe) {
+        TopicRule rule = lookup.rule(topic, RecordPart.KEY);
+        if (!rule.isTyped()
+                && rule.hasOneSubject()
+                && lookup.catalog.versions(rule.subject()).isEmpty()) {
+            return List.of();
+        }
+        // without a controller, no version can be added either
+        boolean _ = lookup.catchUp();
+        return new KeyEncodings(lookup.catalog, key).in(rule, mayDescribe);
+    }
+}

@@ -1,0 +1,43 @@
+package io.jofka.node.rest.data.schema;
+
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts plain JSON to the keys or the values of one topic. Its methods may block to fetch metadata, and throw {@link
+ * InvalidValue}, or a problem if the caller has no right to the schema or it cannot be looked up now. Belongs to one
+ * request; not thread-safe.
+ */
+@FunctionalInterface
+public interface RecordEncoder {
+    int DEFAULT_SCHEMA = -1;
+
+    RecordEncoder NONE = (_, _, _, _, _) -> {
+        throw new InvalidValue("This node has no schema registry.");
+    };
+
+    /** @param idHeader the new value of {@link RecordPart#idHeader}; null if the data has the id as its prefix */
+    record Encoded(ByteBuffer data, @Nullable ByteBuffer idHeader) {}
+
+    /**
+     * @param json one JSON value, in an array
+     * @param message name of the Protobuf message or, if subjects are named after records, of the record
+     * @param coerce whether to convert strings to the types of the schema
+     * @param idHeader if the record has this header, the id stays there
+     */
+    Encoded encode(
+            ByteBuffer json, int schemaId, @Nullable String message, boolean coerce, @Nullable ByteBuffer idHeader);
+
+    /** Whether the topic requires a schema. */
+    default boolean isTyped() {
+        return false;
+    }
+
+    /** Checks bytes as the leader will. */
+    default void check(ByteBuffer data, @Nullable ByteBuffer idHeader) {}
+
+    /** Whether the newest versions that were used so far may have been others at this metadata index. */
+    default boolean hasChangedSince(long index) {
+        return false;
+    }
+}
