@@ -1,0 +1,217 @@
+package io.jofka.node.registry.avro;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import org.apache.avro.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies Avro's rules of schema resolution, and rejects logical types that change the meaning of stored values. Compares each
+ * pair of types once, without recursion.
+ */
+final class AvroCompatibility {
+    private static final int MAX_REASONS = 20;
+    private static final int MAX_PAIRS = 200_000;
+    private static final int MAX_STEPS = 5_000_000;
+
+    private record Pair(AvroType reader, AvroType writer) {}
+
+    /** The path to a field; {@code *} stands for the items of an array or map. */
+    private record Place(@Nullable Place parent, String name) {}
+
+    private record Task(Pair pair, Place place) {}
+
+    private final boolean readerIsNewer;
+    private final String readerSchema;
+    private final String writerSchema;
+    private final Set<Pair> seen = new HashSet<>();
+    private final Queue<Task> tasks = new ArrayDeque<>();
+    private final List<String> reasons = new ArrayList<>();
+    private long steps;
+
+    AvroCompatibility(boolean readerIsNewer) {
+        this.readerIsNewer = readerIsNewer;
+        readerSchema = readerIsNewer ? "the new schema" : "the old schema";
+        writerSchema = readerIsNewer ? "the old schema" : "the new schema";
+    }
+
+    List<String> compare(AvroType reader, AvroType writer) {
+        add(reader, writer, new Place(null, ""));
+        while (!tasks.isEmpty() && reasons.size() < MAX_REASONS) {
+            if (steps > MAX_STEPS || seen.size() > MAX_PAIRS) {
+                reasons.add(
+                        "The schemas are too complex to compare. Keep the names of their types, or use the compatibility level NONE.");
+                break;
+            }
+            Task task = tasks.remove();
+            resolve(task.pair.reader, task.pair.writer, task.place);
+        }
+        return reasons;
+    }
+
+    private void add(AvroType reader, AvroType writer, Place place) {
+        for (AvroType branch : writer.branches()) {
+            steps++;
+            Pair pair = new Pair(reader, branch);
+            if (seen.size() <= MAX_PAIRS && seen.add(pair)) {
+                tasks.add(new Task(pair, place));
+            }
+        }
+    }
+
+    private void resolve(AvroType reader, AvroType writer, Place place) {
+        if (reader.kind == Schema.Type.UNION) {
+            union(reader, writer, place);
+        } else if (reader.kind != writer.kind && !promotes(reader, writer)) {
+            differ(place, "TYPE_MISMATCH", reader, writer, "Keep the type, or add a new field with a default.");
+        } else if (AvroType.isNamed(reader.kind)
+                && !reader.schema.getName().equals(writer.schema.getName())
+                && !hasAlias(reader, writer)) {
+            differ(
+                    place,
+                    "NAME_MISMATCH",
+                    reader.name(),
+                    writer.name(),
+                    readerIsNewer ? "Add the old name to \"aliases\"." : "Keep the name.");
+        } else if (reader.logical != null && writer.logical != null && !reader.logical.reads(writer.logical)) {
+            differ(
+                    place,
+                    "LOGICAL_TYPE_MISMATCH",
+                    reader,
+                    writer,
+                    "Values would change their meaning. Keep the scale or unit, or add a new field with a default.");
+        } else if (reader.kind == Schema.Type.FIXED && reader.schema.getFixedSize() != writer.schema.getFixedSize()) {
+            differ(
+                    place,
+                    "FIXED_SIZE_MISMATCH",
+                    "size " + reader.schema.getFixedSize(),
+                    "size " + writer.schema.getFixedSize(),
+                    "Keep the size.");
+        } else {
+            switch (reader.kind) {
+                case RECORD -> fields(reader, writer, place);
+                case ENUM -> symbols(reader, writer, place);
+                case ARRAY, MAP -> add(reader.children[0], writer.children[0], new Place(place, "*"));
+                default -> {}
+            }
+        }
+    }
+
+    private static boolean promotes(AvroType reader, AvroType writer) {
+        return switch (reader.kind) {
+            case LONG -> writer.kind == Schema.Type.INT;
+            case FLOAT -> writer.kind == Schema.Type.INT || writer.kind == Schema.Type.LONG;
+            case DOUBLE ->
+                writer.kind == Schema.Type.INT || writer.kind == Schema.Type.LONG || writer.kind == Schema.Type.FLOAT;
+            case STRING -> writer.kind == Schema.Type.BYTES;
+            case BYTES -> writer.kind == Schema.Type.STRING;
+            default -> false;
+        };
+    }
+
+    private boolean hasAlias(AvroType reader, AvroType writer) {
+        Set<String> aliases = reader.schema.getAliases();
+        steps += aliases.size();
+        return aliases.contains(writer.name());
+    }
+
+    /** Takes the branch that a reader takes: that of the same name, otherwise the first that matches. */
+    private void union(AvroType reader, AvroType writer, Place place) {
+        int branch = reader.indexOf(writer.name());
+        for (int i = 0; branch < 0 && i < reader.children.length; i++) {
+            steps++;
+            AvroType candidate = reader.children[i];
+            // In a union, Avro's readers ignore the namespace only for records.
+            boolean renamed = candidate.kind == writer.kind
+                    && (hasAlias(candidate, writer)
+                            || (writer.kind == Schema.Type.RECORD
+                                    && candidate.schema.getName().equals(writer.schema.getName())));
+            if (renamed || promotes(candidate, writer)) {
+                branch = i;
+            }
+        }
+        if (branch >= 0) {
+            add(reader.children[branch], writer, place);
+        } else {
+            differ(
+                    place,
+                    "MISSING_UNION_BRANCH",
+                    reader,
+                    writer,
+                    readerIsNewer ? "Add that type to the union." : "Put that type in a new field.");
+        }
+    }
+
+    private void fields(AvroType reader, AvroType writer, Place record) {
+        for (Schema.Field field : reader.schema.getFields()) {
+            if (steps > MAX_STEPS && !tasks.isEmpty()) {
+                return; // the next task reports it
+            }
+            steps += 1 + field.aliases().size();
+            Place place = new Place(record, field.name());
+            int source = writer.indexOf(field.name());
+            for (String alias : field.aliases()) {
+                int other = writer.indexOf(alias);
+                if (other >= 0 && source >= 0 && other != source) {
+                    report(
+                            place,
+                            "AMBIGUOUS_ALIAS",
+                            "its name and aliases match several fields of " + writerSchema,
+                            "Remove the alias or one of the fields.");
+                }
+                source = source < 0 ? other : source;
+            }
+            if (source >= 0) {
+                add(reader.children[field.pos()], writer.children[source], place);
+            } else if (reader.defaults[field.pos()] == null) {
+                report(
+                        place,
+                        "READER_FIELD_MISSING_DEFAULT_VALUE",
+                        "it has no default in " + readerSchema + " and is missing in " + writerSchema,
+                        readerIsNewer
+                                ? "Give it a default."
+                                : "Keep it, or give it a default in a version before you remove it.");
+            }
+        }
+    }
+
+    private void symbols(AvroType reader, AvroType writer, Place place) {
+        steps += writer.names.size();
+        if (reader.schema.getEnumDefault() != null) {
+            return;
+        }
+        List<String> missing = writer.names.stream()
+                .filter(symbol -> reader.indexOf(symbol) < 0)
+                .toList();
+        if (!missing.isEmpty()) {
+            report(
+                    place,
+                    "MISSING_ENUM_SYMBOLS",
+                    reader + " in " + readerSchema + " lacks the symbols " + AvroText.list(missing),
+                    readerIsNewer
+                            ? "Keep them, or give the enum a default."
+                            : "Give the enum a default in a version before you add them.");
+        }
+    }
+
+    private void differ(Place place, String rule, Object reader, Object writer, String remedy) {
+        report(place, rule, reader + " in " + readerSchema + " cannot read " + writer + " in " + writerSchema, remedy);
+    }
+
+    private void report(Place place, String rule, String problem, String remedy) {
+        if (reasons.size() < MAX_REASONS) {
+            List<String> path = new ArrayList<>();
+            for (Place at = place; at != null; at = at.parent) {
+                path.add(AvroText.shorten(at.name));
+            }
+            String where = place.parent == null
+                    ? "Top-level type"
+                    : "Field " + AvroText.shorten(String.join("/", path.reversed()));
+            reasons.add(where + ": " + problem + " (" + rule + "). " + remedy);
+        }
+    }
+}

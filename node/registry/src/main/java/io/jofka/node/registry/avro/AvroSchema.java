@@ -1,0 +1,130 @@
+package io.jofka.node.registry.avro;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.jofka.node.registry.format.InvalidSchema;
+import io.jofka.node.registry.format.ParsedSchema;
+import io.jofka.node.registry.format.SchemaSource;
+import io.jofka.node.rest.data.json.JsonFault;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.schema.InvalidValue;
+import io.jofka.node.rest.data.schema.JsonView;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.avro.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** An Avro schema with the types that it references. */
+public final class AvroSchema implements ParsedSchema {
+    private final AvroType root;
+    private final String text;
+    private final List<String> importNames;
+    private final int defaultBytes;
+
+    private AvroSchema(SchemaSource source) {
+        AvroText.Parsed parsed = AvroText.parse(source);
+        Map<String, AvroType> named = new LinkedHashMap<>();
+        root = AvroType.of(parsed.schema(), named, 0);
+        AvroDefaults defaults = new AvroDefaults();
+        named.forEach((name, type) ->
+                defaults.encode(type, !source.imported() && !parsed.referenced().containsKey(name)));
+        defaultBytes = defaults.bytes();
+        text = parsed.text();
+        importNames = source.imports().stream()
+                .map(SchemaSource.Import::name)
+                .sorted()
+                .toList();
+    }
+
+    /** @throws InvalidSchema if the text is not a valid schema or exceeds a limit */
+    public static ParsedSchema parse(SchemaSource source) {
+        return new AvroSchema(source);
+    }
+
+    @Override
+    public String text() {
+        return text;
+    }
+
+    @Override
+    public String text(String format) {
+        return format.equalsIgnoreCase("resolved") ? root.schema.toString() : text;
+    }
+
+    @Override
+    public String canonical() {
+        return AvroText.canonical(root.schema, false) + String.join("\n", importNames);
+    }
+
+    /** Generated classes contain the types that they reference, so references do not count here. */
+    @Override
+    public String lookupForm() {
+        return AvroText.canonical(root.schema, true);
+    }
+
+    @Override
+    public List<String> incompatibilities(ParsedSchema writer, boolean readerIsNewer, boolean lenient) {
+        return new AvroCompatibility(readerIsNewer).compare(root, ((AvroSchema) writer).root);
+    }
+
+    @Override
+    public List<String> recordNames() {
+        return root.branches().stream()
+                .filter(type -> type.kind == Schema.Type.RECORD)
+                .map(AvroType::name)
+                .toList();
+    }
+
+    @Override
+    public Optional<String> recordName(byte[] data, int from, int to) {
+        AvroType type =
+                root.kind == Schema.Type.UNION ? root.children[new AvroInput(data, from, to).index(root)] : root;
+        return type.kind == Schema.Type.RECORD ? Optional.of(type.name()) : Optional.empty();
+    }
+
+    @Override
+    public void check(byte[] data, int from, int to) {
+        AvroInput in = new AvroInput(data, from, to);
+        in.check(root, 0);
+        in.expectEnd();
+    }
+
+    @Override
+    public void toJson(byte[] data, int from, int to, JsonView view, JsonOut out) {
+        AvroInput in = new AvroInput(data, from, to);
+        new AvroToJson(in, out, maxOutput(to - from)).value(root, view.fields(), 0);
+        in.expectEnd();
+    }
+
+    @Override
+    public byte[] fromJson(byte[] json, int from, int to, @Nullable String message, boolean coerce) {
+        AvroOutput out = new AvroOutput(to - from, maxOutput(to - from) + defaultBytes);
+        try {
+            new JsonToAvro(json, from, to, out, coerce).document(root, 0);
+        } catch (JsonFault fault) {
+            throw new InvalidValue("Invalid JSON at byte " + fault.position() + ": " + fault.getMessage() + ".");
+        }
+        byte[] data = out.cut(0);
+        check(data, 0, data.length);
+        return data;
+    }
+
+    /** Names and defaults come from the schema, so a small input could otherwise produce any amount of output. */
+    private static long maxOutput(int inputBytes) {
+        return Math.min((64 << 10) + 256L * inputBytes, (16 << 20) + 6L * inputBytes);
+    }
+
+    @Override
+    public String example(@Nullable String message) {
+        try {
+            byte[] data = AvroExample.of(root);
+            JsonOut out = new JsonOut(data.length);
+            toJson(data, 0, data.length, JsonView.PLAIN, out);
+            return new String(out.array(), 0, out.length(), UTF_8);
+        } catch (InvalidValue noSmallValue) {
+            return "{}";
+        }
+    }
+}

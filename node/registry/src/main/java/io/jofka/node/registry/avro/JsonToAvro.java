@@ -1,0 +1,299 @@
+package io.jofka.node.registry.avro;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.jofka.node.registry.avro.AvroUnion.Shape;
+import io.jofka.node.registry.format.ParsedSchema;
+import io.jofka.node.rest.data.json.JsonScanner;
+import io.jofka.node.rest.data.json.JsonText;
+import io.jofka.node.rest.data.schema.InvalidValue;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Locale;
+import java.util.Set;
+import org.apache.avro.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** Encodes plain JSON in one pass. The caller checks the result, which covers defaults and the range of times. */
+final class JsonToAvro {
+    /** Each level can have the wrapper of a union. */
+    static final int MAX_JSON_DEPTH = 2 * ParsedSchema.MAX_DEPTH + 1;
+
+    private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
+
+    private final byte[] bytes;
+    private final int end;
+    private final JsonScanner json;
+    private final AvroOutput out;
+    private final boolean coerce;
+
+    JsonToAvro(byte[] bytes, int from, int to, AvroOutput out, boolean coerce) {
+        this.bytes = bytes;
+        this.end = to;
+        this.json = JsonScanner.ofBody(bytes, from, to, MAX_JSON_DEPTH);
+        this.out = out;
+        this.coerce = coerce;
+    }
+
+    /** The last string or member name. */
+    static String text(JsonScanner json) {
+        ByteBuffer utf8 = json.text();
+        return new String(utf8.array(), utf8.arrayOffset() + utf8.position(), utf8.remaining(), UTF_8);
+    }
+
+    void document(AvroType type, int depth) {
+        member(type, null, depth);
+        json.expectEnd();
+    }
+
+    /** A value that may be a CSV cell. */
+    private void member(AvroType type, byte @Nullable [] defaultData, int depth) {
+        if (!coerce
+                || depth > 1
+                || json.peek() != '"'
+                || has(type, Schema.Type.STRING)
+                || has(type, Schema.Type.BYTES)) {
+            value(type, depth);
+            return;
+        }
+        json.string();
+        String cell = text(json);
+        if (cell.isEmpty() && defaultData != null) {
+            out.raw(defaultData, 0, defaultData.length);
+            return;
+        }
+        if (cell.isEmpty() && !has(type, Schema.Type.NULL)) {
+            throw missing();
+        }
+        boolean flag = cell.equalsIgnoreCase("true") || cell.equalsIgnoreCase("false");
+        byte[] content = (cell.isEmpty() ? "null" : flag ? cell.toLowerCase(Locale.ROOT) : cell).getBytes(UTF_8);
+        boolean isText = (!cell.isEmpty() && has(type, Schema.Type.FIXED))
+                || type.branches().stream()
+                        .anyMatch(branch -> branch.kind == Schema.Type.ENUM && branch.indexOf(cell) >= 0);
+        if (!isText && JsonText.isJson(content, 0, content.length, MAX_JSON_DEPTH)) {
+            new JsonToAvro(content, 0, content.length, out, false).document(type, depth);
+        } else {
+            new JsonToAvro(bytes, json.tokenStart() - 1, json.position(), out, false).document(type, depth);
+        }
+    }
+
+    private static boolean has(AvroType type, Schema.Type kind) {
+        return type.branches().stream().anyMatch(branch -> branch.kind == kind && branch.logical == null);
+    }
+
+    private void value(AvroType type, int depth) {
+        Shape found = Shape.startingWith(json.peek());
+        if (type.kind == Schema.Type.UNION) {
+            union(type, found, depth);
+        } else if (found == Shape.NUMBER && type.logical instanceof AvroTime) {
+            integer(type);
+        } else if (found == Shape.STRING && (type.kind == Schema.Type.FLOAT || type.kind == Schema.Type.DOUBLE)) {
+            String text = string();
+            if (!NOT_FINITE.contains(text)) {
+                throw mismatch(type, found);
+            }
+            out.real(type, Double.parseDouble(text));
+        } else if (found != Shape.of(type)) {
+            json.value();
+            throw mismatch(type, found);
+        } else if (type.logical != null) {
+            type.logical.write(type, found == Shape.STRING ? string() : literal(), out);
+        } else {
+            plain(type, depth);
+        }
+    }
+
+    private void plain(AvroType type, int depth) {
+        switch (type.kind) {
+            case BOOLEAN -> out.repeat(literal().equals("true") ? 1 : 0, 1);
+            case INT, LONG -> integer(type);
+            case FLOAT, DOUBLE -> {
+                double value =
+                        type.kind == Schema.Type.FLOAT ? Float.parseFloat(literal()) : Double.parseDouble(literal());
+                if (Double.isInfinite(value)) {
+                    throw new InvalidValue("The number is out of range for a " + type + ".");
+                }
+                out.real(type, value);
+            }
+            case STRING -> {
+                json.string();
+                out.string(json.text());
+            }
+            case BYTES, FIXED -> {
+                try {
+                    out.bytes(type, Base64.getDecoder().decode(string()));
+                } catch (IllegalArgumentException notBase64) {
+                    throw new InvalidValue("Expected bytes in base64.");
+                }
+            }
+            case ENUM -> {
+                int symbol = type.indexOf(string());
+                if (symbol < 0) {
+                    throw new InvalidValue("Expected one of the symbols " + AvroText.list(type.names) + ".");
+                }
+                out.number(symbol);
+            }
+            case RECORD -> record(type, AvroInput.deeper(depth));
+            case ARRAY, MAP -> items(type, AvroInput.deeper(depth));
+            default -> json.value(); // null has no data
+        }
+    }
+
+    private String string() {
+        json.string();
+        return text(json);
+    }
+
+    private String literal() {
+        json.value();
+        return token();
+    }
+
+    private String token() {
+        return new String(bytes, json.tokenStart(), json.tokenLength(), ISO_8859_1);
+    }
+
+    private void integer(AvroType type) {
+        json.value();
+        boolean small = type.kind == Schema.Type.INT;
+        try {
+            long value = JsonText.isWholeNumber(bytes, json.tokenStart(), json.tokenEnd())
+                    ? JsonText.wholeNumber(bytes, json.tokenStart(), json.tokenEnd())
+                    : AvroDecimal.parse(token()).longValueExact();
+            out.number(small ? Math.toIntExact(value) : value);
+        } catch (ArithmeticException inexact) {
+            throw new InvalidValue(
+                    "Expected " + type + ": a whole number that fits in " + (small ? 32 : 64) + " bits.");
+        }
+    }
+
+    /** Writes the fields as they come, and rearranges them if that is not the order of the schema. */
+    private void record(AvroType type, int depth) {
+        out.count(type.children.length);
+        int origin = out.length();
+        int[] starts = new int[type.children.length];
+        int[] ends = new int[starts.length];
+        Arrays.fill(starts, -1);
+        boolean ordered = true;
+        int next = 0;
+        json.expect('{');
+        for (boolean more = !json.take('}'); more; more = json.more('}')) {
+            int field = field(type, next);
+            ordered &= field == next;
+            next = field + 1;
+            try {
+                if (starts[field] >= 0) {
+                    throw new InvalidValue("The field appears twice.");
+                }
+                starts[field] = out.length() - origin;
+                member(type.children[field], type.defaults[field], depth);
+                ends[field] = out.length() - origin;
+            } catch (InvalidValue invalid) {
+                throw invalid.within(AvroText.shorten(type.names.get(field)));
+            }
+        }
+        byte[] given = out.cut(ordered ? out.length() : origin);
+        for (int field = ordered ? next : 0; field < starts.length; field++) {
+            byte[] defaultData = type.defaults[field];
+            if (starts[field] >= 0) {
+                out.raw(given, starts[field], ends[field]);
+            } else if (defaultData != null) {
+                out.raw(defaultData, 0, defaultData.length);
+            } else {
+                throw missing().within(AvroText.shorten(type.names.get(field)));
+            }
+        }
+    }
+
+    private int field(AvroType record, int likely) {
+        json.name();
+        if (likely < record.labels.length
+                && Arrays.equals(
+                        record.labels[likely],
+                        1,
+                        record.labels[likely].length - 1,
+                        bytes,
+                        json.tokenStart(),
+                        json.tokenEnd())) {
+            return likely;
+        }
+        String name = text(json);
+        int field = record.indexOf(name);
+        if (field < 0) {
+            throw new InvalidValue(
+                            "Unknown field; " + record + " has the fields [" + AvroText.list(record.names) + "].")
+                    .within(AvroText.shorten(name));
+        }
+        return field;
+    }
+
+    private void items(AvroType type, int depth) {
+        boolean map = type.kind == Schema.Type.MAP;
+        char close = map ? '}' : ']';
+        int start = out.length();
+        int count = 0;
+        json.expect(map ? '{' : '[');
+        for (boolean more = !json.take(close); more; more = json.more(close)) {
+            ByteBuffer key = null;
+            if (map) {
+                json.name();
+                key = json.text();
+                out.string(key);
+            }
+            try {
+                if (map) {
+                    member(type.children[0], null, depth);
+                } else {
+                    value(type.children[0], depth);
+                }
+            } catch (InvalidValue invalid) {
+                throw invalid.within(key == null ? count : AvroText.shorten(JsonText.string(key)));
+            }
+            count++;
+        }
+        out.endItems(start, count);
+    }
+
+    private void union(AvroType type, Shape found, int depth) {
+        int branch = found == Shape.OBJECT ? type.union().wrapped(bytes, json.position(), end) : AvroUnion.NONE;
+        if (branch != AvroUnion.NONE) {
+            wrapper(type, branch, depth);
+            return;
+        }
+        branch = type.union().bare(found);
+        if (branch == AvroUnion.NONE) {
+            json.value();
+            throw mismatch(type, found);
+        }
+        if (branch == AvroUnion.SEVERAL) {
+            throw new InvalidValue("Several branches of the union accept " + found.description
+                    + ". Write {\"BRANCH\":value} with one of " + AvroText.list(type.names) + ".");
+        }
+        out.number(branch);
+        value(type.children[branch], depth);
+    }
+
+    private void wrapper(AvroType type, int branch, int depth) {
+        json.expect('{');
+        json.name();
+        out.number(branch);
+        try {
+            value(type.children[branch], depth);
+        } catch (InvalidValue invalid) {
+            throw invalid.within(AvroText.shorten(type.names.get(branch)));
+        }
+        if (json.more('}')) {
+            throw new InvalidValue("An object that names a branch of a union must have no other member.");
+        }
+    }
+
+    private static InvalidValue missing() {
+        return new InvalidValue("The field is required: it is missing and has no default.");
+    }
+
+    private static InvalidValue mismatch(AvroType type, Shape found) {
+        return new InvalidValue("Expected " + type + ", found " + found.description + ".");
+    }
+}
