@@ -1,0 +1,95 @@
+package io.jofka.node.registry.protobuf;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import io.jofka.node.registry.protobuf.MessageType.Field;
+import io.jofka.node.registry.protobuf.MessageType.Shape;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** All messages that the records of a schema can contain. */
+final class MessageTypes {
+    /** Types that an Any can hold without an import; built at the first use. */
+    private static final class WellKnown {
+        static final MessageTypes TYPES = new MessageTypes(new Symbols(BuiltInFiles.RUNTIME.values()));
+    }
+
+    private final Map<Descriptor, MessageType> types = new HashMap<>();
+    private final Map<String, MessageType> names = new HashMap<>();
+
+    MessageTypes(Symbols symbols) {
+        for (Descriptor message : symbols.messages) {
+            types.put(message, new MessageType(message, shape(message)));
+            names.putIfAbsent(message.getFullName(), of(message));
+        }
+        var extensions =
+                symbols.extensions.values().stream().collect(Collectors.groupingBy(FieldDescriptor::getContainingType));
+        types.forEach((message, type) -> {
+            List<Field> fields = new ArrayList<>();
+            Set<Integer> numbers = new HashSet<>();
+            Stream.concat(message.getFields().stream(), extensions.getOrDefault(message, List.of()).stream())
+                    .filter(field -> numbers.add(field.getNumber()))
+                    .forEach(field -> fields.add(new Field(
+                            field,
+                            fields.size(),
+                            field.getJavaType() == JavaType.MESSAGE ? of(field.getMessageType()) : null)));
+            type.define(fields);
+        });
+    }
+
+    MessageType of(Descriptor message) {
+        return requireNonNull(types.get(message));
+    }
+
+    /** The type that the URL of an Any names, if it is known. */
+    @Nullable
+    MessageType ofUrl(String url) {
+        String name = url.substring(url.lastIndexOf('/') + 1);
+        return names.containsKey(name) ? names.get(name) : WellKnown.TYPES.names.get(name);
+    }
+
+    private static Shape shape(Descriptor message) {
+        if (!message.getFullName().equals("google.protobuf." + message.getName())) {
+            return Shape.OBJECT;
+        }
+        Shape shape = switch (message.getName()) {
+            case "Any" -> Shape.ANY;
+            case "Timestamp" -> Shape.TIMESTAMP;
+            case "Duration" -> Shape.DURATION;
+            case "FieldMask" -> Shape.FIELD_MASK;
+            case "Value" -> Shape.VALUE;
+            default ->
+                message.getName().matches("Struct|(List|Double|Float|U?Int32|U?Int64|Bool|String|Bytes)Value")
+                        ? Shape.ONLY_FIELD
+                        : Shape.OBJECT;
+        };
+        return shape != Shape.OBJECT && isStandard(message) ? shape : Shape.OBJECT;
+    }
+
+    /** A schema can be a copy of a well-known file, or only use its names. */
+    private static boolean isStandard(Descriptor message) {
+        FileDescriptor file = message.getFile();
+        return BuiltInFiles.RUNTIME.containsValue(file)
+                || (file.toProto().getSyntax().equals("proto3")
+                        && message.getFields().stream().allMatch(field -> field.getNumber() == field.getIndex() + 1)
+                        && BuiltInFiles.RUNTIME.values().stream()
+                                .filter(builtIn -> builtIn.findMessageTypeByName(message.getName()) != null)
+                                .anyMatch(builtIn -> definitions(builtIn).equals(definitions(file))));
+    }
+
+    private static List<DescriptorProto> definitions(FileDescriptor file) {
+        return CanonicalDescriptor.messages(file.toProto().getMessageTypeList());
+    }
+}
