@@ -264,6 +264,7 @@ paths:
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/TransactionHeader'}
         - {$ref: '#/components/parameters/Coerce'}
+        - {name: dryRun, in: query, description: "Check and encode the records of a JSON body, but store nothing", schema: {type: boolean, default: false}}
       requestBody:
         required: true
         content:
@@ -429,6 +430,7 @@ paths:
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/TransactionHeader'}
         - {$ref: '#/components/parameters/Coerce'}
+        - {name: dryRun, in: query, description: "Check and encode the records of a JSON body, but store nothing", schema: {type: boolean, default: false}}
         - {$ref: '#/components/parameters/ProducerId'}
         - {$ref: '#/components/parameters/ProducerEpoch'}
         - {$ref: '#/components/parameters/ProducerSeq'}
@@ -454,7 +456,9 @@ paths:
       x-right: read topic
       tags: [Records]
       summary: Read records from a partition by offset or time
-      description: Returns as soon as records are available, or an empty page after `waitMs`.
+      description: |
+        Returns as soon as records are available, or an empty page after `waitMs`. With `order=newest`, it returns the
+        records before `offset` (by default the latest), and `at` is the earliest time.
       parameters:
         - {name: offset, in: query, description: "An offset, earliest, latest, or -K for the last K records", schema: {type: string, pattern: '^(earliest|latest|-?[0-9]{1,19})$', default: earliest}}
         - {name: at, in: query, description: "Start at the first record with this timestamp or a later one (RFC 3339, or milliseconds since 1970). Use instead of offset", schema: {type: string, maxLength: 64}}
@@ -1847,7 +1851,7 @@ paths:
       operationId: deleteSubject
       x-right: delete subject
       tags: [Schemas]
-      summary: Delete all versions and the settings of a subject
+      summary: Delete all versions of a subject
       parameters: [{$ref: '#/components/parameters/Permanent'}]
       responses:
         '200': {description: "The deleted versions", content: {application/json: {schema: {type: array, items: {type: integer, format: int32}}}}}
@@ -1869,7 +1873,7 @@ paths:
       tags: [Schemas]
       summary: Register a schema
       description: "An incompatible schema is rejected with 409. References need the right to describe their subjects, and imports the right to alter the configuration of the cluster."
-      parameters: [{$ref: '#/components/parameters/SchemaFormat'}]
+      parameters: [{$ref: '#/components/parameters/SchemaFormat'}, {$ref: '#/components/parameters/AsImport'}, {name: dryRun, in: query, description: "Check, but store nothing. With import, a schema whose references are missing is only checked for conflicts", schema: {type: boolean, default: false}}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/SchemaSpec'}}}}
       responses:
         '200': {description: "The new version, or the one that already has this schema", content: {application/json: {schema: {$ref: '#/components/schemas/RegisteredSchema'}}}}
@@ -1878,7 +1882,7 @@ paths:
     parameters: [{$ref: '#/components/parameters/Subject'}, {$ref: '#/components/parameters/SchemaVersion'}]
     get:
       operationId: getSchemaVersion
-      x-right: describe subject
+      x-right: inside
       tags: [Schemas]
       summary: Get a version of a subject
       parameters: [{$ref: '#/components/parameters/Deleted'}, {$ref: '#/components/parameters/SchemaFormat'}]
@@ -1898,7 +1902,7 @@ paths:
     parameters: [{$ref: '#/components/parameters/Subject'}, {$ref: '#/components/parameters/SchemaVersion'}]
     get:
       operationId: getSchemaVersionText
-      x-right: describe subject
+      x-right: inside
       tags: [Schemas]
       summary: Get only the schema text of a version
       parameters: [{$ref: '#/components/parameters/Deleted'}, {$ref: '#/components/parameters/SchemaFormat'}]
@@ -1940,7 +1944,7 @@ paths:
   /schemas/types:
     get:
       operationId: listSchemaTypes
-      x-right: login
+      x-right: none
       tags: [Schemas]
       summary: List the schema types
       responses:
@@ -1962,6 +1966,7 @@ paths:
       summary: Reserve all schema ids up to a number
       description: "For restores, so that the ids of permanently deleted schemas are not issued again. Needs the global mode IMPORT, unless the number is already reached."
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/MaxSchemaId'}}}}
+      parameters: [{$ref: '#/components/parameters/AsImport'}]
       responses:
         '200': {description: "The highest id afterwards", content: {application/json: {schema: {$ref: '#/components/schemas/MaxSchemaId'}}}}
         default: {$ref: '#/components/responses/RegistryError'}
@@ -2059,6 +2064,7 @@ paths:
       tags: [Schemas]
       summary: Change the compatibility settings of the schema registry
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RegistryConfigChange'}}}}
+      parameters: [{$ref: '#/components/parameters/AsImport'}]
       responses:
         '200': {description: "The change", content: {application/json: {schema: {$ref: '#/components/schemas/RegistryConfigChange'}}}}
         default: {$ref: '#/components/responses/RegistryError'}
@@ -2067,6 +2073,7 @@ paths:
       x-right: alter-configs cluster
       tags: [Schemas]
       summary: Reset the compatibility settings of the schema registry
+      parameters: [{$ref: '#/components/parameters/AsImport'}]
       responses:
         '200': {description: "The previous compatibility settings", content: {application/json: {schema: {$ref: '#/components/schemas/RegistryConfig'}}}}
         default: {$ref: '#/components/responses/RegistryError'}
@@ -2087,6 +2094,7 @@ paths:
       tags: [Schemas]
       summary: Change the compatibility settings of a subject
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RegistryConfigChange'}}}}
+      parameters: [{$ref: '#/components/parameters/AsImport'}]
       responses:
         '200': {description: "The change", content: {application/json: {schema: {$ref: '#/components/schemas/RegistryConfigChange'}}}}
         default: {$ref: '#/components/responses/RegistryError'}
@@ -2095,6 +2103,7 @@ paths:
       x-right: alter-configs subject
       tags: [Schemas]
       summary: Reset the compatibility settings of a subject
+      parameters: [{$ref: '#/components/parameters/AsImport'}]
       responses:
         '200': {description: "The previous compatibility settings", content: {application/json: {schema: {$ref: '#/components/schemas/RegistryConfig'}}}}
         default: {$ref: '#/components/responses/RegistryError'}
@@ -2157,7 +2166,7 @@ paths:
   /contexts:
     get:
       operationId: listSchemaContexts
-      x-right: login
+      x-right: none
       tags: [Schemas]
       summary: List the schema contexts
       responses:
@@ -2167,7 +2176,7 @@ paths:
     parameters: [{name: resource, in: path, required: true, description: "Id of a resource", schema: {type: string}}]
     get:
       operationId: listAssociationsById
-      x-right: login
+      x-right: none
       tags: [Schemas]
       summary: List the subjects associated with a resource id
       responses:
@@ -2177,7 +2186,7 @@ paths:
     parameters: [{name: resource, in: path, required: true, description: "Namespace of a resource", schema: {type: string}}, {name: name, in: path, required: true, description: "Name of the resource", schema: {type: string}}]
     get:
       operationId: listAssociationsByName
-      x-right: login
+      x-right: none
       tags: [Schemas]
       summary: List the subjects associated with a resource name
       responses:
@@ -2334,6 +2343,7 @@ components:
     Permanent: {name: permanent, in: query, description: "Remove what is already soft-deleted. Records with its ids can no longer be decoded", schema: {type: boolean, default: false}}
     Verbose: {name: verbose, in: query, description: "Return the reasons", schema: {type: boolean, default: false}}
     DefaultToGlobal: {name: defaultToGlobal, in: query, description: "Return the global setting if the subject has none", schema: {type: boolean, default: false}}
+    AsImport: {name: import, in: query, description: "Act as in the mode IMPORT, whatever the mode is. Needs the right to alter the configuration of the cluster", schema: {type: boolean, default: false}}
     ForceImport: {name: force, in: query, description: "Allow IMPORT although there are schemas. They are kept", schema: {type: boolean, default: false}}
   schemas:
     # -------------------------------------------------------------- problems
@@ -2353,6 +2363,7 @@ components:
         requestId: {type: string}
         node: {type: integer, format: int32, description: The node that responded}
         errors: {type: array, items: {$ref: '#/components/schemas/ProblemPointer'}}
+        cursor: {type: string, description: "With SEARCH_INCOMPLETE, the cursor to continue from"}
       example:
         type: /problems/unknown-topic-or-partition
         title: Topic or partition does not exist

@@ -43,7 +43,8 @@ final class LayersTest {
             "groups.machine",
             "groups.streams",
             "transactions.machine",
-            "queues.machine");
+            "queues.machine",
+            "registry.machine");
 
     private static final String[] EDGES = packages(
             "rest",

@@ -10,7 +10,8 @@ final class Features {
             io.jofka.node.admin.Admin.TYPE,
             io.jofka.node.groups.Groups.TYPE,
             io.jofka.node.transactions.Transactions.TYPE,
-            io.jofka.node.queues.Queues.TYPE);
+            io.jofka.node.queues.Queues.TYPE,
+            io.jofka.node.registry.Registry.TYPE);
 
     private Features() {}
 }

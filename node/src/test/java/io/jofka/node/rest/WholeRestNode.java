@@ -14,6 +14,7 @@ import io.jofka.node.observe.Observe;
 import io.jofka.node.queues.NoQueues;
 import io.jofka.node.records.Records;
 import io.jofka.node.records.idempotency.IdempotencyConfig;
+import io.jofka.node.registry.Registry;
 import io.jofka.node.transactions.Transactions;
 import io.jofka.node.transactions.coordinator.ClusterCoordinators;
 import io.jofka.node.transactions.rest.MemoryTransactions;
@@ -47,6 +48,7 @@ public final class WholeRestNode extends RestNode {
             Groups.serve(platform, extensions, groups);
             Transactions.serveRest(platform, extensions, new ClusterCoordinators(groups, transactions), records);
             NoQueues.serve(platform, extensions, groups);
+            Registry.serve(platform, extensions, 1 << 20);
             DemoLoads demo =
                     new DemoLoads(FakeCluster.NODE, new SystemClock(), live.events(), new NoNetwork(), List::of);
             Observe.serve(platform, extensions, live, demo, lab, new PrometheusRegistry());

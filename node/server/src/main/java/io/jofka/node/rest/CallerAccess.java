@@ -163,7 +163,7 @@ public final class CallerAccess {
     }
 
     /** Decides without a report; for alternatives and descriptions. */
-    boolean mayDo(AclOperation right, Resource resource) {
+    public boolean mayDo(AclOperation right, Resource resource) {
         return authorizer
                 .rules()
                 .decide(caller.principals(), caller.address(), right, resource)

@@ -33,18 +33,21 @@ public final class OpenApiContract {
             OperationRight right) {
         /** The decoded parameters of an address that fits. */
         Map<String, String> names(String rawPath) {
-            String[] template = path.split("/", -1);
-            String[] segments = rawPath.split("/", -1);
-            Map<String, String> names = new HashMap<>();
-            for (int i = 0; i < template.length; i++) {
-                if (template[i].startsWith("{")) {
-                    names.put(
-                            template[i].substring(1, template[i].length() - 1),
-                            URLDecoder.decode(segments[i].replace("+", "%2B"), StandardCharsets.UTF_8));
-                }
-            }
-            return names;
+            return OpenApiContract.names(List.of(path.split("/", -1)), rawPath.split("/", -1));
         }
+    }
+
+    /** The decoded parameters in the segments of an address that fits the template. */
+    public static Map<String, String> names(List<String> template, String[] segments) {
+        Map<String, String> names = new HashMap<>();
+        for (int i = 0; i < template.size(); i++) {
+            if (template.get(i).startsWith("{")) {
+                names.put(
+                        template.get(i).substring(1, template.get(i).length() - 1),
+                        URLDecoder.decode(segments[i].replace("+", "%2B"), StandardCharsets.UTF_8));
+            }
+        }
+        return names;
     }
 
     /** An operation with the segments of its template. */

@@ -47,7 +47,13 @@ public final class ProblemWriter {
         if (problem.retryAfterSeconds() > 0) {
             response.header(HeaderNames.RETRY_AFTER, Integer.toString(problem.retryAfterSeconds()));
         }
-        response.send(bytes(problem, request.prologue().uriPath().rawPath(), requestId));
+        String path = request.prologue().uriPath().rawPath();
+        if (RegistryProtocol.root(path).isPresent()) {
+            int status = problem.fault().status();
+            RegistryProtocol.refuse(request, response, status, status, problem.detail());
+        } else {
+            response.send(bytes(problem, path, requestId));
+        }
     }
 
     /**

@@ -49,6 +49,10 @@ public final class RequestFilter implements Filter {
             String trimmed = path.substring(0, path.length() - 1);
             request.prologue(request.prologue().withUriPath(UriPath.create(trimmed)));
         }
+        String routed = request.prologue().uriPath().rawPath();
+        RegistryProtocol.root(routed)
+                .ifPresent(root -> request.prologue(
+                        request.prologue().withUriPath(new RegistryProtocol.RootedPath(routed, root))));
         chain.proceed();
     }
 }

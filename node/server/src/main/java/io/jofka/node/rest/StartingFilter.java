@@ -37,7 +37,8 @@ public final class StartingFilter implements Filter {
 
     @Override
     public void filter(FilterChain chain, RoutingRequest request, RoutingResponse response) {
-        if (started.getCount() == 0 || !request.prologue().uriPath().rawPath().startsWith(API)) {
+        if (started.getCount() == 0
+                || !needsMetadata(request.prologue().uriPath().rawPath())) {
             chain.proceed();
         } else if (isEventSource(request)) {
             await();
@@ -45,6 +46,10 @@ public final class StartingFilter implements Filter {
         } else {
             problems.refuse(request, response, Problem.of(Fault.STARTING));
         }
+    }
+
+    private static boolean needsMetadata(String path) {
+        return path.startsWith(API) || RegistryProtocol.root(path).isPresent();
     }
 
     private static boolean isEventSource(RoutingRequest request) {

@@ -54,18 +54,24 @@ public final class TransportFaults implements DirectHandler {
         Fault fault = fault(defaultStatus, message);
         String requestId = requestIds.fromHeaders(request.headers());
         responseHeaders.set(RequestIds.X_REQUEST_ID, requestId);
-        responseHeaders.set(HeaderNames.CONTENT_TYPE, ProblemWriter.MEDIA_TYPE);
         Problem problem = Problem.of(fault);
         if (problem.retryAfterSeconds() > 0) {
             responseHeaders.set(HeaderNames.RETRY_AFTER, Integer.toString(problem.retryAfterSeconds()));
         }
         int query = request.path().indexOf('?');
         String path = query < 0 ? request.path() : request.path().substring(0, query);
+        boolean registry = RegistryProtocol.root(path).isPresent();
+        responseHeaders.set(
+                HeaderNames.CONTENT_TYPE,
+                registry ? RegistryProtocol.errorType(request.headers()) : ProblemWriter.MEDIA_TYPE);
         return TransportResponse.builder()
                 .status(ProblemWriter.status(fault))
                 .headers(responseHeaders)
                 .keepAlive(eventType.keepAlive())
-                .entity(problems.bytes(problem, Parameters.shown(path), requestId))
+                .entity(
+                        registry
+                                ? RegistryProtocol.error(fault.status(), problem.detail())
+                                : problems.bytes(problem, Parameters.shown(path), requestId))
                 .build();
     }
 }

@@ -1,0 +1,187 @@
+package io.jofka.node.registry.catalog;
+
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.controller.ChangeAuthor;
+import io.jofka.node.controller.ClientChange;
+import io.jofka.node.registry.machine.RegistryError;
+import io.jofka.node.registry.machine.RegistryMachine;
+import io.jofka.node.registry.machine.RegistryState;
+import io.jofka.node.registry.proto.AddVersion;
+import io.jofka.node.registry.proto.RegistryCommand;
+import io.jofka.node.registry.proto.RegistryReply;
+import io.jofka.node.registry.proto.StoredVersion;
+import io.jofka.node.rest.data.exchange.AdmissionLimit;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+
+/** Carries out and audits the changes that clients ask this node for. Methods block, and throw refusals. Thread-safe. */
+public final class RegistryChanges {
+    private static final int MAX_WAITING = 128;
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(20);
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
+    private final RegistryReads reads;
+    private final SchemaParsing parsing;
+    private final CommandForwarding commands;
+    private final AdmissionLimit waiting = new AdmissionLimit(
+            MAX_WAITING,
+            Fault.OVERLOADED,
+            "The node has reached its limit of " + MAX_WAITING + " waiting schema changes. Try again.");
+    private final LoadingCache<String, ReentrantLock> contended =
+            CacheBuilder.newBuilder().weakValues().build(CacheLoader.from(() -> new ReentrantLock(true)));
+
+    /** A registration on one state: its answer if there is nothing to store, else its command. */
+    private record Plan(Optional<RegistryReply> answer, RegistryCommand command) {}
+
+    public RegistryChanges(RegistryReads reads, SchemaParsing parsing, CommandForwarding commands) {
+        this.reads = reads;
+        this.parsing = parsing;
+        this.commands = commands;
+    }
+
+    /**
+     * @param importing whether to act as in the mode IMPORT
+     * @param importRight throws if the client may not import
+     */
+    public RegistryReply register(SchemaRequest request, boolean importing, Runnable importRight) {
+        Supplier<Plan> planner = () -> reads.recent(state -> plan(state, request, importing, importRight));
+        String operation = request.version().getId() > 0 ? "importSchema" : "registerSchema";
+        try {
+            Plan plan = planner.get();
+            if (plan.answer().isPresent()) {
+                return plan.answer().get();
+            }
+            RegistryReply reply = admit(() -> add(plan.command(), planner));
+            StoredVersion version = reply.getVersions(0);
+            audit(
+                    operation,
+                    request.subject(),
+                    "version=" + version.getNumber() + " id=" + version.getId(),
+                    ClientChange.OK);
+            return reply;
+        } catch (RegistryError refusal) {
+            audit(operation, request.subject(), "", Integer.toString(refusal.code()));
+            throw refusal;
+        }
+    }
+
+    /** Like {@link #register}, but stores nothing. An import whose references are missing is only checked for conflicts. */
+    public RegistryReply dryRun(SchemaRequest request, boolean importing, Runnable importRight) {
+        RegistryState state = reads.confirmed();
+        if (importing
+                && request.version().getId() > 0
+                && request.schema().getReferencesList().stream()
+                        .anyMatch(each -> state.version(each.getSubject(), each.getVersion(), true)
+                                .isEmpty())) {
+            AddVersion unparsed = AddVersion.newBuilder()
+                    .setSchema(request.schema().toBuilder().clearReferences())
+                    .setVersion(request.version())
+                    .build();
+            return done(commands.committer()
+                    .dryRun(state, command(request, true).setAdd(unparsed).build()));
+        }
+        Plan plan = plan(state, request, importing, importRight);
+        return plan.answer().orElseGet(() -> done(commands.committer().dryRun(state, plan.command())));
+    }
+
+    private Plan plan(RegistryState state, SchemaRequest request, boolean importing, Runnable importRight) {
+        SchemaProposal proposal = new SchemaProposal(state, parsing, request);
+        RegistryCommand.Builder command = command(request, importing);
+        if (request.version().getId() > 0
+                && (importing || state.mode(request.subject()).equals(RegistryState.IMPORT))) {
+            importRight.run();
+            return new Plan(
+                    Optional.empty(), command.setAdd(proposal.imported()).build());
+        }
+        Optional<RegistryReply> answer = proposal.registered();
+        return new Plan(answer, (answer.isPresent() ? command : command.setAdd(proposal.registration())).build());
+    }
+
+    private static RegistryCommand.Builder command(SchemaRequest request, boolean importing) {
+        return RegistryCommand.newBuilder().setSubject(request.subject()).setImporting(importing);
+    }
+
+    /** Those that lose a race line up, so that each is checked again only a few times. Newcomers join the line. */
+    private RegistryReply add(RegistryCommand first, Supplier<Plan> planner) {
+        long began = reads.clock().nanos();
+        ReentrantLock line = contended.getUnchecked(first.getSubject());
+        boolean mustWait = line.isLocked() || line.hasQueuedThreads();
+        RegistryReply reply = mustWait && first.getAdd().getBasis().getVersionsCount() > 0
+                ? RegistryMachine.reply(RegistryReply.Status.STALE)
+                : commands.send(first);
+        if (isFinal(reply)) {
+            return done(reply);
+        }
+        line.lock();
+        try {
+            for (int attempt = 0; !isFinal(reply) && reads.clock().nanos() - began < RETRY_NANOS; attempt++) {
+                LockSupport.parkNanos(Math.min(attempt, 10) * PAUSE_NANOS);
+                Plan plan = planner.get();
+                reply = plan.answer().orElseGet(() -> commands.send(plan.command()));
+            }
+            return done(reply);
+        } finally {
+            line.unlock();
+        }
+    }
+
+    private static boolean isFinal(RegistryReply reply) {
+        return reply.getStatus() == RegistryReply.Status.DONE || reply.getStatus() == RegistryReply.Status.REFUSED;
+    }
+
+    /** Any other change. It is not repeated if its outcome is unknown: that could delete one more version. */
+    public RegistryReply change(String operation, String details, RegistryCommand command) {
+        try {
+            RegistryReply reply = admit(() -> {
+                RegistryReply.Builder parts = RegistryReply.newBuilder();
+                do {
+                    parts.clearStatus().mergeFrom(commands.send(command));
+                } while (parts.getStatus() == RegistryReply.Status.PARTIAL);
+                return done(parts.build());
+            });
+            String deleted = reply.getVersionsCount() == 1
+                    ? " id=" + reply.getVersions(0).getId()
+                    : "";
+            audit(operation, command.getSubject(), details + deleted, ClientChange.OK);
+            return reply;
+        } catch (RegistryError refusal) {
+            audit(operation, command.getSubject(), details, Integer.toString(refusal.code()));
+            throw refusal;
+        }
+    }
+
+    private RegistryReply admit(Supplier<RegistryReply> change) {
+        waiting.enter(1);
+        try {
+            return change.get();
+        } finally {
+            waiting.leave(1);
+        }
+    }
+
+    private static RegistryReply done(RegistryReply reply) {
+        return switch (reply.getStatus()) {
+            case DONE -> reply;
+            case REFUSED -> throw new RegistryError(reply.getErrorCode(), reply.getMessage());
+            case STALE -> throw RegistryError.unavailable("Other clients keep changing the subject. Try again.");
+            default ->
+                throw RegistryError.unavailable(
+                        "The active controller did not confirm the change, which may or may not have been made.");
+        };
+    }
+
+    private void audit(String operation, String subject, String details, String result) {
+        String resource = subject.equals(RegistryState.GLOBAL) ? "registry" : "subject " + subject;
+        ChangeAuthor.current()
+                .ifPresent(author -> commands.platform()
+                        .security()
+                        .audit()
+                        .accept(new ClientChange(author, operation, resource, details, result)));
+    }
+}

@@ -1,0 +1,240 @@
+package io.jofka.node.registry.catalog;
+
+import com.google.protobuf.ByteString;
+import io.jofka.node.registry.format.ParsedSchema;
+import io.jofka.node.registry.machine.RegistryError;
+import io.jofka.node.registry.machine.RegistryMachine;
+import io.jofka.node.registry.machine.RegistryState;
+import io.jofka.node.registry.machine.SchemaIdentity;
+import io.jofka.node.registry.proto.AddVersion;
+import io.jofka.node.registry.proto.CheckBasis;
+import io.jofka.node.registry.proto.RegistryReply;
+import io.jofka.node.registry.proto.StoredReference;
+import io.jofka.node.registry.proto.StoredSchema;
+import io.jofka.node.registry.proto.StoredVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/** A client's schema, parsed and compared with a subject in one state of the registry. */
+public final class SchemaProposal {
+    private static final int MAX_REASONS = 20;
+
+    private final RegistryState state;
+    private final SchemaParsing parsing;
+    private final SchemaRequest request;
+    private final String subject;
+    private final CheckBasis basis;
+    private final SchemaParsing.Sized parsed;
+    /** With the metadata and rules as sent. */
+    private final StoredSchema sent;
+    /** With those that it inherits, and those of the configuration. */
+    private final StoredSchema merged;
+    /** Why it cannot become a new version. It can still be imported, and found afterwards. */
+    private @Nullable RegistryError flaw;
+
+    public SchemaProposal(RegistryState state, SchemaParsing parsing, SchemaRequest request) {
+        this.state = state;
+        this.parsing = parsing;
+        this.request = request;
+        this.subject = request.subject();
+        this.basis = state.basis(subject);
+        StoredSchema source = resolve(source());
+        this.parsed = parse(source);
+        ParsedSchema schema = parsed.schema();
+        this.sent = parsing.run(
+                        parsed.bytes(),
+                        () -> StoredSchema.newBuilder()
+                                .setText(ByteString.copyFromUtf8(schema.text()))
+                                .setForm(SchemaIdentity.hash(source.getType() + schema.canonical()))
+                                .setLookupForm(SchemaIdentity.hash(source.getType() + schema.lookupForm())))
+                .setType(source.getType())
+                .addAllReferences(source.getReferencesList())
+                .setMetadata(request.metadata().orElse(""))
+                .setRuleSet(request.ruleSet().orElse(""))
+                .build();
+        this.merged = sent.toBuilder()
+                .setMetadata(configured("Metadata", request.metadata().orElse(basis.getMetadata())))
+                .setRuleSet(configured("RuleSet", request.ruleSet().orElse(basis.getRuleSet())))
+                .build();
+    }
+
+    /** A request with only metadata or rules applies them to the newest schema. */
+    private StoredSchema source() {
+        if (!request.schema().getText().isEmpty()) {
+            return withinLimit(request.schema());
+        }
+        return state.version(subject, RegistryState.LATEST, false)
+                .filter(_ -> request.metadata().isPresent() || request.ruleSet().isPresent())
+                .map(latest -> state.requireSchema(latest.getId()))
+                .orElseThrow(() -> new RegistryError(42201, "Empty schema"));
+    }
+
+    private static StoredSchema withinLimit(StoredSchema schema) {
+        if (schema.getText().size() > SchemaParsing.MAX_BYTES) {
+            throw RegistryError.overLimit("A schema may have at most " + SchemaParsing.MAX_BYTES + " bytes, not "
+                    + schema.getText().size() + ".");
+        }
+        if (schema.getReferencesCount() > SchemaParsing.MAX_REFERENCES) {
+            throw SchemaParsing.tooManyReferences();
+        }
+        return schema;
+    }
+
+    private StoredSchema resolve(StoredSchema source) {
+        StoredSchema.Builder resolved = source.toBuilder().clearReferences();
+        for (StoredReference reference : source.getReferencesList()) {
+            int number = reference.getVersion();
+            request.rights().require(state, reference.getSubject(), number);
+            String target = "the reference '" + reference.getName() + "' names version " + number + " of subject '"
+                    + reference.getSubject() + "', which ";
+            StoredVersion version = state.version(reference.getSubject(), number, number != RegistryState.LATEST)
+                    .orElseThrow(() -> RegistryError.invalidSchema(target + "does not exist."));
+            String type = state.requireSchema(version.getId()).getType();
+            if (!type.equals(source.getType())) {
+                throw RegistryError.invalidSchema(target + "is " + type + ", not " + source.getType() + ".");
+            }
+            if (version.getDeleted()) {
+                flaw = RegistryError.invalidSchema(target + "is deleted.");
+            }
+            resolved.addReferences(
+                    reference.toBuilder().setVersion(version.getNumber()).setId(version.getId()));
+        }
+        return resolved.build();
+    }
+
+    private SchemaParsing.Sized parse(StoredSchema source) {
+        try {
+            return parsing.parse(state, source, false);
+        } catch (RegistryError strict) {
+            flaw = strict;
+            return parsing.parse(state, source, true);
+        }
+    }
+
+    private String configured(String kind, String own) {
+        return Attachments.merge(
+                basis.getConfigOrDefault("default" + kind, ""), own, basis.getConfigOrDefault("override" + kind, ""));
+    }
+
+    /** The answer to a registration that has nothing to store. */
+    Optional<RegistryReply> registered() {
+        StoredVersion given = request.version();
+        boolean configured = !configured("Metadata", "").isEmpty()
+                || !configured("RuleSet", "").isEmpty();
+        return state.find(subject, merged, false)
+                .or(() -> configured ? Optional.empty() : state.find(subject, sent, false))
+                .filter(found -> given.getNumber() == 0 || given.getNumber() == found.getNumber())
+                .filter(found -> given.getId() == 0 || given.getId() == found.getId())
+                .map(found -> RegistryReply.newBuilder()
+                        .addVersions(found)
+                        .setSchema(state.requireSchema(found.getId()))
+                        .build());
+    }
+
+    /** The version with this schema or, failing that, one that differs only in what serializers add or do not know. */
+    public StoredVersion lookUp(boolean withDeleted) {
+        return state.find(subject, sent, withDeleted)
+                .or(() -> state.newestFirst(subject, withDeleted)
+                        .filter(version -> resembles(state.requireSchema(version.getId())))
+                        .findFirst())
+                .orElseThrow(() -> flaw == null ? RegistryError.noSchema() : flaw);
+    }
+
+    private boolean resembles(StoredSchema stored) {
+        return stored.getLookupForm().equals(sent.getLookupForm())
+                && (sent.getReferencesCount() == 0
+                        || Set.copyOf(sent.getReferencesList()).equals(Set.copyOf(stored.getReferencesList())))
+                && (request.metadata().isEmpty() || merged.getMetadata().equals(stored.getMetadata()))
+                && (request.ruleSet().isEmpty() || merged.getRuleSet().equals(stored.getRuleSet()));
+    }
+
+    /** Throws unless it can be a new version. */
+    AddVersion registration() {
+        if (request.version().getId() > 0) {
+            RegistryMachine.requireImport(subject, state.mode(subject));
+        }
+        RegistryMachine.requireReadWrite(subject, state.mode(subject));
+        List<String> reasons = incompatibilities();
+        if (!reasons.isEmpty()) {
+            throw new RegistryError(
+                    409,
+                    "Schema being registered is incompatible with an earlier schema for subject \"" + subject + "\". "
+                            + String.join(" ", reasons));
+        }
+        return AddVersion.newBuilder()
+                .setSchema(withinLimit(merged))
+                .setVersion(request.version())
+                .setBasis(basis)
+                .build();
+    }
+
+    /** An import keeps the text as it was sent, unless that is a Protobuf descriptor in base64. */
+    AddVersion imported() {
+        ByteString text = request.schema().getText();
+        boolean keep = text.toStringUtf8().chars().anyMatch(character -> character == '{' || character == ';');
+        return AddVersion.newBuilder()
+                .setSchema(withinLimit(sent.toBuilder()
+                        .setText(keep ? text : sent.getText())
+                        .setGuid(request.schema().getGuid())
+                        .build()))
+                .setVersion(request.version())
+                .build();
+    }
+
+    /** Why the subject's compatibility level rejects it as a new version. */
+    public List<String> incompatibilities() {
+        return incompatibilities(basis.getVersionsList());
+    }
+
+    /** The reasons against the first of these versions that it is not compatible with. */
+    public List<String> incompatibilities(List<StoredVersion> newestFirst) {
+        if (flaw != null) {
+            throw flaw;
+        }
+        String level = basis.getConfigOrThrow(RegistryState.LEVEL);
+        return newestFirst.stream()
+                .filter(version -> !level.equals("NONE") && isInSameGroup(version))
+                .limit(level.endsWith("_TRANSITIVE") ? Long.MAX_VALUE : 1)
+                .map(version -> compare(version.getId(), level).stream()
+                        .distinct()
+                        .limit(MAX_REASONS)
+                        .map(reason -> "Version " + version.getNumber() + " (" + level + "): " + reason)
+                        .toList())
+                .filter(reasons -> !reasons.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    private boolean isInSameGroup(StoredVersion version) {
+        String group = basis.getConfigOrDefault(RegistryState.GROUP, "");
+        return group.isEmpty()
+                || Attachments.property(merged.getMetadata(), group)
+                        .equals(Attachments.property(
+                                state.requireSchema(version.getId()).getMetadata(), group));
+    }
+
+    private List<String> compare(int id, String level) {
+        String type = state.requireSchema(id).getType();
+        if (!type.equals(sent.getType())) {
+            return List.of("The schema type changes from " + type + " to " + sent.getType()
+                    + ". Use another subject, or the level NONE.");
+        }
+        LockSupport.parkNanos(1); // lets other virtual threads run between thousands of versions
+        SchemaParsing.Sized old = parsing.sized(state, id);
+        boolean lenient = basis.getConfigOrDefault(RegistryState.POLICY, "").equals("LENIENT");
+        return parsing.run(Math.max(old.bytes(), parsed.bytes()), () -> {
+            List<String> reasons = new ArrayList<>();
+            if (!level.startsWith("FORWARD")) {
+                reasons.addAll(parsed.schema().incompatibilities(old.schema(), true, lenient));
+            }
+            if (!level.startsWith("BACKWARD")) {
+                reasons.addAll(old.schema().incompatibilities(parsed.schema(), false, lenient));
+            }
+            return reasons;
+        });
+    }
+}

@@ -1,0 +1,65 @@
+package io.jofka.node.registry.machine;
+
+import java.util.HexFormat;
+
+/** The keys of the table. Indexes are rows as well, so a start has none to build. Numbers are in hexadecimal, which sorts. */
+final class RowKeys {
+    /** Has {@code StoredTotals}. */
+    static final String TOTALS = "h";
+    /** With an id: {@code StoredSchema}. */
+    static final String SCHEMAS = "s";
+    /** With a name: {@code StoredSubject}. Exists while the subject has versions or settings. */
+    static final String SUBJECTS = "n";
+
+    private static final int RETIRED_PER_ROW = 64;
+    private static final int DIGITS = 8;
+
+    private RowKeys() {}
+
+    static String key(String prefix, int number) {
+        return prefix + HexFormat.of().toHexDigits(number);
+    }
+
+    static int number(String key) {
+        return HexFormat.fromHexDigits(key, key.length() - DIGITS, key.length());
+    }
+
+    /** With a version: {@code StoredVersion}. */
+    static String versions(String subject) {
+        return "v" + shortened(subject);
+    }
+
+    static String usages(int id) {
+        return key("u", id);
+    }
+
+    /** With a version: the subject's name. */
+    static String usages(int id, String subject) {
+        return usages(id) + shortened(subject);
+    }
+
+    /** With an id: no value. */
+    static String form(String hash) {
+        return "f" + hash;
+    }
+
+    /** With an id: no value. */
+    static String guid(String guid) {
+        return "g" + guid;
+    }
+
+    /** With the id of a schema that references the version: no value. */
+    static String referrers(String subject, int version) {
+        return key("r" + shortened(subject), version);
+    }
+
+    /** Has {@code RetiredIds}. */
+    static String retired(int id) {
+        return key("t", id / RETIRED_PER_ROW);
+    }
+
+    /** Long names are hashed, so that one change can hold all versions of any subject. No subject contains a tab. */
+    private static String shortened(String subject) {
+        return (subject.length() < SchemaIdentity.HASH_LENGTH ? subject : SchemaIdentity.hash(subject)) + "\t";
+    }
+}

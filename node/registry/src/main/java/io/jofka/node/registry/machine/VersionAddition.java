@@ -1,0 +1,143 @@
+package io.jofka.node.registry.machine;
+
+import io.jofka.node.registry.proto.AddVersion;
+import io.jofka.node.registry.proto.RegistryReply;
+import io.jofka.node.registry.proto.RetiredId;
+import io.jofka.node.registry.proto.StoredReference;
+import io.jofka.node.registry.proto.StoredSchema;
+import io.jofka.node.registry.proto.StoredVersion;
+import java.util.Optional;
+
+/** Decides a registration or an import. Both can be repeated. */
+record VersionAddition(RowDraft draft, String subject, AddVersion command) {
+    static final int MAX_VERSIONS = 10_000;
+
+    RegistryReply decide(String mode) {
+        boolean importing = command.getVersion().getId() > 0;
+        for (StoredReference reference : command.getSchema().getReferencesList()) {
+            if (draft.state()
+                    .version(reference.getSubject(), reference.getVersion(), importing)
+                    .filter(version -> version.getId() == reference.getId())
+                    .isEmpty()) {
+                return RegistryMachine.reply(RegistryReply.Status.STALE);
+            }
+        }
+        return importing ? importVersion(mode) : register(mode);
+    }
+
+    private RegistryReply register(String mode) {
+        RegistryState state = draft.state();
+        StoredSchema schema = command.getSchema();
+        int wanted = command.getVersion().getNumber();
+        Optional<StoredVersion> existing =
+                state.find(subject, schema, false).filter(version -> wanted == 0 || wanted == version.getNumber());
+        if (existing.isPresent()) {
+            return store(existing.get());
+        }
+        RegistryMachine.requireReadWrite(subject, mode);
+        if (!state.basis(subject).equals(command.getBasis())) {
+            return RegistryMachine.reply(RegistryReply.Status.STALE);
+        }
+        int number = nextVersion();
+        if (wanted != 0 && wanted != number) {
+            throw RegistryError.invalidSchema("the next version is " + number + ", not " + wanted + ".");
+        }
+        int id = state.idsOfForm(schema)
+                .filter(this::hasThisSchema)
+                .findFirst()
+                .orElseGet(() -> next(state.maxId(), "schema id"));
+        return store(StoredVersion.newBuilder().setNumber(number).setId(id).build());
+    }
+
+    private RegistryReply importVersion(String mode) {
+        RegistryMachine.requireImport(subject, mode);
+        RegistryState state = draft.state();
+        StoredVersion version = command.getVersion();
+        int id = version.getId();
+        requireMeaningKept(id);
+        int number = version.getNumber() > 0
+                ? version.getNumber()
+                : state.versionsWith(subject, id)
+                        .map(StoredVersion::getNumber)
+                        .max(Integer::compare)
+                        .orElseGet(this::nextVersion);
+        int present = state.version(subject, number, true).orElse(version).getId();
+        if (present != id) {
+            throw RegistryError.notPermitted(
+                    "Version " + number + " of subject '" + subject + "' has the id " + present + ", not " + id + ".");
+        }
+        return store(version.toBuilder().setNumber(number).build());
+    }
+
+    private void requireMeaningKept(int id) {
+        String refusal = "Overwrite new schema with id " + id + " is not permitted: ";
+        String guid = command.getSchema().getGuid();
+        if (draft.state().hasSchema(id)) {
+            if (!hasThisSchema(id)) {
+                throw RegistryError.notPermitted(refusal + "another schema has this id.");
+            }
+            if (!guid.isEmpty() && !guid.equals(draft.state().requireSchema(id).getGuid())) {
+                throw RegistryError.notPermitted(refusal + "it has another GUID here.");
+            }
+            return;
+        }
+        RetiredId now = SchemaIdentity.retired(command.getSchema());
+        RetiredId before = draft.state().retiredNear(id).getIdsOrDefault(id, now);
+        // a dry run cannot parse a schema whose references are still to be imported
+        boolean parsed = !command.getSchema().getForm().isEmpty();
+        if (parsed
+                ? before.getIdentityHash() != now.getIdentityHash()
+                : !guid.isEmpty() && before.getGuidHash() != now.getGuidHash()) {
+            throw RegistryError.notPermitted(
+                    refusal + "a permanently deleted schema had this id, and records may still name it.");
+        }
+        if (!guid.isEmpty() && isTaken(guid)) {
+            throw RegistryError.notPermitted("Another schema has the GUID " + guid + ".");
+        }
+    }
+
+    private RegistryReply store(StoredVersion version) {
+        if (!draft.state().hasSchema(version.getId())) {
+            String guid = command.getSchema().getGuid();
+            for (int collisions = 0; guid.isEmpty() || isTaken(guid); collisions++) {
+                guid = SchemaIdentity.guid(command.getSchema(), collisions);
+            }
+            draft.addSchema(
+                    version.getId(),
+                    command.getSchema().toBuilder().setGuid(guid).build());
+        }
+        draft.putVersion(subject, version);
+        if (draft.state().versionCount(subject) > MAX_VERSIONS) {
+            throw RegistryError.overLimit(
+                    "A subject may have at most " + MAX_VERSIONS + " versions. Delete some permanently.");
+        }
+        return RegistryReply.newBuilder()
+                .addVersions(version)
+                .setSchema(draft.state().requireSchema(version.getId()))
+                .build();
+    }
+
+    private boolean isTaken(String guid) {
+        return !draft.state().idsOfGuid(guid).limit(1).allMatch(this::hasThisSchema);
+    }
+
+    private boolean hasThisSchema(int id) {
+        return SchemaIdentity.same(command.getSchema(), draft.state().requireSchema(id));
+    }
+
+    private int nextVersion() {
+        return next(
+                draft.state()
+                        .version(subject, RegistryState.LATEST, true)
+                        .map(StoredVersion::getNumber)
+                        .orElse(0),
+                "version number");
+    }
+
+    private static int next(int last, String what) {
+        if (last == Integer.MAX_VALUE) {
+            throw RegistryError.overLimit("The highest possible " + what + " has been used.");
+        }
+        return last + 1;
+    }
+}

@@ -1,0 +1,85 @@
+package io.jofka.node.registry.machine;
+
+import io.jofka.node.common.Invariant;
+import io.jofka.node.registry.proto.RegistryReply;
+import io.jofka.node.registry.proto.StoredVersion;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides the deletion of a version or of a whole subject. */
+record VersionDeletion(RowDraft draft, String subject, boolean permanent) {
+    /** @param number 0 for all versions */
+    RegistryReply decide(int number) {
+        draft.state().requireSubject(subject, true);
+        List<StoredVersion> versions = number == 0 ? all() : List.of(one(number));
+        versions.forEach(version -> requireUnreferenced(version, number == 0));
+        if (permanent) {
+            return remove(versions);
+        }
+        versions.forEach(version ->
+                draft.putVersion(subject, version.toBuilder().setDeleted(true).build()));
+        return RegistryReply.newBuilder().addAllVersions(versions).build();
+    }
+
+    private List<StoredVersion> all() {
+        boolean live = draft.state().hasVersions(subject, false);
+        if (permanent && live) {
+            throw new RegistryError(
+                    40405, "Subject '" + subject + "' was not deleted first before being permanently deleted");
+        }
+        if (!permanent && !live) {
+            throw new RegistryError(
+                    40404, "Subject '" + subject + "' was soft deleted.Set permanent=true to delete permanently");
+        }
+        return draft.state().versions(subject, permanent).toList();
+    }
+
+    private StoredVersion one(int number) {
+        StoredVersion version =
+                draft.state().requireVersion(subject, number, permanent || number != RegistryState.LATEST);
+        String name = "Subject '" + subject + "' Version " + version.getNumber();
+        if (permanent && !version.getDeleted()) {
+            throw new RegistryError(40407, name + " was not deleted first before being permanently deleted");
+        }
+        if (!permanent && version.getDeleted()) {
+            throw new RegistryError(40406, name + " was soft deleted. Set permanent=true to delete permanently");
+        }
+        return version;
+    }
+
+    /** Soft-deleted schemas still decode records, so they keep what they reference from a permanent deletion. */
+    private void requireUnreferenced(StoredVersion version, boolean wholeSubject) {
+        Optional<RegistryState.Usage> referrer = draft.state()
+                .referrers(subject, version.getNumber())
+                .flatMap(draft.state()::usages)
+                .filter(usage -> permanent || !usage.version().getDeleted())
+                .filter(usage -> !wholeSubject || !usage.subject().equals(subject))
+                .findFirst();
+        if (referrer.isPresent()) {
+            throw new RegistryError(
+                    42206,
+                    "One or more references exist to the schema in version " + version.getNumber() + " of subject '"
+                            + subject + "'. First delete the versions with the schema id "
+                            + referrer.get().version().getId() + (permanent ? " permanently." : "."));
+        }
+    }
+
+    /** Removes as many as one change can hold, and never one that a remaining version references. */
+    private RegistryReply remove(List<StoredVersion> versions) {
+        RegistryReply.Builder reply = RegistryReply.newBuilder();
+        for (StoredVersion version : versions.reversed()) {
+            if (draft.bytes() < RegistryMachine.BATCH_BYTES
+                    && draft.state()
+                            .referrers(subject, version.getNumber())
+                            .findAny()
+                            .isEmpty()) {
+                draft.removeVersion(subject, version);
+                reply.addVersions(version);
+            } else {
+                reply.setStatus(RegistryReply.Status.PARTIAL);
+            }
+        }
+        Invariant.check(reply.getVersionsCount() > 0, "the versions of %s reference each other", subject);
+        return reply.build();
+    }
+}

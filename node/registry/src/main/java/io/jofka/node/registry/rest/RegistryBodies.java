@@ -1,0 +1,158 @@
+package io.jofka.node.registry.rest;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.ByteString;
+import io.jofka.node.registry.catalog.Attachments;
+import io.jofka.node.registry.catalog.SchemaRequest;
+import io.jofka.node.registry.format.SchemaType;
+import io.jofka.node.registry.machine.RegistryError;
+import io.jofka.node.registry.proto.StoredReference;
+import io.jofka.node.registry.proto.StoredSchema;
+import io.jofka.node.registry.proto.StoredVersion;
+import io.jofka.node.rest.Parameters;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Reads the members of request bodies. Null counts as absent. */
+final class RegistryBodies {
+    private static final Set<String> RULE_LISTS = Set.of("domainRules", "migrationRules", "encodingRules");
+
+    private RegistryBodies() {}
+
+    static SchemaRequest schema(RegistryCall call) {
+        JsonNode body = call.body();
+        String type = text(body, "schemaType").filter(given -> !given.isEmpty()).orElse("AVRO");
+        if (Stream.of(SchemaType.values()).noneMatch(known -> known.name().equals(type))) {
+            throw RegistryError.invalidSchema(
+                    "'schemaType' must be AVRO, PROTOBUF or JSON, not '" + Parameters.shown(type) + "'.");
+        }
+        StoredSchema.Builder schema = StoredSchema.newBuilder()
+                .setType(type)
+                .setText(ByteString.copyFromUtf8(
+                        text(body, "schema").filter(text -> !text.isBlank()).orElse("")))
+                .addAllReferences(references(body));
+        text(body, "guid")
+                .filter(given -> !given.isEmpty())
+                .ifPresent(given -> schema.setGuid(guid(given).orElseThrow(() -> wrong("guid", "a UUID"))));
+        StoredVersion version = StoredVersion.newBuilder()
+                .setId(Math.max(0, whole(body, "id").orElse(0)))
+                .setNumber(Math.max(0, whole(body, "version").orElse(0)))
+                .setDeleted(flag(body, "deleted").orElse(false))
+                .build();
+        return new SchemaRequest(
+                call.subject(),
+                schema.build(),
+                version,
+                attachment(body, "metadata"),
+                attachment(body, "ruleSet"),
+                SchemaRights::requireVersion);
+    }
+
+    private static List<StoredReference> references(JsonNode body) {
+        Map<String, StoredReference> byName = new LinkedHashMap<>();
+        member(body, "references", JsonNode::isArray, "an array")
+                .ifPresent(list -> list.forEach(item -> {
+                    Supplier<RegistryError> incomplete =
+                            () -> RegistryError.invalidSchema("each reference needs a 'name' and a 'subject' of 1 to "
+                                    + RegistryCall.MAX_NAME + " characters, and a 'version'.");
+                    StoredReference reference = StoredReference.newBuilder()
+                            .setName(text(item, "name")
+                                    .filter(RegistryCall::isName)
+                                    .orElseThrow(incomplete))
+                            .setSubject(text(item, "subject")
+                                    .filter(RegistryCall::isName)
+                                    .orElseThrow(incomplete))
+                            .setVersion(whole(item, "version").orElseThrow(incomplete))
+                            .build();
+                    if (!byName.computeIfAbsent(reference.getName(), _ -> reference)
+                            .equals(reference)) {
+                        throw RegistryError.invalidSchema(
+                                "two references have the name '" + reference.getName() + "'.");
+                    }
+                }));
+        return List.copyOf(byName.values());
+    }
+
+    static Optional<String> guid(String text) {
+        try {
+            return Optional.of(UUID.fromString(text).toString()).filter(text::equalsIgnoreCase);
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Checks the members that clients decode, since one bad version would break all of them. */
+    static Optional<String> attachment(JsonNode body, String name) {
+        return member(body, name, JsonNode::isObject, "an object").map(value -> {
+            member(
+                    value,
+                    "properties",
+                    node -> node.isObject() && node.valueStream().allMatch(JsonNode::isValueNode),
+                    "an object of strings");
+            member(
+                    value,
+                    "tags",
+                    node -> node.isObject() && node.valueStream().allMatch(RegistryBodies::isStrings),
+                    "an object of string arrays");
+            member(value, "sensitive", RegistryBodies::isStrings, "an array of strings");
+            RULE_LISTS.forEach(list -> member(
+                    value,
+                    list,
+                    node -> node.isArray() && node.valueStream().allMatch(JsonNode::isObject),
+                    "an array of rules"));
+            if (value.get("properties") instanceof ObjectNode properties) {
+                properties
+                        .removeNulls()
+                        .properties()
+                        .forEach(property -> property.setValue(
+                                properties.textNode(property.getValue().asText())));
+            }
+            return Attachments.text((ObjectNode) value);
+        });
+    }
+
+    private static boolean isStrings(JsonNode node) {
+        return node.isArray() && node.valueStream().allMatch(JsonNode::isTextual);
+    }
+
+    static Optional<String> text(JsonNode body, String name) {
+        return member(
+                        body,
+                        name,
+                        node -> node.isTextual()
+                                && StandardCharsets.UTF_8.newEncoder().canEncode(node.asText()),
+                        "a string of valid Unicode")
+                .map(JsonNode::asText);
+    }
+
+    static Optional<Integer> whole(JsonNode body, String name) {
+        return member(body, name, node -> RegistryCall.number(node.asText()).isPresent(), "a 32-bit integer")
+                .flatMap(node -> RegistryCall.number(node.asText()));
+    }
+
+    static Optional<Boolean> flag(JsonNode body, String name) {
+        return member(body, name, node -> Set.of("true", "false").contains(node.asText()), "true or false")
+                .map(JsonNode::asBoolean);
+    }
+
+    private static Optional<JsonNode> member(JsonNode body, String name, Predicate<JsonNode> valid, String expected) {
+        Optional<JsonNode> member = Optional.ofNullable(body.get(name)).filter(node -> !node.isNull());
+        if (member.isPresent() && !valid.test(member.get())) {
+            throw wrong(name, expected);
+        }
+        return member;
+    }
+
+    static RegistryError wrong(String name, String expected) {
+        return new RegistryError(422, "'" + name + "' must be " + expected + ".");
+    }
+}

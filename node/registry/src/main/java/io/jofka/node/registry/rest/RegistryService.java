@@ -1,0 +1,186 @@
+package io.jofka.node.registry.rest;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.helidon.http.HeaderNames;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.registry.catalog.RegistryChanges;
+import io.jofka.node.registry.catalog.RegistryReads;
+import io.jofka.node.registry.catalog.SchemaParsing;
+import io.jofka.node.registry.format.ParsedSchema;
+import io.jofka.node.registry.machine.RegistryError;
+import io.jofka.node.rest.OpenApiContract;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.RegistryProtocol;
+import io.jofka.node.rest.data.exchange.AdmissionLimit;
+import io.jofka.node.rest.data.exchange.DataContext;
+import io.jofka.node.rest.data.exchange.DataMetrics;
+import io.jofka.node.rest.data.exchange.MediaTypes;
+import io.jofka.node.rest.data.exchange.RequestBody;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Routes the registry's requests, reads their bodies and sends the responses. Thread-safe. */
+public final class RegistryService {
+    private static final int MAX_BODY_BYTES = 4 << 20;
+    private static final int MAX_TOKENS = 20_000;
+    /** While it is handled, a schema also exists as a string, as a command and as a response. */
+    private static final int COPIES = 4;
+
+    private static final Set<String> NO_NAMES = Set.of("", ".", "..");
+    private static final List<String> TEXT_TYPES = Stream.concat(
+                    RegistryProtocol.MEDIA_TYPES.stream(), Stream.of("text/plain"))
+            .toList();
+    private static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builder()
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxNestingDepth(ParsedSchema.MAX_DEPTH)
+                            .maxTokenCount(MAX_TOKENS)
+                            .build())
+                    .build())
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
+
+    private final DataContext data;
+    private final List<Route> routes = new ArrayList<>();
+
+    /** @param handler returns a text, an iterator that is streamed, or a value for JSON */
+    private record Route(
+            String method,
+            List<String> template,
+            DataMetrics.Requests requests,
+            Function<RegistryCall, Object> handler) {
+        /** Agrees with {@link io.jofka.node.rest.OpenApiContract}, by which the rights were checked. */
+        boolean matches(String[] segments) {
+            return segments.length == template.size()
+                    && IntStream.range(0, segments.length)
+                            .allMatch(i -> template.get(i).startsWith("{")
+                                    ? !NO_NAMES.contains(segments[i])
+                                    : template.get(i).equals(segments[i]));
+        }
+    }
+
+    public RegistryService(DataContext data, RegistryReads reads, SchemaParsing parsing, RegistryChanges changes) {
+        this.data = data;
+        new SchemaRoutes(reads, parsing, changes).addTo(this);
+        new SubjectRoutes(reads, parsing, changes).addTo(this);
+        new SettingRoutes(reads, changes).addTo(this);
+    }
+
+    /** @param operation its id in the OpenAPI document */
+    void add(String method, String path, String operation, Function<RegistryCall, Object> handler) {
+        routes.add(
+                new Route(method, List.of(path.split("/", -1)), data.metrics().requests(operation), handler));
+    }
+
+    public void serve(ServerRequest request, ServerResponse response) {
+        String[] segments = request.prologue().uriPath().rawPath().split("/", -1);
+        for (Route route : routes) {
+            if (route.method().equals(request.prologue().method().text()) && route.matches(segments)) {
+                try {
+                    answer(route, OpenApiContract.names(route.template(), segments), request, response);
+                } catch (RegistryError refusal) {
+                    RegistryProtocol.refuse(
+                            request, response, refusal.status(), refusal.code(), String.valueOf(refusal.getMessage()));
+                } catch (ProblemException refusal) {
+                    data.metrics().refused(refusal.problem().fault());
+                    data.answers().refuse(request, response, refusal);
+                }
+                route.requests().answered(response.status().code());
+                return;
+            }
+        }
+        response.next();
+    }
+
+    private void answer(Route route, Map<String, String> names, ServerRequest request, ServerResponse response) {
+        String type = MediaTypes.ofResponse(
+                request.headers(),
+                route.template().getLast().equals("schema") ? TEXT_TYPES : RegistryProtocol.MEDIA_TYPES);
+        Function<JsonNode, Object> handler = body -> route.handler().apply(new RegistryCall(request, names, body));
+        Object answer = route.method().equals("POST") || route.method().equals("PUT")
+                ? withBody(request, handler)
+                : handler.apply(JSON.missingNode());
+        response.header(HeaderNames.CONTENT_TYPE, type.equals("text/plain") ? "text/plain; charset=utf-8" : type);
+        response.header(HeaderNames.CACHE_CONTROL, "no-store");
+        try {
+            if (answer instanceof Iterator<?> items) {
+                JSON.writeValue(response.outputStream(), items);
+                return;
+            }
+            byte[] bytes = answer instanceof String text
+                    ? text.getBytes(StandardCharsets.UTF_8)
+                    : JSON.writeValueAsBytes(answer);
+            AdmissionLimit memory = data.admission().bodies();
+            // a change is already made, and must be answered
+            if (route.method().equals("GET")) {
+                memory.enter(bytes.length);
+            } else {
+                memory.force(bytes.length);
+            }
+            try {
+                response.send(bytes);
+            } finally {
+                memory.leave(bytes.length);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Object withBody(ServerRequest request, Function<JsonNode, Object> handler) {
+        String type = MediaTypes.bare(request.headers());
+        if (!type.isEmpty()
+                && !type.equals("application/octet-stream")
+                && !RegistryProtocol.MEDIA_TYPES.contains(type)) {
+            throw new ProblemException(
+                    Fault.UNSUPPORTED_MEDIA_TYPE,
+                    "The Content-Type must be one of " + String.join(", ", RegistryProtocol.MEDIA_TYPES) + ".");
+        }
+        AdmissionLimit memory = data.admission().bodies();
+        try (RequestBody body = RequestBody.read(request, MAX_BODY_BYTES, memory)) {
+            long copies = Math.min((long) COPIES * body.length(), memory.limit() / 2);
+            memory.enter(copies);
+            try {
+                return handler.apply(object(body));
+            } finally {
+                memory.leave(copies);
+            }
+        }
+    }
+
+    private static JsonNode object(RequestBody body) {
+        try {
+            if (JSON.readTree(body.array(), 0, body.length()) instanceof ObjectNode object) {
+                return object;
+            }
+            throw new RegistryError(422, "The body must be a JSON object.");
+        } catch (StreamConstraintsException e) {
+            throw RegistryError.overLimit("Outside the schema text, a body may have at most " + MAX_TOKENS
+                    + " JSON tokens of ordinary length, nested at most " + ParsedSchema.MAX_DEPTH + " deep.");
+        } catch (IOException e) {
+            String place = e instanceof JsonProcessingException json && json.getLocation() != null
+                    ? " at line " + json.getLocation().getLineNr() + ", column "
+                            + json.getLocation().getColumnNr()
+                    : "";
+            throw new RegistryError(400, "The body is not valid JSON" + place + ".");
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package io.jofka.node.registry.rest;
+
+import io.jofka.node.registry.catalog.RegistryChanges;
+import io.jofka.node.registry.catalog.RegistryReads;
+import io.jofka.node.registry.catalog.SchemaParsing;
+import io.jofka.node.registry.format.SchemaType;
+import io.jofka.node.registry.machine.RegistryError;
+import io.jofka.node.registry.machine.RegistryState;
+import io.jofka.node.registry.proto.RegistryCommand;
+import io.jofka.node.registry.proto.StoredSchema;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The operations below {@code /schemas}, and the lists that are the same in every cluster. */
+record SchemaRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges changes) {
+    void addTo(RegistryService service) {
+        String id = "/schemas/ids/{id}";
+        service.add("GET", id, "getSchemaById", this::byId);
+        service.add(
+                "GET",
+                id + "/schema",
+                "getSchemaText",
+                call -> String.valueOf(byId(call).get("schema")));
+        service.add(
+                "GET",
+                id + "/subjects",
+                "listSchemaSubjects",
+                call -> call.page(usages(call).map(RegistryState.Usage::subject).distinct()));
+        service.add(
+                "GET",
+                id + "/versions",
+                "listSchemaUsages",
+                call -> call.page(usages(call)
+                        .map(usage -> SchemaViews.subjectVersion(
+                                usage.subject(), usage.version().getNumber()))));
+        service.add("GET", "/schemas/guids/{guid}", "getSchemaByGuid", this::byGuid);
+        service.add("GET", "/schemas", "listSchemas", this::list);
+        service.add(
+                "GET",
+                "/schemas/max-id",
+                "getMaxSchemaId",
+                _ -> Map.of("maxId", reads.confirmed().maxId()));
+        service.add("PUT", "/schemas/max-id", "raiseMaxSchemaId", this::raiseMaxId);
+        service.add(
+                "GET",
+                "/schemas/types",
+                "listSchemaTypes",
+                _ -> List.of(SchemaType.values()).reversed());
+        service.add("GET", "/contexts", "listSchemaContexts", _ -> List.of("."));
+        service.add("GET", "/associations/resources/{resource}", "listAssociationsById", _ -> List.of());
+        service.add("GET", "/associations/resources/{resource}/{name}", "listAssociationsByName", _ -> List.of());
+    }
+
+    private Map<String, Object> byId(RegistryCall call) {
+        int id = call.id();
+        return reads.local(state -> view(state, call, List.of(id)));
+    }
+
+    private Map<String, Object> byGuid(RegistryCall call) {
+        String guid = RegistryBodies.guid(call.name("guid")).orElseThrow(RegistryError::noSchema);
+        return reads.local(state -> {
+            List<Integer> ids = state.idsOfGuid(guid).toList();
+            if (ids.isEmpty()) {
+                throw RegistryError.noSchema(guid);
+            }
+            return view(state, call, ids);
+        });
+    }
+
+    private Map<String, Object> view(RegistryState state, RegistryCall call, List<Integer> ids) {
+        StoredSchema schema = state.requireSchema(ids.getFirst());
+        SchemaRights.requireSchema(state, ids);
+        Map<String, Object> view = new SchemaViews(state, parsing, call).schema(ids.getFirst(), schema);
+        if (call.flag("fetchMaxId")) {
+            view.put("maxId", state.maxId());
+        }
+        return view;
+    }
+
+    private Stream<RegistryState.Usage> usages(RegistryCall call) {
+        int id = call.id();
+        boolean deleted = call.flag("deleted");
+        return reads.recent(state -> {
+            if (!state.hasSchema(id)) {
+                throw RegistryError.noSchema(id);
+            }
+            SchemaRights.requireSchema(state, List.of(id));
+            return state.usages(id)
+                    .filter(usage -> (deleted || !usage.version().getDeleted()) && SchemaRights.shows(usage.subject()))
+                    .sorted(Comparator.comparing(RegistryState.Usage::subject));
+        });
+    }
+
+    /** Rights are decided before the response begins; texts are decoded while it is sent. */
+    private Iterator<Map<String, Object>> list(RegistryCall call) {
+        RegistryState state = call.flag("complete") ? reads.confirmed() : reads.recent(Function.identity());
+        boolean deleted = call.flag("deleted");
+        boolean latestOnly = call.flag("latestOnly");
+        List<RegistryState.Usage> page = call.page(SchemaRights.subjects(state, call)
+                .flatMap(subject -> (latestOnly
+                                ? state.newestFirst(subject, deleted).limit(1)
+                                : state.versions(subject, deleted))
+                        .map(version -> new RegistryState.Usage(subject, version))));
+        SchemaViews views = new SchemaViews(state, parsing, call);
+        return page.stream()
+                .map(usage -> views.version(usage.subject(), usage.version()))
+                .iterator();
+    }
+
+    private Map<String, Integer> raiseMaxId(RegistryCall call) {
+        int id = RegistryBodies.whole(call.body(), "maxId")
+                .filter(given -> given >= 0)
+                .orElseThrow(() -> RegistryBodies.wrong("maxId", "0 or more"));
+        RegistryCommand command = RegistryCommand.newBuilder()
+                .setImporting(call.importing())
+                .setMaxId(id)
+                .build();
+        return Map.of(
+                "maxId",
+                changes.change("reserveSchemaIds", "maxId=" + id, command).getMaxId());
+    }
+}

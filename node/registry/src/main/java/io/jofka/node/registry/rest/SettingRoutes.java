@@ -1,0 +1,166 @@
+package io.jofka.node.registry.rest;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import io.jofka.node.registry.catalog.RegistryChanges;
+import io.jofka.node.registry.catalog.RegistryReads;
+import io.jofka.node.registry.machine.RegistryError;
+import io.jofka.node.registry.machine.RegistryState;
+import io.jofka.node.registry.proto.RegistryCommand;
+import io.jofka.node.registry.proto.RegistryReply;
+import io.jofka.node.registry.proto.SetConfig;
+import io.jofka.node.registry.proto.SetMode;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The operations below {@code /config} and {@code /mode}. */
+record SettingRoutes(RegistryReads reads, RegistryChanges changes) {
+    private static final List<String> LEVELS = List.of(
+            "NONE", "BACKWARD", "FORWARD", "FULL", "BACKWARD_TRANSITIVE", "FORWARD_TRANSITIVE", "FULL_TRANSITIVE");
+    private static final List<String> MODES = List.of("READWRITE", "READONLY", "READONLY_OVERRIDE", "IMPORT");
+    private static final List<String> ATTACHMENTS =
+            List.of("defaultMetadata", "overrideMetadata", "defaultRuleSet", "overrideRuleSet");
+    private static final String NORMALIZE = "normalize";
+    private static final String SHOWN_LEVEL = "compatibilityLevel";
+
+    void addTo(RegistryService service) {
+        Map.of("Registry", "", "Subject", "/{subject}").forEach((scope, path) -> {
+            service.add("GET", "/config" + path, "get" + scope + "Config", this::config);
+            service.add("PUT", "/config" + path, "update" + scope + "Config", this::updateConfig);
+            service.add("DELETE", "/config" + path, "reset" + scope + "Config", this::resetConfig);
+            service.add("GET", "/mode" + path, "get" + scope + "Mode", this::mode);
+            service.add("PUT", "/mode" + path, "update" + scope + "Mode", this::updateMode);
+            service.add("DELETE", "/mode" + path, "reset" + scope + "Mode", this::resetMode);
+        });
+    }
+
+    private static boolean inherits(RegistryCall call) {
+        return call.subject().equals(RegistryState.GLOBAL) || call.flag("defaultToGlobal");
+    }
+
+    private Map<String, Object> config(RegistryCall call) {
+        String subject = call.subject();
+        return reads.recent(state -> {
+            Map<String, String> config = inherits(call)
+                    ? state.config(subject)
+                    : state.settings(subject).getConfigMap();
+            if (config.isEmpty()) {
+                throw new RegistryError(
+                        40408, "Subject '" + subject + "' does not have subject-level compatibility configured");
+            }
+            return view(config, SHOWN_LEVEL);
+        });
+    }
+
+    private Map<String, Object> updateConfig(RegistryCall call) {
+        JsonNode body = call.body();
+        if (!RegistryBodies.text(body, "alias").orElse("").isEmpty()) {
+            throw RegistryError.notPermitted("Subject aliases are not supported.");
+        }
+        Map<String, String> values = new TreeMap<>();
+        RegistryBodies.text(body, RegistryState.LEVEL)
+                .or(() -> RegistryBodies.text(body, SHOWN_LEVEL))
+                .ifPresent(
+                        level -> values.put(RegistryState.LEVEL, choice(level, LEVELS, 42203, "compatibility level")));
+        RegistryBodies.text(body, RegistryState.POLICY)
+                .ifPresent(policy -> values.put(
+                        RegistryState.POLICY,
+                        choice(policy, List.of("STRICT", "LENIENT"), 42203, "compatibility policy")));
+        RegistryBodies.text(body, RegistryState.GROUP).ifPresent(group -> {
+            if (!group.isEmpty() && !RegistryCall.isName(group)) {
+                throw RegistryBodies.wrong(
+                        RegistryState.GROUP, "a name of at most " + RegistryCall.MAX_NAME + " characters");
+            }
+            values.put(RegistryState.GROUP, group);
+        });
+        RegistryBodies.flag(body, NORMALIZE).ifPresent(flag -> values.put(NORMALIZE, flag.toString()));
+        ATTACHMENTS.forEach(name -> RegistryBodies.attachment(body, name).ifPresent(text -> values.put(name, text)));
+        // metadata may hold secrets
+        String details = values.entrySet().stream()
+                .map(entry -> ATTACHMENTS.contains(entry.getKey()) ? entry.getKey() : entry.toString())
+                .collect(Collectors.joining(" "));
+        changes.change(
+                "alterSchemaConfig",
+                details,
+                command(call)
+                        .setConfig(SetConfig.newBuilder().putAllValues(values))
+                        .build());
+        return view(values, RegistryState.LEVEL);
+    }
+
+    private Map<String, Object> resetConfig(RegistryCall call) {
+        RegistryReply reply = changes.change(
+                "resetSchemaConfig",
+                "",
+                command(call).setConfig(SetConfig.newBuilder().setReset(true)).build());
+        Map<String, String> previous = new TreeMap<>(reply.getPrevious().getConfigMap());
+        previous.computeIfAbsent(RegistryState.LEVEL, reads.state().config(call.subject())::get);
+        return view(previous, SHOWN_LEVEL);
+    }
+
+    private static Map<String, Object> view(Map<String, String> config, String levelName) {
+        Map<String, Object> view = new TreeMap<>();
+        config.forEach((name, value) -> {
+            boolean json = name.equals(NORMALIZE) || ATTACHMENTS.contains(name);
+            view.put(
+                    name.equals(RegistryState.LEVEL) ? levelName : name,
+                    json ? new RawValue(value.isEmpty() ? "{}" : value) : value);
+        });
+        return view;
+    }
+
+    private Map<String, String> mode(RegistryCall call) {
+        String subject = call.subject();
+        return reads.recent(state -> {
+            String mode = inherits(call)
+                    ? state.mode(subject)
+                    : state.settings(subject).getMode();
+            if (mode.isEmpty()) {
+                throw new RegistryError(40409, "Subject '" + subject + "' does not have subject-level mode configured");
+            }
+            return Map.of("mode", mode);
+        });
+    }
+
+    private Map<String, String> updateMode(RegistryCall call) {
+        String mode = choice(RegistryBodies.text(call.body(), "mode").orElse(""), MODES, 42204, "mode");
+        if (mode.equals(RegistryState.IMPORT)) {
+            SchemaRights.requireImport();
+        }
+        changes.change(
+                "alterSchemaMode",
+                "mode=" + mode,
+                command(call)
+                        .setMode(SetMode.newBuilder().setMode(mode).setForce(call.flag("force")))
+                        .build());
+        return Map.of("mode", mode);
+    }
+
+    private Map<String, String> resetMode(RegistryCall call) {
+        String previous = changes.change(
+                        "resetSchemaMode",
+                        "",
+                        command(call).setMode(SetMode.getDefaultInstance()).build())
+                .getPrevious()
+                .getMode();
+        return Map.of("mode", previous.isEmpty() ? RegistryState.DEFAULT_MODE : previous);
+    }
+
+    private static RegistryCommand.Builder command(RegistryCall call) {
+        return RegistryCommand.newBuilder().setSubject(call.subject()).setImporting(call.importing());
+    }
+
+    private static String choice(String given, List<String> valid, int code, String what) {
+        return valid.stream()
+                .filter(given::equalsIgnoreCase)
+                .findFirst()
+                .orElseThrow(() -> new RegistryError(
+                        code,
+                        "Invalid " + what + ". Valid values are "
+                                + (String.join(", ", valid.subList(0, valid.size() - 1)) + ", and " + valid.getLast())
+                                        .toLowerCase(Locale.ROOT)));
+    }
+}
