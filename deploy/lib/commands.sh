@@ -24,6 +24,7 @@ usage: $me COMMAND
                        takes key=value and --secure
   certs FOLDER NODE... create certificates for nodes, so that clients use TLS; --help shows more
   import kafka         copy ACLs and quotas from Apache Kafka; --help shows more
+  import registry      copy the schemas of another schema registry; --help shows more
 $(own_commands)
   options              print the JVM options of a cluster's nodes, one per line
   version              print the versions of Java and of Jofka
@@ -32,12 +33,14 @@ $(own_commands)
 Work with a running node or cluster (docs/use/cli.md; each command has --help):
   topic, group, node, raft, config    show and change them, for example: $me topic list
   produce, consume                    write and read records
+  search, get                         find records by their content, and the newest record of a key
+  schema                              register, inspect and delete schemas
   queue                               create and inspect queues, and run a program for each record
   transaction                         show transactions, and abort those of producers that are gone
   streams                             show running stream-processing applications and their rows
   user, acl, quota                    manage users, what they may do, and how much
   events                              show the events of the cluster
-  backup, restore                     save topics and groups in a folder, and restore them
+  backup, restore                     save topics, schemas and groups in a folder, and restore them
   perf                                measure write and read performance
   completion                          print a shell completion script
 
@@ -125,7 +128,7 @@ certificates() { run_tool boot.CertificateCommand '' "$@"; }
 
 is_cli_command() {
   case $1 in
-    topic|produce|consume|group|queue|transaction|transactions|streams|node|raft|config|user|acl|quota|events|perf|completion|backup|restore) return 0 ;;
+    topic|produce|consume|search|get|schema|group|queue|transaction|transactions|streams|node|raft|config|user|acl|quota|events|perf|completion|backup|restore|import) return 0 ;;
   esac
   return 1
 }
@@ -133,7 +136,7 @@ is_cli_command() {
 run_command() {
   case "${1:-} ${2:-}" in
     'certs '*) shift; prepare one; certificates "$@"; exit ;;
-    'import '*) shift; prepare one; run_tool kafka.migration.ImportCommand '' "$@"; exit ;;
+    'import kafka') shift; prepare one; run_tool kafka.migration.ImportCommand '' "$@"; exit ;;
     'config check') shift 2; check_config "$@"; exit ;;
     '--version '|'-V ') set -- version ;;
     '--dir '*) if [ $# -gt 2 ]; then first=$2 command=$3; shift 3; set -- "$command" --dir "$first" "$@"; fi ;;

@@ -8,6 +8,7 @@ import io.jofka.sdk.http.Transport;
 import io.jofka.sdk.metrics.ClientMetrics;
 import io.jofka.sdk.metrics.ClientMetrics.Meter;
 import io.jofka.sdk.produce.RecordAccumulator;
+import java.util.Optional;
 
 /**
  * A client for a Jofka cluster. One client is enough for an application: it is thread-safe, reuses connections, and
@@ -99,6 +100,26 @@ public final class JofkaClient implements AutoCloseable {
     /** Follows a topic live, without a group. */
     public <K, V> Tail<K, V> tail(TailConfig what, Serde<K> keys, Serde<V> values) {
         return new EventTail<>(nodes, what, keys, values);
+    }
+
+    /** Prepares a search. The serdes get plain JSON for keys and values with a schema, as described at {@link TypedTopic}. */
+    public <K, V> Search<K, V> search(SearchConfig what, Serde<K> keys, Serde<V> values) {
+        return what.start(nodes, config.timeout(), keys, values);
+    }
+
+    /** Returns the newest committed record of a key, as text or plain JSON; empty if there is none or it is a tombstone. */
+    public Optional<ConsumerRecord<String, String>> latest(String topic, String key) {
+        return latest(new KeyLookup(topic, key), Serde.text(), Serde.text());
+    }
+
+    /** Like {@link #latest(String, String)}. Blocks until the scan is complete, which may take longer than the client's timeout. */
+    public <K, V> Optional<ConsumerRecord<K, V>> latest(KeyLookup what, Serde<K> keys, Serde<V> values) {
+        return what.run(nodes, config.timeout(), keys, values);
+    }
+
+    /** Looks up the schemas of a topic, to write and read its records as plain JSON. */
+    public TypedTopic typed(String topic) {
+        return new TypedTopic(nodes, config.timeout(), topic, admin.schemas().ofTopic(topic));
     }
 
     /** Closes all connections. Calls in progress fail. */

@@ -34,7 +34,7 @@ public final class ProducerConfig {
         /** Records are not acknowledged, and their offsets are unknown. */
         NONE("0");
 
-        private final String word;
+        final String word;
 
         Acks(String word) {
             this.word = word;

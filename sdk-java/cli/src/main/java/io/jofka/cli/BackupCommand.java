@@ -16,7 +16,8 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "backup",
-        description = "Save topics with their records, the offsets of groups and queues, and users, ACLs and quotas.")
+        description =
+                "Save topics with their records, schemas, the offsets of groups and queues, and users, ACLs and quotas.")
 final class BackupCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init")
     @ParentCommand

@@ -1,6 +1,7 @@
 package io.jofka.cli;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -16,8 +17,8 @@ import picocli.CommandLine.ParentCommand;
 final class CompletionCommand implements Callable<Integer> {
     /** Commands of the launcher. */
     private static final List<String> LAUNCHER = List.of(
-            "up", "status", "stop", "start", "restart", "kill", "pause", "resume", "down", "certs", "import", "test",
-            "build", "version", "help");
+            "up", "status", "stop", "start", "restart", "kill", "pause", "resume", "down", "certs", "test", "build",
+            "version", "help");
 
     /** The supported shells. */
     enum Shell {
@@ -38,6 +39,7 @@ final class CompletionCommand implements Callable<Integer> {
     public Integer call() {
         CommandLine all = main.commands();
         LAUNCHER.forEach(name -> all.addSubcommand(name, CommandSpec.create()));
+        Objects.requireNonNull(all.getSubcommands().get("import")).addSubcommand("kafka", CommandSpec.create());
         main.out().print(AutoComplete.bash("jofka", all));
         return ExitCode.DONE.number();
     }

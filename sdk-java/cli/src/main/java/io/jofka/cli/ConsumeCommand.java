@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
@@ -73,35 +74,12 @@ final class ConsumeCommand implements Callable<Integer> {
             description = "Stop at the current end of the topics.")
     private boolean end;
 
-    @Option(
-            names = {"-f", "--format"},
-            paramLabel = "FORMAT",
-            description =
-                    "value (default); json: one object per line; csv; or a template with %%t topic, %%p partition, %%o offset, "
-                            + "%%T timestamp in ms, %%d time, %%k key, %%s value, %%K key size, %%S value size, %%h headers, "
-                            + "\\n and \\t.")
-    private @Nullable String format;
-
-    @Option(
-            names = "--columns",
-            paramLabel = "NAME",
-            split = ",",
-            description = "Print these members of JSON values as CSV.")
-    private @Nullable List<String> columns;
-
-    private RecordFormat shownAs() {
-        Usage.reject(
-                main.out().json() && (columns != null || (format != null && !format.equals("json"))),
-                "--output json excludes other formats");
-        Usage.reject(columns != null && format != null && !format.equals("csv"), "--columns is only for --format csv");
-        return columns != null
-                ? new CsvDump(columns, main::note)
-                : RecordFormat.of(main.out().json() ? "json" : Objects.requireNonNullElse(format, "value"));
-    }
+    @Mixin
+    private OutputOptions output = new OutputOptions();
 
     @Override
     public Integer call() {
-        RecordFormat shown = shownAs();
+        RecordFormat shown = output.format(main);
         StartOffset start = StartOffset.of(Objects.requireNonNullElse(from, "earliest"));
         Usage.reject(
                 !group.isEmpty() && partitions != null,
@@ -165,13 +143,15 @@ final class ConsumeCommand implements Callable<Integer> {
     }
 
     private void print(Consumer<byte[], byte[]> consumer, StartPosition reading, RecordFormat shown) {
+        PlainRecords plain = new PlainRecords(main);
         long left = most;
         boolean ended = false;
         long sinceNanos = System.nanoTime();
         while (left > 0 && !ended && !main.interruption().requested()) {
             ByteArrayOutputStream text = new ByteArrayOutputStream();
             List<ConsumerRecord<byte[], byte[]>> records = consumer.poll(WAIT);
-            for (ConsumerRecord<byte[], byte[]> record : records.subList(0, (int) Math.min(left, records.size()))) {
+            List<ConsumerRecord<byte[], byte[]>> wanted = records.subList(0, (int) Math.min(left, records.size()));
+            for (ConsumerRecord<byte[], byte[]> record : output.decodes(main) ? plain.of(wanted) : wanted) {
                 text.writeBytes(shown.bytes(record));
             }
             main.out().records(text.toByteArray());

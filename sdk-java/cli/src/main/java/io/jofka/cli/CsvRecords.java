@@ -182,7 +182,8 @@ final class CsvRecords implements RecordInput {
         return new InputRecord(
                 new ProducerRecord<>(
                         topic, key.isEmpty() ? null : key.getBytes(StandardCharsets.UTF_8), Json.write(row)),
-                null);
+                null,
+                true);
     }
 
     @Override

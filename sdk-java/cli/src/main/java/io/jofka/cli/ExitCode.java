@@ -17,6 +17,7 @@ enum ExitCode {
     INPUT(5, "a file or record could not be read, or the output could not be written"),
     PARTLY(6, "only part of the input was stored; the message says how much, and why"),
     TIMED_OUT(7, "the time limit of the command passed before the condition was met"),
+    NOT_FOUND(8, "no record was found"),
     INTERRUPTED(130, "interrupted with Ctrl-C"),
     CLOSED(141, "the reader of the output closed it");
 

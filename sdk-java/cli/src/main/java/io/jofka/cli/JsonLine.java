@@ -114,6 +114,9 @@ final class JsonLine {
         if (members.containsKey("valueTruncated") || members.containsKey("unreadable")) {
             throw new IllegalArgumentException("the dump does not have the whole record");
         }
+        Usage.reject(
+                members.containsKey("keySchemaId") || members.containsKey("valueSchemaId"),
+                "the dump has decoded records instead of their bytes; read it with format=base64, or post it to REST as NDJSON");
         boolean ofKcat = members.containsKey("payload") && members.containsKey("offset");
         requireKnown(members, ofKcat ? OF_KCAT : MEMBERS, "a record", "; " + AS_VALUES);
         long partition = number(members, "partition", Integer.MAX_VALUE);

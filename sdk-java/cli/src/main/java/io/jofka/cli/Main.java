@@ -51,6 +51,9 @@ final class Main {
         COMMANDS.put("topic", TopicCommands::new);
         COMMANDS.put("produce", ProduceCommand::new);
         COMMANDS.put("consume", ConsumeCommand::new);
+        COMMANDS.put("search", SearchCommand::new);
+        COMMANDS.put("get", GetCommand::new);
+        COMMANDS.put("schema", SchemaCommands::new);
         COMMANDS.put("group", GroupCommands::new);
         COMMANDS.put("queue", QueueCommands::new);
         COMMANDS.put("transaction", TransactionCommands::new);
@@ -64,6 +67,7 @@ final class Main {
         COMMANDS.put("events", EventsCommand::new);
         COMMANDS.put("backup", BackupCommand::new);
         COMMANDS.put("restore", RestoreCommand::new);
+        COMMANDS.put("import", ImportCommands::new);
         COMMANDS.put("perf", PerfCommands::new);
         COMMANDS.put("completion", CompletionCommand::new);
     }
@@ -303,7 +307,10 @@ final class Main {
 
     /** For requests that the client has no method for. The caller closes it. */
     Nodes nodes() {
-        ClientConfig config = config();
+        return nodes(config());
+    }
+
+    static Nodes nodes(ClientConfig config) {
         SocketTransport transport = new SocketTransport(
                 config.connectTimeout(), config.tls().orElse(null), config.credentials()::authorization);
         return new Nodes(transport, config.nodes(), config.timeout());

@@ -4,10 +4,12 @@ import io.jofka.api.batch.Compression;
 import io.jofka.cli.InputOptions.Format;
 import io.jofka.cli.RecordInput.InputRecord;
 import io.jofka.sdk.Header;
+import io.jofka.sdk.JsonEncoding;
 import io.jofka.sdk.Producer;
 import io.jofka.sdk.ProducerConfig;
 import io.jofka.sdk.ProducerRecord;
 import io.jofka.sdk.Serde;
+import io.jofka.sdk.TypedTopic;
 import io.jofka.sdk.error.DataException;
 import java.io.EOFException;
 import java.io.IOException;
@@ -16,11 +18,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +35,8 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "produce",
-        description = "Send the lines, rows or JSON values of files or of standard input as records. gzip is unpacked.",
+        description =
+                "Send the lines, rows or JSON values of files or of standard input as records. gzip is unpacked. For a typed topic, values are plain JSON.",
         footer = {
             "%nExamples:",
             "  echo hello | jofka produce greetings",
@@ -96,27 +100,99 @@ final class ProduceCommand implements Callable<Integer> {
             description = "none, gzip, snappy, lz4 or zstd.")
     private Compression compression = Compression.NONE;
 
+    @Option(
+            names = "--schema-id",
+            paramLabel = "ID",
+            description = "Encode the values with this schema. Default for a typed topic: the newest version.")
+    private @Nullable Integer schemaId;
+
+    @Option(
+            names = "--message",
+            paramLabel = "NAME",
+            description = "Protobuf message of the values; default: the first.")
+    private @Nullable String message;
+
     @Override
     public Integer call() throws IOException {
         check();
-        ProducerConfig settings = new ProducerConfig().acks(acks).compression(compression);
         long size = size();
         CopiedPartitions partitions = new CopiedPartitions(main.admin().topics(), topic, repartitions, main::note);
-        validate(partitions);
+        Optional<TypedTopic> typed = schemaId == null
+                ? PlainRecords.lookUp(main, topic).filter(PlainRecords::isTyped)
+                : Optional.of(main.client().typed(topic));
+        Usage.reject(
+                message != null && typed.filter(this::encodesValues).isEmpty(),
+                "--message needs a topic with typed values, or --schema-id");
+        if (typed.isEmpty() || (compression != Compression.NONE && input.format("") == Format.json)) {
+            sendBytes(size, partitions);
+        } else {
+            sendTyped(typed.get(), size, partitions);
+        }
+        return ExitCode.DONE.number();
+    }
+
+    private void sendBytes(long size, CopiedPartitions partitions) throws IOException {
+        validate(false, (record, bytes, origin) -> {
+            requireFits(complete(record, partitions));
+            return true;
+        });
+        ProducerConfig settings = new ProducerConfig().acks(acks).compression(compression);
         RecordSender sending;
-        IOException wrong = null;
+        IOException wrong;
         try (Progress progress = main.progress();
                 Producer<byte[], byte[]> producer = main.client().producer(settings, Serde.bytes(), Serde.bytes())) {
             sending = new RecordSender(producer, progress, size);
-            try {
-                readAll(sending, partitions);
-            } catch (IOException e) {
-                wrong = e;
-            }
+            wrong = readAll((record, bytes, origin) -> sending.send(complete(record, partitions), bytes, origin));
             producer.flush();
         }
-        report(sending, wrong);
-        return ExitCode.DONE.number();
+        RecordSender.Failure failure = sending.failure();
+        if (failure != null) {
+            throw RecordSender.stopped(failure, sending.stored(), sending.sent());
+        }
+        report(sending.stored(), wrong);
+    }
+
+    private void sendTyped(TypedTopic typed, long size, CopiedPartitions partitions) throws IOException {
+        Usage.reject(
+                compression != Compression.NONE,
+                "the node encodes these records, so --compression has no effect; set compression.type of the topic");
+        try (TypedSender checking = new TypedSender(typed, true)) {
+            validate(true, typedSink(typed, checking, partitions));
+            checking.finish();
+        }
+        long stored;
+        IOException wrong;
+        try (Progress progress = main.progress();
+                TypedSender sending = new TypedSender(typed, false)) {
+            Sink sink = typedSink(typed, sending, partitions);
+            AtomicLong shown = new AtomicLong();
+            wrong = readAll((record, bytes, origin) -> {
+                if (size > 0 && shown.getAndSet(bytes) != bytes) {
+                    progress.show(bytes, size, "bytes");
+                }
+                return sink.take(record, bytes, origin);
+            });
+            stored = sending.finish();
+        }
+        report(stored, wrong);
+    }
+
+    private boolean encodesValues(TypedTopic typed) {
+        return schemaId != null || PlainRecords.isTyped(typed.schemas().value());
+    }
+
+    private Sink typedSink(TypedTopic typed, TypedSender sender, CopiedPartitions partitions) {
+        Format format = Objects.requireNonNullElse(input.format(""), Format.lines);
+        boolean skipsBlanks = format == Format.lines && !input.hasKeys() && encodesValues(typed);
+        return (read, bytes, origin) -> {
+            ProducerRecord<byte[], byte[]> record = complete(read, partitions);
+            byte[] value = record.value();
+            JsonEncoding.Input kind = format == Format.json
+                    ? JsonEncoding.Input.STORED
+                    : read.isRow() ? JsonEncoding.Input.CELLS : JsonEncoding.Input.JSON;
+            return (skipsBlanks && value != null && new String(value, StandardCharsets.ISO_8859_1).isBlank())
+                    || sender.send(record, new JsonEncoding(kind, schemaId, message, acks), origin);
+        };
     }
 
     private void check() {
@@ -132,21 +208,23 @@ final class ProduceCommand implements Callable<Integer> {
                 repartitions
                         && (partition != null || input.hasKeys() || (format != Format.json && format != Format.csv)),
                 "--repartition is only for dumps, with --format json or csv, and excludes --partition and --key-field");
+        Usage.reject(
+                format == Format.json && (schemaId != null || message != null),
+                "--format json stores a dump byte for byte, so it excludes --schema-id and --message");
         headers.forEach(header ->
                 Usage.reject(header.indexOf('=') < 1, "the header '" + header + "' is not of the form NAME=VALUE"));
     }
 
-    /** Reads files once without sending, so that a fault in one stores nothing. Of lines, it checks only the kind of file. */
-    private void validate(CopiedPartitions partitions) throws IOException {
+    /** Reads files once without sending, so that a fault in one stores nothing. Of lines without a schema, it checks only the kind of file. */
+    private void validate(boolean isTyped, Sink sink) throws IOException {
         try (Progress progress = main.progress()) {
             for (Path file : files) {
-                if (!file.equals(STANDARD_INPUT) && Files.isRegularFile(file) && input.format("") != Format.whole) {
+                if (!file.equals(STANDARD_INPUT)
+                        && Files.isRegularFile(file)
+                        && (isTyped || input.format("") != Format.whole)) {
                     progress.show("Checking " + file);
                     try (InputFile in = open(file)) {
-                        read(in, true, (record, line) -> {
-                            requireFits(complete(record, partitions));
-                            return true;
-                        });
+                        read(in, isTyped, sink);
                     }
                 }
             }
@@ -175,7 +253,8 @@ final class ProduceCommand implements Callable<Integer> {
                 : new InputFile(file.toString(), Files.newInputStream(file));
     }
 
-    private void readAll(RecordSender sending, CopiedPartitions partitions) throws IOException {
+    /** Returns what is wrong with the input; null if nothing is. */
+    private @Nullable IOException readAll(Sink sink) {
         if (files.contains(STANDARD_INPUT) && Terminal.types()) {
             main.err().println("Enter one record per line; press Ctrl-D to finish.");
         }
@@ -183,14 +262,13 @@ final class ProduceCommand implements Callable<Integer> {
         for (Path file : files) {
             long done = before;
             try (InputFile in = open(file)) {
-                read(
-                        in,
-                        false,
-                        (record, line) -> sending.send(
-                                complete(record, partitions), done + in.consumed(), () -> location(line, in.name())));
+                read(in, true, (record, bytes, origin) -> sink.take(record, done + bytes, origin));
                 before += in.consumed();
+            } catch (IOException e) {
+                return e;
             }
         }
+        return null;
     }
 
     /** Returns the size of all files. Rejects missing and unreadable ones before anything is sent. */
@@ -212,12 +290,7 @@ final class ProduceCommand implements Callable<Integer> {
     }
 
     /** Prints what was sent, or throws the failure together with the number of stored records. */
-    private void report(RecordSender sending, @Nullable IOException wrong) throws IOException {
-        RecordSender.Failure failure = sending.failure();
-        long stored = sending.stored();
-        if (failure != null) {
-            throw stopped(failure, stored, sending.sent());
-        }
+    private void report(long stored, @Nullable IOException wrong) throws IOException {
         if (wrong == null) {
             if (main.out().json()) {
                 main.out().json(new TreeMap<>(Map.of("topic", topic, "records", stored)));
@@ -228,55 +301,33 @@ final class ProduceCommand implements Callable<Integer> {
         if (stored == 0) {
             throw wrong;
         }
-        String before = stored == 1
-                ? "The record before it was"
-                : "The " + NumberFormat.of(stored, "record") + " before it were";
         String why = String.valueOf(wrong.getMessage()).replaceFirst("\\.$", "");
-        throw new StoppedException(ExitCode.PARTLY, why + ". " + before + " stored.", wrong);
+        throw new StoppedException(ExitCode.PARTLY, why + ". " + RecordSender.storedBefore(stored), wrong);
     }
 
-    private static StoppedException stopped(RecordSender.Failure failure, long stored, long sent) {
-        String why = Main.sentence(failure.why());
-        if (stored == 0) {
-            return new StoppedException(
-                    ExitCode.of(failure.why()),
-                    failure.isOfRecord() ? failure.origin() + ": " + why : why,
-                    failure.why());
-        }
-        return new StoppedException(
-                ExitCode.PARTLY,
-                String.format(
-                        Locale.ROOT,
-                        "%s: %s %,d of the %,d records sent were stored.",
-                        failure.origin(),
-                        why,
-                        stored,
-                        sent),
-                failure.why());
-    }
-
-    /** Takes a record and its line; returns whether to go on. */
+    /** Takes a record, the number of bytes read so far and its place; returns whether to go on. */
     private interface Sink {
-        boolean take(InputRecord record, long line);
+        boolean take(InputRecord record, long bytes, RecordSender.Origin origin);
     }
 
-    private void read(InputFile in, boolean isCheck, Sink sink) throws IOException {
+    private void read(InputFile in, boolean withLines, Sink sink) throws IOException {
         if (input.format("") == Format.whole) {
             byte[] value = in.stream().readNBytes(LineInput.LONGEST + 1);
             if (value.length > LineInput.LONGEST) {
                 throw new IOException(in.name() + " is larger than " + NumberFormat.bytes(LineInput.LONGEST)
                         + " and cannot be sent as one record");
             }
-            sink.take(new InputRecord(new ProducerRecord<>(topic, null, value), null), 0);
+            sink.take(new InputRecord(new ProducerRecord<>(topic, null, value), null), in.consumed(), in::name);
             return;
         }
         RecordInput records = null;
         try {
             records = input.open(topic, in, text -> main.note(in.name() + ": " + text));
-            boolean goesOn = !isCheck || !(records instanceof LineRecords);
+            boolean goesOn = withLines || !(records instanceof LineRecords);
             while (goesOn && !main.interruption().requested()) {
                 InputRecord record = records.next();
-                goesOn = record != null && sink.take(record, records.line());
+                long line = records.line();
+                goesOn = record != null && sink.take(record, in.consumed(), () -> location(line, in.name()));
             }
         } catch (IllegalArgumentException | DataException | IOException e) {
             String why = e instanceof EOFException ? "the compressed data is cut off" : e.getMessage();

@@ -2,12 +2,15 @@ package io.jofka.cli;
 
 import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.Job;
+import io.jofka.sdk.error.JofkaException;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,7 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a program for each job. Thread-safe. */
-final class ProgramHandler implements Job.Handler<String, byte[]> {
+final class ProgramHandler implements Job.Handler<byte[], byte[]> {
     /** EX_DATAERR of sysexits.h. */
     private static final int REJECTS = 65;
 
@@ -30,10 +33,16 @@ final class ProgramHandler implements Job.Handler<String, byte[]> {
 
     private final Interruption interruption;
     private final List<String> command;
+    private final @Nullable PlainRecords plain;
     private volatile @Nullable IOException startFailure;
+    private volatile @Nullable JofkaException readFailure;
 
-    /** @throws IllegalArgumentException if there is no such program; otherwise every record would fail */
-    ProgramHandler(List<String> command, Interruption interruption) {
+    /**
+     * @param plain null to pass on the stored bytes
+     * @throws IllegalArgumentException if there is no such program; otherwise every record would fail
+     */
+    ProgramHandler(List<String> command, Interruption interruption, @Nullable PlainRecords plain) {
+        this.plain = plain;
         this.interruption = interruption;
         String name = command.getFirst();
         Stream<Path> places = name.contains("/") || name.contains(File.separator)
@@ -47,22 +56,41 @@ final class ProgramHandler implements Job.Handler<String, byte[]> {
     }
 
     @Override
-    public void handle(Job<String, byte[]> job) {
+    public void handle(Job<byte[], byte[]> job) {
         if (interruption.requested()) {
             job.giveBack();
             return;
         }
+        try {
+            List<String> errors = new ArrayList<>();
+            ConsumerRecord<byte[], byte[]> record = plain == null
+                    ? job.record()
+                    : plain.of(List.of(job.record()), (stored, reason) -> errors.add(reason))
+                            .getFirst();
+            if (errors.isEmpty()) {
+                run(job, record);
+            } else {
+                job.release("The record cannot be decoded: " + errors.getFirst());
+            }
+        } catch (JofkaException failure) {
+            if (!failure.isRetriable()) {
+                readFailure = failure;
+            }
+            job.giveBack();
+        }
+    }
+
+    private void run(Job<byte[], byte[]> job, ConsumerRecord<byte[], byte[]> record) {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectOutput(ProcessBuilder.Redirect.INHERIT)
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
-        ConsumerRecord<String, byte[]> record = job.record();
         builder.environment()
                 .putAll(Map.of(
                         "JOFKA_TOPIC", record.topic(),
                         "JOFKA_PARTITION", Integer.toString(record.partition()),
                         "JOFKA_OFFSET", Long.toString(record.offset()),
                         "JOFKA_DELIVERY_COUNT", Integer.toString(job.deliveryCount())));
-        String key = record.key();
+        String key = record.key() == null ? null : new String(record.key(), StandardCharsets.UTF_8);
         builder.environment()
                 .compute(
                         "JOFKA_KEY",
@@ -73,15 +101,21 @@ final class ProgramHandler implements Job.Handler<String, byte[]> {
                                 ? null
                                 : key);
         try {
-            await(builder.start(), job);
+            Process process = builder.start();
+            Thread.startVirtualThread(() -> feed(process, record.value()));
+            await(process, job);
         } catch (IOException failure) {
             startFailure = failure;
             job.giveBack();
         }
     }
 
-    /** Throws if the program could not be started for a job. */
+    /** Throws if the program could not be started for a job, or its record could not be read. */
     void check() throws IOException {
+        JofkaException unread = readFailure;
+        if (unread != null) {
+            throw unread;
+        }
         IOException failure = startFailure;
         if (failure != null) {
             throw new IOException(
@@ -89,8 +123,7 @@ final class ProgramHandler implements Job.Handler<String, byte[]> {
         }
     }
 
-    private void await(Process process, Job<String, byte[]> job) {
-        Thread.startVirtualThread(() -> feed(process, job.value()));
+    private void await(Process process, Job<byte[], byte[]> job) {
         try {
             int exit = process.waitFor();
             if (exit == REJECTS) {

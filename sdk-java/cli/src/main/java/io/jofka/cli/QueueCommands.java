@@ -302,13 +302,19 @@ final class QueueCommands {
             @Option(
                             names = {"-e", "--end"},
                             description = "Exit when no record is locked or can be delivered now.")
-                    boolean ends)
+                    boolean ends,
+            @Option(
+                            names = "--raw",
+                            description =
+                                    "Pass on keys and values with a schema as they are stored, not as plain JSON.")
+                    boolean isRaw)
             throws IOException, InterruptedException {
         main.interruption().allow(maxJobTime);
-        ProgramHandler handler = new ProgramHandler(program, main.interruption());
+        ProgramHandler handler =
+                new ProgramHandler(program, main.interruption(), isRaw ? null : new PlainRecords(main));
         queues().get(queue);
         try (Worker worker = main.client()
-                .worker(queue, Serde.text(), Serde.bytes())
+                .worker(queue, Serde.bytes(), Serde.bytes())
                 .concurrency(concurrency)
                 .maxJobTime(maxJobTime)
                 .start(handler)) {

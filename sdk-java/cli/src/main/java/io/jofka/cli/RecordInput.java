@@ -17,7 +17,14 @@ interface RecordInput {
     /** The line at which the last record, or the invalid content, begins; 0 if there is none. */
     long line();
 
-    /** @param sourceTopic for a record of a dump the topic that it was read from, or empty if the dump does not name it; null for other records */
+    /**
+     * @param isRow whether the value has the cells of a table as strings
+     * @param sourceTopic for a record of a dump the topic that it was read from, or empty if the dump does not name it; null for other records
+     */
     record InputRecord(
-            ProducerRecord<byte[], byte[]> record, @Nullable String sourceTopic) {}
+            ProducerRecord<byte[], byte[]> record, @Nullable String sourceTopic, boolean isRow) {
+        InputRecord(ProducerRecord<byte[], byte[]> record, @Nullable String sourceTopic) {
+            this(record, sourceTopic, false);
+        }
+    }
 }

@@ -4,6 +4,7 @@ import io.jofka.sdk.Producer;
 import io.jofka.sdk.ProducerRecord;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.ProblemException;
+import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -94,6 +95,32 @@ final class RecordSender {
     @Nullable
     Failure failure() {
         return failure.get();
+    }
+
+    static StoppedException stopped(Failure failure, long stored, long sent) {
+        String why = Main.sentence(failure.why());
+        if (stored == 0) {
+            return new StoppedException(
+                    ExitCode.of(failure.why()),
+                    failure.isOfRecord() ? failure.origin() + ": " + why : why,
+                    failure.why());
+        }
+        return new StoppedException(
+                ExitCode.PARTLY,
+                String.format(
+                        Locale.ROOT,
+                        "%s: %s %,d of the %,d records sent were stored.",
+                        failure.origin(),
+                        why,
+                        stored,
+                        sent),
+                failure.why());
+    }
+
+    static String storedBefore(long stored) {
+        return stored == 1
+                ? "The record before it was stored."
+                : "The " + NumberFormat.of(stored, "record") + " before it were stored.";
     }
 
     /** Throws the first failure, if there is one. */

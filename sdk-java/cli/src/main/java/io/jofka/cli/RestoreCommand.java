@@ -34,7 +34,7 @@ final class RestoreCommand implements Callable<Integer> {
             names = "--prefix",
             defaultValue = "",
             paramLabel = "TEXT",
-            description = "Put this before the names of all topics, groups and queues.")
+            description = "Put this before the names of all topics, their subjects, groups and queues.")
     private String prefix = "";
 
     @Option(
@@ -58,6 +58,9 @@ final class RestoreCommand implements Callable<Integer> {
     @Option(names = "--no-groups", description = "Leave out queues and the offsets of groups.")
     private boolean withoutGroups;
 
+    @Option(names = "--no-schemas", description = "Leave the schema registry as it is.")
+    private boolean withoutSchemas;
+
     @Option(names = "--access", description = "Also add the users, ACLs and quotas that the cluster does not have.")
     private boolean withAccess;
 
@@ -79,7 +82,14 @@ final class RestoreCommand implements Callable<Integer> {
     private BackupResult restore(BackupFolder files, ClusterRestore restore, Progress progress)
             throws IOException, InterruptedException {
         RestoreOptions options = new RestoreOptions(
-                new TopicSelection(topics), prefix, replicas, configs, !withoutGroups, withAccess, isDryRun);
+                new TopicSelection(topics),
+                prefix,
+                replicas,
+                configs,
+                !withoutGroups,
+                !withoutSchemas,
+                withAccess,
+                isDryRun);
         try {
             return restore.restore(
                     files,

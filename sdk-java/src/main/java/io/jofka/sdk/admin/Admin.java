@@ -25,6 +25,7 @@ public final class Admin {
     private final QuotaAdmin quotas;
     private final TransactionAdmin transactions;
     private final StreamsAdmin streams;
+    private final SchemaAdmin schemas;
 
     /** Used by {@code JofkaClient.admin()}. */
     public Admin(Nodes cluster) {
@@ -42,6 +43,7 @@ public final class Admin {
         this.quotas = new QuotaAdmin(calls);
         this.transactions = new TransactionAdmin(calls);
         this.streams = new StreamsAdmin(calls);
+        this.schemas = new SchemaAdmin(calls);
     }
 
     public TopicAdmin topics() {
@@ -90,6 +92,10 @@ public final class Admin {
 
     public StreamsAdmin streams() {
         return streams;
+    }
+
+    public SchemaAdmin schemas() {
+        return schemas;
     }
 
     public EventLog events() {

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * A request to a node. Immutable.
@@ -65,6 +66,13 @@ public record HttpRequest(
         return text.equals(".") || text.equals("..")
                 ? text.replace(".", "%2E")
                 : URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    /** Returns these parameters as a query, with its question mark. */
+    public static String query(Map<String, String> parameters) {
+        return parameters.entrySet().stream()
+                .map(one -> one.getKey() + "=" + encoded(one.getValue()))
+                .collect(Collectors.joining("&", "?", ""));
     }
 
     private Map<String, String> with(String name, String value) {

@@ -6,10 +6,12 @@ import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.json.Json;
 import io.jofka.sdk.json.Problems;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** A response from a node. Immutable; do not modify the body. */
 public final class HttpResponse {
@@ -45,6 +47,10 @@ public final class HttpResponse {
         return body;
     }
 
+    public String text() {
+        return new String(body, StandardCharsets.UTF_8);
+    }
+
     public boolean isOk() {
         return status / 100 == 2;
     }
@@ -70,7 +76,24 @@ public final class HttpResponse {
         Problem sent = sentProblem();
         boolean isOfNode = sent.fault().isPresent()
                 || (!sent.code().isEmpty() && sent.type().startsWith("/problems/"));
-        return isOfNode ? sent : ofGateway(sent);
+        return isOfNode ? sent : ofRegistry().orElseGet(() -> ofGateway(sent));
+    }
+
+    /** A schema registry has errors of its own. Those about subjects and schemas keep their numbers. */
+    private Optional<Problem> ofRegistry() {
+        try {
+            Map<String, @Nullable Object> members = Json.members(body);
+            if (!(members.get("error_code") instanceof Long code && members.get("message") instanceof String message)) {
+                return Optional.empty();
+            }
+            return Optional.of(
+                    status == 404 || status == 409 || status == 422
+                            ? Problems.read(
+                                    Map.of("status", (long) status, "code", "REGISTRY_" + code, "detail", message))
+                            : Problems.of(fault(), message));
+        } catch (DataException notJson) {
+            return Optional.empty();
+        }
     }
 
     private Problem sentProblem() {

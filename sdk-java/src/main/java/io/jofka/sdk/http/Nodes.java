@@ -1,5 +1,6 @@
 package io.jofka.sdk.http;
 
+import io.jofka.api.fault.Problem;
 import io.jofka.api.model.Endpoint;
 import io.jofka.api.model.Node;
 import io.jofka.api.model.NodePage;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 /**
  * Sends calls to the nodes of a cluster. Every node serves every operation, so a call goes to the node that responded
@@ -73,19 +75,24 @@ public final class Nodes implements AutoCloseable {
      * @throws JofkaException if there is no successful response
      */
     public HttpResponse call(HttpRequest request) {
-        return call(request, transport::exchange, answer -> answer);
+        return call(request, transport::exchange, answer -> answer, problem -> false);
+    }
+
+    /** Like {@link #call}, but also returns the error responses that the caller expects. */
+    public HttpResponse call(HttpRequest request, Predicate<Problem> isExpected) {
+        return call(request, transport::exchange, answer -> answer, isExpected);
     }
 
     /** Like {@link #call}, but returns the body as a stream, which the caller must close. */
     public InputStream open(HttpRequest request) {
-        return call(request, transport::open, Transport.Streamed::answer).stream();
+        return call(request, transport::open, Transport.Streamed::answer, problem -> false).stream();
     }
 
     private interface Answered<T> {
         HttpResponse of(T exchanged);
     }
 
-    private <T> T call(HttpRequest request, Exchange<T> exchange, Answered<T> answered) {
+    private <T> T call(HttpRequest request, Exchange<T> exchange, Answered<T> answered, Predicate<Problem> isExpected) {
         Duration longest = request.timeout().isZero() ? timeout : request.timeout();
         long end = System.nanoTime() + longest.toNanos();
         Backoff backoff = new Backoff();
@@ -100,7 +107,7 @@ public final class Nodes implements AutoCloseable {
             try {
                 T exchanged = exchange.with(node, attempt(request, end));
                 HttpResponse answer = answered.of(exchanged);
-                if (answer.isOk()) {
+                if (answer.isOk() || isExpected.test(answer.problem())) {
                     noteIndex(answer);
                     return exchanged;
                 }

@@ -1,5 +1,6 @@
 package io.jofka.sdk.json;
 
+import io.jofka.sdk.error.DataException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,23 @@ public final class Json {
     /** Like {@link #rawMembers}, for the items of an array. */
     public static List<String> rawItems(String text) {
         return JsonReader.rawItems(text);
+    }
+
+    /** Like {@link #read}, for an array of records. */
+    public static <T extends Record> List<T> readAll(String text, Class<T> type) {
+        return items(text).stream().map(item -> Records.of(type, item)).toList();
+    }
+
+    /** @throws DataException if the text is not a JSON array */
+    public static List<?> items(String text) {
+        if (value(text) instanceof List<?> items) {
+            return items;
+        }
+        throw new DataException("A response is not a JSON array.", null);
+    }
+
+    public static String text(@Nullable Object value) {
+        return JsonWriter.write(value);
     }
 
     /** Reads the members of an object; empty if the text is something else. */

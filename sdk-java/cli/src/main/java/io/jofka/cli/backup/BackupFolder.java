@@ -28,9 +28,13 @@ import java.util.stream.Stream;
  * thread-safe.
  */
 public final class BackupFolder {
-    static final int FORMAT = 3;
+    /** Format 3 adds queues, and 4 schemas. A backup has the lowest format that holds its content, so that earlier versions can restore it. */
+    static final int FORMAT = 4;
+
+    static final int WITHOUT_SCHEMAS = 3;
     private static final String MANIFEST = "backup.json";
     private static final String ACCESS = "access.json";
+    private static final String SCHEMAS = "schemas.json";
     private static final String SUMS = "SHA256SUMS";
     private static final int BUFFER = 1 << 16;
 
@@ -103,6 +107,9 @@ public final class BackupFolder {
             throw new IOException(root + " has the backup format " + manifest.format() + "; this version reads up to "
                     + FORMAT + ". Use a newer jofka.");
         }
+        if (manifest.format() > WITHOUT_SCHEMAS && !sums.containsKey(SCHEMAS)) {
+            throw new IOException(root.resolve(SUMS) + " is damaged: it does not list " + SCHEMAS + ".");
+        }
         for (SavedTopic topic : manifest.topics()) {
             for (int i = 0; i < topic.partitions().size(); i++) {
                 SavedPartition partition = topic.partitions().get(i);
@@ -140,6 +147,16 @@ public final class BackupFolder {
                 : Optional.empty();
     }
 
+    void writeSchemas(SavedRegistry registry) throws IOException {
+        write(SCHEMAS, Json.write(registry));
+    }
+
+    SavedRegistry schemas() throws IOException {
+        return sums.containsKey(SCHEMAS)
+                ? Json.read(Files.readAllBytes(root.resolve(SCHEMAS)), SavedRegistry.class)
+                : SavedRegistry.EMPTY;
+    }
+
     /** Opens the batches of a partition, which has none if there is no file. */
     SavedLog readLog(String topic, int partition) throws IOException {
         Path file = root.resolve(log(topic, partition));
@@ -149,11 +166,17 @@ public final class BackupFolder {
                         : InputStream.nullInputStream());
     }
 
-    /** Completes the backup. */
-    void finish(Manifest manifest) throws IOException {
+    /** Completes the files of the partitions, so that they can be read. */
+    void finishLogs() throws IOException {
         for (Map.Entry<String, BatchFile> log : logs.entrySet()) {
             log.getValue().finish().ifPresent(sum -> sums.put(log.getKey(), sum));
         }
+        logs.clear();
+    }
+
+    /** Completes the backup. */
+    void finish(Manifest manifest) throws IOException {
+        finishLogs();
         write(MANIFEST, Json.write(manifest));
         StringBuilder lines = new StringBuilder();
         sums.forEach((name, sum) -> lines.append(sum).append("  ").append(name).append('\n'));

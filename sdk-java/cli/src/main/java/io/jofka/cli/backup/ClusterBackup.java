@@ -22,12 +22,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Saves topics with their records and configurations, the committed offsets of groups, and users, ACLs and quotas. Use it once. */
+/** Saves topics with their records and configurations, the committed offsets of groups, schemas, and users, ACLs and quotas. Use it once. */
 public final class ClusterBackup {
     private static final int ATTEMPTS = 10;
 
     private final Admin admin;
     private final BatchClient batches;
+    private final RegistryReader registry;
     private final ProgressListener progress;
     private final List<String> notes = new ArrayList<>();
     private long records;
@@ -37,6 +38,7 @@ public final class ClusterBackup {
         this.admin = admin;
         this.batches = new BatchClient(nodes, timeout);
         this.progress = progress;
+        this.registry = new RegistryReader(nodes);
     }
 
     /** Writes the backup to a new or empty folder. Throws if it cannot be complete. */
@@ -57,19 +59,58 @@ public final class ClusterBackup {
                 .map(topic -> new TopicBackup(admin, batches, topic, files))
                 .toList();
         copy(topics);
+        List<Manifest.SavedTopic> copied =
+                topics.stream().map(TopicBackup::saved).toList();
+        // last, so that it has the schema of every saved record
+        boolean hasSchemas = saveSchemas(files, selection, copied);
         if (access.isPresent()) {
             files.writeAccess(access.get());
             access.filter(saved -> !saved.isEmpty()).ifPresent(saved -> notes.add("Saved " + saved.summary() + "."));
         }
         Manifest manifest = new Manifest(
-                        BackupFolder.FORMAT,
+                        hasSchemas ? BackupFolder.FORMAT : BackupFolder.WITHOUT_SCHEMAS,
                         Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
-                        topics.stream().map(TopicBackup::saved).toList(),
+                        copied,
                         groups,
                         queues)
                 .select(selection);
         files.finish(manifest);
         return new BackupResult(manifest, notes, false);
+    }
+
+    /** Returns whether there are schemas or schema settings. */
+    private boolean saveSchemas(BackupFolder files, TopicSelection selection, List<Manifest.SavedTopic> topics)
+            throws IOException {
+        boolean hasSettings = topics.stream()
+                .flatMap(topic -> topic.configs().keySet().stream())
+                .anyMatch(name -> name.startsWith("schema."));
+        Optional<SavedRegistry> found = registry.readCluster(selection.isAll());
+        if (found.isEmpty() && (hasSettings || knowsSchemas(topics))) {
+            String hidden =
+                    "Schemas are not saved: the registry cannot be reached at this address. Use the address of a node, not that of a gateway.";
+            if (hasSettings) {
+                throw new IOException(hidden);
+            }
+            notes.add(hidden);
+        }
+        SavedRegistry saved = found.orElse(SavedRegistry.EMPTY);
+        if (!selection.isAll()) {
+            files.finishLogs();
+            saved = SchemaSelection.of(saved, topics, "", files);
+        }
+        if (saved.isEmpty() && !hasSettings) {
+            return false;
+        }
+        files.writeSchemas(saved);
+        notes.add("Saved " + SavedRegistry.summary(saved.versions()) + ".");
+        return true;
+    }
+
+    private boolean knowsSchemas(List<Manifest.SavedTopic> topics) {
+        return !topics.isEmpty()
+                && batches.probe(HttpRequest.get(
+                                "/api/v1/topics/" + topics.getFirst().name() + "/schemas"))
+                        .isEmpty();
     }
 
     private void checkVisibility(TopicSelection selection) throws IOException {

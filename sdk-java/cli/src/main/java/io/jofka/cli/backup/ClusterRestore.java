@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterRestore {
     private final Admin admin;
+    private final Nodes nodes;
     private final BatchClient batches;
     private final List<String> notes = new ArrayList<>();
     private boolean changed;
@@ -40,6 +41,7 @@ public final class ClusterRestore {
     /** @param timeout how long to wait for a partition that cannot be read now */
     public ClusterRestore(Admin admin, Nodes nodes, Duration timeout) {
         this.admin = admin;
+        this.nodes = nodes;
         this.batches = new BatchClient(nodes, timeout);
     }
 
@@ -48,7 +50,7 @@ public final class ClusterRestore {
     }
 
     /**
-     * Checks everything first, then restores topics, records, offsets and access.
+     * Checks everything first, then restores schemas, topics, records, offsets and access.
      *
      * @param progress gets the number of records to restore
      */
@@ -62,6 +64,7 @@ public final class ClusterRestore {
                 .filter(group -> isRestorable(options.prefix() + group.name()))
                 .toList();
         Obstacles obstacles = new Obstacles();
+        Optional<RegistryImport> schemas = checkSchemas(files, backup, options, obstacles);
         List<TopicRestore> topics = checkTopics(files, backup, options, obstacles);
         List<GroupRestore> groups = possible.stream()
                 .map(group -> GroupRestore.check(admin, group, options.prefix(), obstacles))
@@ -76,8 +79,11 @@ public final class ClusterRestore {
                 .toList();
         Optional<SavedAccess> access = checkAccess(files, options, obstacles);
         obstacles.throwIfAny();
+        changed = !options.isDryRun();
+        if (schemas.isPresent()) {
+            restoreSchemas(schemas.get(), options.isDryRun());
+        }
         if (!options.isDryRun()) {
-            changed = true;
             copy(topics, progress.apply(backup.records()));
             groups.forEach(GroupRestore::run);
             queues.forEach(queue -> queue.updateExisting(notes));
@@ -99,6 +105,28 @@ public final class ClusterRestore {
                 possible.size() < wanted.size());
     }
 
+    private Optional<RegistryImport> checkSchemas(
+            BackupFolder files, Manifest backup, RestoreOptions options, Obstacles obstacles) throws IOException {
+        SavedRegistry saved = options.withSchemas() ? files.schemas() : SavedRegistry.EMPTY;
+        if (!options.topics().isAll() || !options.prefix().isEmpty()) {
+            saved = SchemaSelection.of(saved, backup.topics(), options.prefix(), files);
+        }
+        if (saved.isEmpty()) {
+            return Optional.empty();
+        }
+        RegistryImport schemas = new RegistryImport(nodes, saved, false);
+        obstacles.check("Schemas", () -> schemas.check().forEach(obstacles::add));
+        return Optional.of(schemas);
+    }
+
+    private void restoreSchemas(RegistryImport schemas, boolean isDryRun) throws IOException {
+        if (!isDryRun) {
+            schemas.run(subject -> {});
+        }
+        notes.add((isDryRun ? "Would add " : "Added ") + schemas.summary() + ".");
+        notes.addAll(schemas.notes());
+    }
+
     private boolean isRestorable(String group) {
         if (group.length() > GroupRestore.MAX_NAME) {
             notes.add("Not restored: the offsets of group " + group + ", whose name has more than "
@@ -113,11 +141,15 @@ public final class ClusterRestore {
         Map<String, Topic> existing = admin.topics().list(options.prefix()).stream()
                 .collect(Collectors.toMap(Topic::name, Function.identity()));
         int brokers = brokers();
+        Set<String> liveSchemas = files.schemas().versions().stream()
+                .filter(schema -> !schema.deleted())
+                .flatMap(SchemaIds::of)
+                .collect(Collectors.toSet());
         List<TopicRestore> topics = new ArrayList<>();
         for (SavedTopic saved : backup.topics()) {
             TopicSpec wanted = wanted(saved, options, brokers);
             TopicRestore topic = new TopicRestore(admin.topics(), batches, saved, wanted, existing.get(wanted.name()));
-            topic.check(files, obstacles);
+            topic.check(files, liveSchemas, obstacles);
             if (!topic.isOurs() && !options.configs().isEmpty()) {
                 notes.add("Topic " + topic.name() + " exists and keeps its configurations, whatever --config says.");
             }

@@ -72,7 +72,7 @@ public record Manifest(
                 .toList();
         // earlier versions can restore a backup without queues
         return new Manifest(
-                selectedQueues.isEmpty() ? Math.min(format, BackupFolder.FORMAT - 1) : format,
+                selectedQueues.isEmpty() && format == BackupFolder.WITHOUT_SCHEMAS ? format - 1 : format,
                 createdAt,
                 selected,
                 groups.stream()

@@ -17,5 +17,6 @@ public record RestoreOptions(
         @Nullable Integer replicas,
         Map<String, String> configs,
         boolean withGroups,
+        boolean withSchemas,
         boolean withAccess,
         boolean isDryRun) {}

@@ -71,7 +71,7 @@ public record SavedAccess(List<SavedUser> users, List<Acl> acls, List<Quota> quo
         return count(users, "user") + ", " + count(acls, "ACL") + " and " + count(quotas, "quota");
     }
 
-    private static String count(List<?> items, String noun) {
+    static String count(List<?> items, String noun) {
         return items.size() + " " + noun + (items.size() == 1 ? "" : "s");
     }
 }

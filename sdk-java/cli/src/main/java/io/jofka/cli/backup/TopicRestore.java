@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Restores one topic. Call the methods in their order. Not thread-safe. */
@@ -106,8 +108,9 @@ final class TopicRestore {
         return UNFINISHED - limit(topic.configs(), AFTER);
     }
 
-    /** Finds what would stop the restore. Changes nothing. */
-    void check(BackupFolder files, Obstacles obstacles) throws IOException, InterruptedException {
+    /** Finds what would stop the restore. Changes nothing. {@code liveSchemas} has ids and GUIDs. */
+    void check(BackupFolder files, Set<String> liveSchemas, Obstacles obstacles)
+            throws IOException, InterruptedException {
         for (int i = 0; i < saved.partitions().size(); i++) {
             partitions.add(new PartitionRestore(client, files, saved, name, i));
         }
@@ -131,7 +134,7 @@ final class TopicRestore {
             partition
                     .find(batch -> {
                         largestBatch = Math.max(largestBatch, batch.header().sizeBytes());
-                        return isOurs() ? Optional.empty() : rejectedBy(limits, batch);
+                        return isOurs() ? Optional.empty() : rejectedBy(limits, liveSchemas, batch);
                     })
                     .ifPresent(key -> obstacles.add("Topic " + name + " exists, and its " + key + "=" + limits.get(key)
                             + " does not fit the records of the backup. Change that, or delete the topic."));
@@ -173,7 +176,7 @@ final class TopicRestore {
     }
 
     /** Returns the configuration that rejects the batch. */
-    private static Optional<String> rejectedBy(Map<String, String> limits, BatchReader batch) {
+    private static Optional<String> rejectedBy(Map<String, String> limits, Set<String> liveSchemas, BatchReader batch) {
         if (batch.header().sizeBytes() > limit(limits, MAX_BYTES)) {
             return Optional.of(MAX_BYTES);
         }
@@ -182,6 +185,13 @@ final class TopicRestore {
             return Optional.of(TIME_TYPE);
         }
         for (LogRecord record : batch) {
+            for (String part : SchemaIds.PARTS) {
+                String id =
+                        limits.getOrDefault("schema." + part, "off").equals("off") ? null : SchemaIds.of(record, part);
+                if (id != null && !liveSchemas.contains(id)) {
+                    return Optional.of("schema." + part);
+                }
+            }
             long aheadMs = record.timestampMs() >= 0 ? record.timestampMs() - nowMs : 0;
             if (record.key() == null
                     && limits.getOrDefault("cleanup.policy", "").contains("compact")) {
@@ -214,9 +224,16 @@ final class TopicRestore {
             }
         }
         BitSet.valueOf(new long[] {shared}).stream().mapToObj(keys::get).forEach(pinned::remove);
-        Map<String, @Nullable Object> interim = new HashMap<>(INTERIM);
+        Map<String, @Nullable Object> interim = new HashMap<>(interim());
         interim.put(AFTER, Long.toString(UNFINISHED - shared));
         topics.updateConfigs(name, interim);
+    }
+
+    /** A typed topic may have records from before it was typed. Clusters of earlier versions do not know these settings. */
+    private Map<String, String> interim() {
+        Map<String, String> all = new HashMap<>(INTERIM);
+        Stream.of("schema.key", "schema.value").filter(configs()::containsKey).forEach(key -> all.put(key, "off"));
+        return all;
     }
 
     void records(long producer, LongConsumer copied) throws IOException {
@@ -233,7 +250,7 @@ final class TopicRestore {
     boolean finish() {
         if (isOurs()) {
             Map<String, @Nullable Object> changes = new HashMap<>();
-            INTERIM.keySet().forEach(key -> changes.put(key, configs().get(key)));
+            interim().keySet().forEach(key -> changes.put(key, configs().get(key)));
             changes.putAll(pinned);
             topics.updateConfigs(name, changes);
         }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BackupFolderTest {
     private static final Manifest MANIFEST = new Manifest(
-            BackupFolder.FORMAT,
+            BackupFolder.WITHOUT_SCHEMAS,
             "2026-01-31T08:00:00Z",
             List.of(new SavedTopic(
                     "orders",
@@ -122,7 +122,7 @@ class BackupFolderTest {
     void aNewVolumeCountsAsEmpty() throws IOException {
         Path volume = scratch.resolve("volume");
         Files.createDirectories(volume.resolve("lost+found"));
-        BackupFolder.create(volume).finish(new Manifest(BackupFolder.FORMAT, "", List.of(), List.of()));
+        BackupFolder.create(volume).finish(new Manifest(BackupFolder.WITHOUT_SCHEMAS, "", List.of(), List.of()));
         assertThat(BackupFolder.open(volume).manifest().records(), is(0L));
     }
 }

@@ -1,0 +1,29 @@
+package io.jofka.sdk;
+
+import io.jofka.sdk.http.Backoff;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/** Pauses between attempts until a time has passed. Not thread-safe. */
+final class Retries {
+    private final Backoff backoff = new Backoff();
+    private final long endNanos;
+
+    Retries(Duration timeout) {
+        this.endNanos = System.nanoTime() + timeout.toNanos();
+    }
+
+    /** Returns false instead of pausing if the time has passed or the thread is interrupted. */
+    boolean pause() {
+        if (System.nanoTime() - endNanos >= 0) {
+            return false;
+        }
+        try {
+            TimeUnit.NANOSECONDS.sleep(backoff.nextNanos());
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+}
