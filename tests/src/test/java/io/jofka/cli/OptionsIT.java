@@ -62,6 +62,7 @@ class OptionsIT {
         node = NodeProcess.start(NodeOptions.fresh("options").withProperty("jofka.groups.partitions", "1"));
         proxy = new RecordingProxy(node.api());
         Files.writeString(folder.resolve("password"), "a password");
+        Files.writeString(folder.resolve("schema"), "\"string\"");
         prepare("saved", 2);
         prepare("saved-a", 2);
         assertThat(
@@ -139,6 +140,15 @@ class OptionsIT {
             // waits until the coordinator has looked for records
             node.api().post("/queues/" + name + "-queue/receive", "{}").orFail();
         }
+        if (command.startsWith("schema ")) {
+            assertThat(run("schema register " + name + " DIR/schema").exit(), is(0));
+        } else if (command.equals("get") || command.equals("search")) {
+            node.api()
+                    .post(
+                            "/topics/" + name + "/records",
+                            "{\"records\":[{\"key\":\"AAAA\",\"partition\":1,\"value\":{\"id\":1}}]}")
+                    .orFail();
+        }
         proxy.take();
         Seen result = run((command + " " + arguments + " " + String.join(" ", options))
                 .replace("@", name)
@@ -185,6 +195,7 @@ class OptionsIT {
                     String command = leaf.getCommandSpec().qualifiedName().substring("jofka ".length());
                     List<String> options = leaf.getCommandSpec().options().stream()
                             .filter(option -> !option.inherited()
+                                    && !OptionSamples.ELSEWHERE.containsKey(command)
                                     && !OptionSamples.ELSEWHERE.containsKey(command + " " + option.longestName()))
                             .flatMap(option -> OptionSamples.of(command, option).stream())
                             .toList();

@@ -33,21 +33,7 @@ class MainTest {
     @Test
     void helpNamesAllCommandsAndEachHasHelp() {
         assertThat(run("--help"), is(0));
-        for (String command : new String[] {
-            "topic",
-            "produce",
-            "consume",
-            "group",
-            "queue",
-            "node",
-            "raft",
-            "config",
-            "events",
-            "backup",
-            "restore",
-            "perf",
-            "completion"
-        }) {
+        for (String command : Main.COMMANDS.keySet()) {
             assertThat(out.toString(StandardCharsets.UTF_8), containsString("  " + command));
             out.reset();
             assertThat(run(command, "--help"), is(0));
@@ -72,6 +58,15 @@ class MainTest {
                 "acl allow ann read cluster orders",
                 "topic create t -c a=1 -c a=2",
                 "produce t -H nothing",
+                "produce t -f json --schema-id 1",
+                "consume t -f json --raw",
+                "search t --from 1h --to 2h",
+                "search t --to soon",
+                "get t k -p first",
+                "schema show",
+                "schema mode --force",
+                "import registry --from 127.0.0.1:1 --from-user ann",
+                "import registry --from http://ann:secret@127.0.0.1:1",
                 "completion bash -s a",
                 "topic list --password-file p",
                 "topic list -s http://a --cacert c",
