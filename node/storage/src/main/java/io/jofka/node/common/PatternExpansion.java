@@ -13,9 +13,19 @@ public final class PatternExpansion {
     private static final Pattern NAMED_CLASS =
             Pattern.compile("\\[:\\^?[a-z]+:]|\\\\[dDsSwW]|\\\\[pP](?:\\{[^}]*}|[^{])");
 
+    private static final Pattern CODE =
+            Pattern.compile("\\\\x\\{0*(\\p{XDigit}{1,6})}|\\\\x\\p{XDigit}{2}|\\\\[0-7]{1,3}");
+    private static final Pattern IGNORE_CASE = Pattern.compile("\\(\\?[a-zA-Z]*i");
+
+    /** RE2/J never finishes listing the other cases of these nine Cyrillic letters, which are newer than its tables. */
+    private static final int FIRST_ENDLESS = 0x1c80;
+
+    private static final int LAST_ENDLESS = 0x1c88;
+
     private final String text;
     private final long max;
     private int at;
+    private boolean endlessCases;
 
     private PatternExpansion(String text, long max) {
         this.text = text;
@@ -24,7 +34,14 @@ public final class PatternExpansion {
 
     /** Whether the expression has more than {@code max} parts, or groups nested too deeply for a recursive compiler. */
     public static boolean exceeds(String expression, int max) {
-        return new PatternExpansion(expression, max).group(0) > max;
+        PatternExpansion expansion = new PatternExpansion(expression, max);
+        expression.chars().forEach(letter -> expansion.covers(letter, letter));
+        return expansion.group(0) > max
+                || (expansion.endlessCases && IGNORE_CASE.matcher(expression).find());
+    }
+
+    private void covers(int first, int last) {
+        endlessCases |= first <= LAST_ENDLESS && last >= FIRST_ENDLESS;
     }
 
     /** Counts the parts of a group and skips its end; stops above the maximum. */
@@ -81,7 +98,8 @@ public final class PatternExpansion {
     /** After a backslash: one character, or a quotation of literal text. */
     private long escape() {
         if (!text.startsWith("Q", at)) {
-            at++;
+            at--;
+            character();
             return 1;
         }
         int from = at + 1;
@@ -100,10 +118,10 @@ public final class PatternExpansion {
         int first = at;
         while (at < text.length() && (text.charAt(at) != ']' || at == first)) {
             if (!namedClass()) {
-                character();
+                int low = character();
                 if (text.startsWith("-", at) && !text.startsWith("-]", at)) {
                     at++;
-                    character();
+                    covers(low, character());
                 }
             }
         }
@@ -111,8 +129,19 @@ public final class PatternExpansion {
         return 1;
     }
 
-    private void character() {
-        at += text.startsWith("\\", at) ? 2 : 1;
+    /** Skips a character, and returns its code point if that is above 511. */
+    private int character() {
+        Matcher code = CODE.matcher(text).region(at, text.length());
+        if (code.lookingAt()) {
+            at = code.end();
+            int value = code.group(1) == null ? 0 : Integer.parseInt(code.group(1), 16);
+            covers(value, value);
+            return value;
+        }
+        at += text.startsWith("\\", at) ? 1 : 0;
+        int value = at < text.length() ? text.codePointAt(at) : 0;
+        at += Character.charCount(value);
+        return value;
     }
 
     /** Skips {@code [:alpha:]}, {@code \d} or {@code \p{Greek}}, which never begin a range. */
