@@ -1,0 +1,160 @@
+package io.jofka.node.records.expression;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.primitives.UnsignedLong;
+import dev.cel.common.values.CelByteString;
+import dev.cel.common.values.NullValue;
+import io.jofka.node.rest.data.json.JsonFault;
+import io.jofka.node.rest.data.json.JsonScanner;
+import io.jofka.node.rest.data.json.JsonText;
+import io.jofka.node.rest.data.json.Utf8;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Converts a key or value to CEL's types. Top-level fields that the expression does not name are only validated. */
+final class PartReader {
+    /** About the bytes of heap that a converted value takes. */
+    static final int STEPS_PER_VALUE = 128;
+
+    private static final int MAX_DEPTH = 512;
+
+    private final @Nullable Set<String> fields;
+    private final String[] names;
+    private final ByteBuffer[] utf8Names;
+
+    /** @param fields null for all */
+    PartReader(@Nullable Set<String> fields) {
+        this.fields = fields;
+        names = fields == null ? new String[0] : fields.toArray(String[]::new);
+        utf8Names = Arrays.stream(names).map(UTF_8::encode).toArray(ByteBuffer[]::new);
+    }
+
+    @Nullable
+    Set<String> fields() {
+        return fields;
+    }
+
+    Object read(@Nullable ByteBuffer stored, @Nullable ByteBuffer decoded, Evaluation evaluation) {
+        ByteBuffer source = decoded == null ? stored : decoded;
+        if (source == null) {
+            return NullValue.NULL_VALUE;
+        }
+        ByteBuffer data = withArray(source);
+        int from = data.arrayOffset() + data.position();
+        JsonScanner json = new JsonScanner(data.array(), from, from + data.remaining(), MAX_DEPTH);
+        if (decoded == null && json.peek() != '{' && json.peek() != '[') {
+            return textOrBytes(data);
+        }
+        try {
+            Object value = value(json, data.array(), 0, evaluation);
+            json.expectEnd();
+            return value;
+        } catch (JsonFault notJson) {
+            return textOrBytes(data);
+        }
+    }
+
+    static Object textOrBytes(@Nullable ByteBuffer source) {
+        if (source == null) {
+            return NullValue.NULL_VALUE;
+        }
+        ByteBuffer data = withArray(source);
+        int from = data.arrayOffset() + data.position();
+        int to = from + data.remaining();
+        return Utf8.isValid(data.array(), from, to)
+                ? text(data)
+                : CelByteString.of(Arrays.copyOfRange(data.array(), from, to));
+    }
+
+    private static ByteBuffer withArray(ByteBuffer data) {
+        return data.hasArray()
+                ? data
+                : ByteBuffer.allocate(data.remaining()).put(data.duplicate()).flip();
+    }
+
+    private static String text(ByteBuffer utf8) {
+        int from = utf8.arrayOffset() + utf8.position();
+        return new String(utf8.array(), from, utf8.remaining(), UTF_8);
+    }
+
+    private Object value(JsonScanner json, byte[] bytes, int depth, Evaluation evaluation) {
+        evaluation.spend(STEPS_PER_VALUE);
+        int first = json.peek();
+        if (first == '"') {
+            json.string();
+            return text(json.text());
+        }
+        if (first == '{' || first == '[') {
+            if (depth == MAX_DEPTH) {
+                throw new JsonFault("nested too deeply", json.position());
+            }
+            json.expect((char) first);
+            return first == '{' ? members(json, bytes, depth, evaluation) : elements(json, bytes, depth, evaluation);
+        }
+        json.value();
+        return switch (first) {
+            case 't' -> true;
+            case 'f' -> false;
+            case 'n' -> NullValue.NULL_VALUE;
+            default -> number(bytes, json.tokenStart(), json.tokenEnd());
+        };
+    }
+
+    private Object members(JsonScanner json, byte[] bytes, int depth, Evaluation evaluation) {
+        Map<String, Object> members = new LinkedHashMap<>(4);
+        for (boolean more = !json.take('}'); more; more = json.more('}')) {
+            json.name();
+            String name = depth == 0 && fields != null ? named(json.text()) : text(json.text());
+            if (name == null) {
+                json.value();
+            } else {
+                members.put(name, value(json, bytes, depth + 1, evaluation));
+            }
+        }
+        return members;
+    }
+
+    private @Nullable String named(ByteBuffer name) {
+        for (int i = 0; i < names.length; i++) {
+            if (utf8Names[i].equals(name)) {
+                return names[i];
+            }
+        }
+        return null;
+    }
+
+    private Object elements(JsonScanner json, byte[] bytes, int depth, Evaluation evaluation) {
+        List<Object> elements = new ArrayList<>();
+        for (boolean more = !json.take(']'); more; more = json.more(']')) {
+            elements.add(value(json, bytes, depth + 1, evaluation));
+        }
+        return elements;
+    }
+
+    /** Integers of up to 64 bits stay exact. */
+    private static Object number(byte[] bytes, int from, int to) {
+        if (JsonText.isWholeNumber(bytes, from, to)) {
+            return JsonText.wholeNumber(bytes, from, to);
+        }
+        String text = new String(bytes, from, to - from, ISO_8859_1);
+        if (text.length() <= 20 && text.indexOf('.') < 0 && text.indexOf('e') < 0 && text.indexOf('E') < 0) {
+            BigInteger whole = new BigInteger(text);
+            if (whole.bitLength() < Long.SIZE) {
+                return whole.longValue();
+            }
+            if (whole.bitLength() == Long.SIZE && whole.signum() > 0) {
+                return UnsignedLong.valueOf(whole);
+            }
+        }
+        return Double.parseDouble(text);
+    }
+}
