@@ -2,8 +2,10 @@ package io.jofka.node.registry.avro;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import org.apache.avro.Schema;
@@ -31,6 +33,7 @@ final class AvroCompatibility {
     private final Set<Pair> seen = new HashSet<>();
     private final Queue<Task> tasks = new ArrayDeque<>();
     private final List<String> reasons = new ArrayList<>();
+    private final Map<AvroType, Set<String>> aliases = new HashMap<>();
     private long steps;
 
     AvroCompatibility(boolean readerIsNewer) {
@@ -68,9 +71,7 @@ final class AvroCompatibility {
             union(reader, writer, place);
         } else if (reader.kind != writer.kind && !promotes(reader, writer)) {
             differ(place, "TYPE_MISMATCH", reader, writer, "Keep the type, or add a new field with a default.");
-        } else if (AvroType.isNamed(reader.kind)
-                && !reader.schema.getName().equals(writer.schema.getName())
-                && !hasAlias(reader, writer)) {
+        } else if (AvroType.isNamed(reader.kind) && !namesMatch(reader, writer)) {
             differ(
                     place,
                     "NAME_MISMATCH",
@@ -113,10 +114,10 @@ final class AvroCompatibility {
         };
     }
 
-    private boolean hasAlias(AvroType reader, AvroType writer) {
-        Set<String> aliases = reader.schema.getAliases();
-        steps += aliases.size();
-        return aliases.contains(writer.name());
+    private boolean namesMatch(AvroType reader, AvroType writer) {
+        return reader.schema.getName().equals(writer.schema.getName())
+                || aliases.computeIfAbsent(reader, type -> type.schema.getAliases())
+                        .contains(writer.name());
     }
 
     /** Takes the branch that a reader takes: that of the same name, otherwise the first that matches. */
@@ -125,12 +126,7 @@ final class AvroCompatibility {
         for (int i = 0; branch < 0 && i < reader.children.length; i++) {
             steps++;
             AvroType candidate = reader.children[i];
-            // In a union, Avro's readers ignore the namespace only for records.
-            boolean renamed = candidate.kind == writer.kind
-                    && (hasAlias(candidate, writer)
-                            || (writer.kind == Schema.Type.RECORD
-                                    && candidate.schema.getName().equals(writer.schema.getName())));
-            if (renamed || promotes(candidate, writer)) {
+            if ((candidate.kind == writer.kind && namesMatch(candidate, writer)) || promotes(candidate, writer)) {
                 branch = i;
             }
         }

@@ -69,6 +69,8 @@ final class AvroText {
             throw new InvalidSchema("Invalid JSON" + place + ": " + notJson.getOriginalMessage());
         } catch (IOException | RuntimeException invalid) { // the library throws many kinds
             throw new InvalidSchema(shorten(Objects.requireNonNullElse(invalid.getMessage(), "Not an Avro schema.")));
+        } catch (StackOverflowError longChain) { // the library follows names recursively to compare or report a type
+            throw AvroType.tooDeep();
         } finally {
             Schema.setValidateDefaults(before);
         }

@@ -1,0 +1,164 @@
+package io.jofka.node.registry.avro;
+
+import static io.jofka.node.registry.avro.AvroFixtures.encode;
+import static io.jofka.node.registry.avro.AvroFixtures.print;
+import static io.jofka.node.registry.avro.AvroFixtures.schema;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.greaterThan;
+import static org.hamcrest.Matchers.is;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.jofka.node.registry.format.ParsedSchema;
+import io.jofka.node.rest.data.schema.InvalidValue;
+import io.jofka.node.sim.Seeds;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PushbackInputStream;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.apache.avro.LogicalTypes;
+import org.apache.avro.Schema;
+import org.apache.avro.SchemaCompatibility;
+import org.apache.avro.data.TimeConversions;
+import org.apache.avro.generic.GenericData;
+import org.apache.avro.generic.GenericDatumReader;
+import org.apache.avro.generic.GenericDatumWriter;
+import org.apache.avro.io.BinaryDecoder;
+import org.apache.avro.io.DecoderFactory;
+import org.apache.avro.io.Encoder;
+import org.apache.avro.io.EncoderFactory;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Random schemas and values, judged by Apache Avro's writer, reader and compatibility check. */
+class AvroOracleTest {
+    private static final GenericData GENERIC = new GenericData().setFastReaderEnabled(false);
+
+    private static byte[] write(Schema schema, @Nullable Object value, boolean blocks) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        EncoderFactory factory = new EncoderFactory().configureBlockSize(64);
+        Encoder encoder = blocks ? factory.blockingBinaryEncoder(out, null) : factory.binaryEncoder(out, null);
+        try {
+            new GenericDatumWriter<>(schema).write(value, encoder);
+            encoder.flush();
+            return out.toByteArray();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    private static Object read(Schema writer, Schema reader, byte[] data) {
+        try {
+            // The other decoder measures collections by the reader's types, and rejects floats that are read as
+            // doubles.
+            ByteArrayInputStream in = new ByteArrayInputStream(data);
+            BinaryDecoder decoder = DecoderFactory.get().directBinaryDecoder(new PushbackInputStream(in), null);
+            Object value = new GenericDatumReader<>(writer, reader, GENERIC).read(null, decoder);
+            assertThat(in.available(), is(0));
+            return value;
+        } catch (IOException | RuntimeException failed) {
+            throw new AssertionError(failed + ": " + reader + " reading " + writer, failed);
+        }
+    }
+
+    private static byte[] throughJson(ParsedSchema schema, byte[] data) {
+        byte[] json = print(schema, data).getBytes(UTF_8);
+        return schema.fromJson(json, 0, json.length, null, false);
+    }
+
+    @Test
+    void valuesComeBackFromJsonByteForByte() {
+        Seeds.of(300).forEach(seed -> {
+            Random random = new Random(seed);
+            Schema schema = RandomAvro.schema(seed, 0, true);
+            ParsedSchema parsed = schema(schema.toString());
+            assertThat(schema(parsed.text()).canonical(), is(parsed.canonical()));
+            read(schema, schema, encode(parsed, parsed.example(null), false));
+            for (int i = 0; i < 10; i++) {
+                Object value = RandomAvro.value(schema, random, 0);
+                byte[] data = write(schema, value, random.nextBoolean());
+                parsed.check(data, 0, data.length);
+                assertThat(schema + print(parsed, data), throughJson(parsed, data), is(write(schema, value, false)));
+                if (data.length > 0) {
+                    assertThrows(InvalidValue.class, () -> parsed.check(data, 0, random.nextInt(data.length)));
+                    data[random.nextInt(data.length)] ^= (byte) (1 << random.nextInt(8));
+                    isRejectedOrReadable(schema, parsed, data);
+                }
+            }
+        });
+    }
+
+    private static void isRejectedOrReadable(Schema schema, ParsedSchema parsed, byte[] data) {
+        try {
+            parsed.check(data, 0, data.length);
+        } catch (InvalidValue rejected) {
+            assertThat(
+                    assertThrows(InvalidValue.class, () -> print(parsed, data)).pointer(), is(rejected.pointer()));
+            return;
+        }
+        read(schema, schema, data);
+        assertThat(print(parsed, throughJson(parsed, data)), is(print(parsed, data)));
+    }
+
+    @Test
+    void timestampsMeanWhatTheyMeanToAvro() {
+        ParsedSchema parsed = schema("{'type':'long','logicalType':'timestamp-micros'}");
+        Schema schema = Schema.create(Schema.Type.LONG);
+        Seeds.of(200).forEach(seed -> {
+            long micros = new Random(seed).nextLong() >> (seed % 20);
+            Instant time = new TimeConversions.TimestampMicrosConversion()
+                    .fromLong(micros, schema, LogicalTypes.timestampMicros());
+            assertThat(print(parsed, write(schema, micros, false)), is("\"" + time + "\""));
+            assertThat(read(schema, schema, encode(parsed, "'" + time + "'", false)), is(micros));
+        });
+    }
+
+    @Test
+    void missingFieldsGetTheDefaultsThatAvrosReaderGives() {
+        Seeds.of(300).forEach(seed -> {
+            Schema schema = RandomAvro.schema(seed, 0, false);
+            if (schema.getType() == Schema.Type.RECORD
+                    && schema.getFields().stream().allMatch(Schema.Field::hasDefaultValue)) {
+                Schema noFields = Schema.createRecord(schema.getFullName(), null, null, false, List.of());
+                assertThat(
+                        encode(schema(schema.toString()), "{}", false),
+                        is(write(schema, read(noFields, schema, new byte[0]), false)));
+            }
+        });
+    }
+
+    @Test
+    void noValueRefutesCompatibleAndAvroAgrees() {
+        Seeds seeds = Seeds.of(1000);
+        AtomicInteger compatibleChanges = new AtomicInteger();
+        seeds.forEach(seed -> {
+            Schema writer = RandomAvro.schema(seed, 0, false);
+            Schema reader = RandomAvro.schema(seed, 1, false);
+            List<String> reasons = schema(reader.toString()).incompatibilities(schema(writer.toString()), true, false);
+            boolean avroAccepts = SchemaCompatibility.checkReaderWriterCompatibility(reader, writer)
+                    .getResult()
+                    .getIncompatibilities()
+                    .isEmpty();
+            Random random = new Random(seed);
+            Runnable readOne = () -> read(writer, reader, write(writer, RandomAvro.value(writer, random, 0), false));
+            String pair = reader + " reading " + writer + ": " + reasons;
+            if (reasons.isEmpty()) {
+                assertThat(pair, avroAccepts, is(true));
+                IntStream.range(0, 20).forEach(_ -> readOne.run());
+                compatibleChanges.addAndGet(reader.equals(writer) ? 0 : 1);
+            } else if (avroAccepts) { // being stricter needs a value that Avro's reader cannot read
+                assertThrows(
+                        AssertionError.class, () -> IntStream.range(0, 5000).forEach(_ -> readOne.run()), pair);
+            }
+        });
+        if (seeds.isComplete()) {
+            assertThat(compatibleChanges.get(), greaterThan(100));
+        }
+    }
+}
