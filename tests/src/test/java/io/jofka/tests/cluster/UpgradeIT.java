@@ -81,6 +81,24 @@ class UpgradeIT {
         }
     }
 
+    @Test
+    void schemasWaitForTheLastNode() {
+        Path earlier = Path.of(Objects.requireNonNull(System.getProperty("jofka.earlier.jar")));
+        try (TestCluster cluster = TestCluster.start("upgrade-schemas", 3, earlier)) {
+            cluster.createTopic("upgraded", 1, 3, Map.of());
+            boolean earlierHasRegistry = cluster.node(1).api().get("//subjects").status() == 200;
+            for (int node : cluster.ids()) {
+                replace(cluster, node, NodeProcess.jar());
+                Rest api = cluster.node(node).api();
+                for (Rest.Answer answer : List.of(
+                        api.post("//subjects/typed-value/versions", "{\"schema\":\"\\\"int\\\"\"}"),
+                        api.post("/topics", "{\"name\":\"typed" + node + "\",\"configs\":{\"schema.value\":\"id\"}}"))) {
+                    assertThat(answer.text(), answer.status() / 100 == 2, is(earlierHasRegistry || node == 3));
+                }
+            }
+        }
+    }
+
     /** Each node gets a new key, then all keys so far. The offset of a key is its place in the list. */
     private static void sendEverywhere(TestCluster cluster, List<String> keys) {
         for (int node : cluster.ids()) {
