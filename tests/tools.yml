@@ -23,5 +23,6 @@ dependencies:
   - jsonschema
   - libprotobuf
   - mypy=1.20
+  - orjson
   - protobuf
   - ruff=0.16

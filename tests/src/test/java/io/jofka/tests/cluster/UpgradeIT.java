@@ -92,7 +92,8 @@ class UpgradeIT {
                 Rest api = cluster.node(node).api();
                 for (Rest.Answer answer : List.of(
                         api.post("//subjects/typed-value/versions", "{\"schema\":\"\\\"int\\\"\"}"),
-                        api.post("/topics", "{\"name\":\"typed" + node + "\",\"configs\":{\"schema.value\":\"id\"}}"))) {
+                        api.post(
+                                "/topics", "{\"name\":\"typed" + node + "\",\"configs\":{\"schema.value\":\"id\"}}"))) {
                     assertThat(answer.text(), answer.status() / 100 == 2, is(earlierHasRegistry || node == 3));
                 }
             }
