@@ -90,22 +90,76 @@ public final class BatchReader implements Iterable<LogRecord> {
 
         @Override
         public LogRecord next() {
+            advance();
+            return record();
+        }
+
+        /** Moves to the next record without creating an object. The methods below describe that record. */
+        public void advance() {
             if (left <= 0) {
                 throw new NoSuchElementException();
             }
             cursor.next();
-            List<RecordHeader> headers = headers();
             left--;
             expectEnd();
-            long timestamp = header.isLogAppendTime()
-                    ? header.maxTimestampMs()
-                    : header.baseTimestampMs() + cursor.timestampDelta;
+        }
+
+        public LogRecord record() {
             return new LogRecord(
-                    header.baseOffset() + cursor.offsetDelta,
-                    timestamp,
+                    offset(),
+                    timestampMs(),
                     view(cursor.keyStart, cursor.keyLength),
                     view(cursor.valueStart, cursor.valueLength),
-                    headers);
+                    headers());
+        }
+
+        public long offset() {
+            return header.baseOffset() + cursor.offsetDelta;
+        }
+
+        public long timestampMs() {
+            return header.isLogAppendTime()
+                    ? header.maxTimestampMs()
+                    : header.baseTimestampMs() + cursor.timestampDelta;
+        }
+
+        /** The buffer that contains the inflated records. Do not modify it. */
+        public ByteBuffer data() {
+            return cursor.data;
+        }
+
+        /** Where the last record of the batch ends in {@link #data}. */
+        public int end() {
+            return cursor.position() + cursor.remaining();
+        }
+
+        public int keyStart() {
+            return cursor.keyStart;
+        }
+
+        /** -1 for null, like {@link #valueLength}. */
+        public int keyLength() {
+            return cursor.keyLength;
+        }
+
+        public int valueStart() {
+            return cursor.valueStart;
+        }
+
+        public int valueLength() {
+            return cursor.valueLength;
+        }
+
+        public boolean hasHeader(byte[] name) {
+            boolean found = false;
+            cursor.rewindToHeaders();
+            for (int i = 0; i < cursor.headerCount; i++) {
+                int length = cursor.length("header name");
+                found |= isEqual(name, cursor.position(), length);
+                cursor.skip(length);
+                cursor.skip(Math.max(0, cursor.length("header value")));
+            }
+            return found;
         }
 
         /** Position of the record returned last. */
@@ -138,7 +192,7 @@ public final class BatchReader implements Iterable<LogRecord> {
         }
 
         private String text(int from, int length) {
-            if (!isLastName(from, length)) {
+            if (!isEqual(lastNameBytes, from, length)) {
                 byte[] bytes = new byte[length];
                 cursor.data.get(from, bytes);
                 lastName = new String(bytes, StandardCharsets.UTF_8);
@@ -147,13 +201,12 @@ public final class BatchReader implements Iterable<LogRecord> {
             return lastName;
         }
 
-        private boolean isLastName(int from, int length) {
-            byte[] last = lastNameBytes;
-            if (last.length != length) {
+        private boolean isEqual(byte[] bytes, int from, int length) {
+            if (bytes.length != length) {
                 return false;
             }
             for (int i = 0; i < length; i++) {
-                if (last[i] != cursor.data.get(from + i)) {
+                if (bytes[i] != cursor.data.get(from + i)) {
                     return false;
                 }
             }

@@ -9,6 +9,8 @@ import io.jofka.node.records.produce.ProduceRoutes;
 import io.jofka.node.records.produce.StickyPartitions;
 import io.jofka.node.records.produce.TopicTargets;
 import io.jofka.node.records.read.ReadRoutes;
+import io.jofka.node.records.search.SearchContext;
+import io.jofka.node.records.search.SearchRoutes;
 import io.jofka.node.rest.data.RouteTable;
 import io.jofka.node.server.Extensions;
 import io.jofka.node.server.FeatureContext;
@@ -67,7 +69,18 @@ public final class Records implements NodeFeature {
                 idempotency,
                 sticky);
         register(extensions.routes(), produce);
-        register(extensions.routes(), new ReadRoutes(platform.data(), platform.images(), log.fetch(), log.offsets()));
+        SearchRoutes search =
+                new SearchRoutes(new SearchContext(platform.data(), platform.images(), log, platform.nodeId()));
+        register(
+                extensions.routes(),
+                new ReadRoutes(platform.data(), platform.images(), log.fetch(), log.offsets(), search));
+        extensions
+                .routes()
+                .add(
+                        Method.GET,
+                        TOPIC + "records/latest",
+                        "readLatest",
+                        (in, out, at) -> search.latest(in, out, at.topic()));
         extensions.kafkaApis(RecordApis.of(platform));
     }
 

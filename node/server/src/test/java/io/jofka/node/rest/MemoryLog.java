@@ -5,21 +5,32 @@ import io.jofka.api.batch.BatchChecks;
 import io.jofka.api.batch.BatchFields;
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.fault.Fault;
+import io.jofka.api.model.Replica;
 import io.jofka.node.broker.FetchService;
+import io.jofka.node.broker.FetchService.FetchOutcome;
+import io.jofka.node.broker.FetchService.FetchPosition;
+import io.jofka.node.broker.FetchService.FetchRequest;
+import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.OffsetService;
+import io.jofka.node.broker.OffsetService.Query;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceService;
+import io.jofka.node.broker.ProduceService.ProduceOptions;
 import io.jofka.node.broker.ProduceService.Transaction;
 import io.jofka.node.broker.ReplicaDescriptions;
+import io.jofka.node.broker.ReplicaDescriptions.Led;
+import io.jofka.node.broker.ReplicaDescriptions.LogEnd;
 import io.jofka.node.broker.TransactionAdmission;
 import io.jofka.node.broker.TransactionAdmission.Producer;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.partition.ProducerEntry;
 import io.jofka.node.storage.Log.AbortedTransaction;
 import io.jofka.node.storage.Log.EpochEnd;
 import io.jofka.node.storage.Log.TimestampedOffset;
 import io.jofka.node.storage.LogSlice;
+import io.jofka.node.storage.log.LogDirectory;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 import java.util.ArrayList;
@@ -262,7 +273,10 @@ public final class MemoryLog implements ProduceService, FetchService, OffsetServ
         }
         ByteBuffer all = ByteBuffer.allocate(size);
         found.forEach(batch -> all.put(batch.duplicate()));
-        return new FetchOutcome.Data(new HeapSlice(all.flip(), next), now, List.copyOf(log.aborted));
+        List<AbortedTransaction> aborted = log.aborted.stream()
+                .filter(one -> one.lastOffset() >= position.offset())
+                .toList();
+        return new FetchOutcome.Data(new HeapSlice(all.flip(), next), now, aborted);
     }
 
     private static PartitionOffsets offsetsOf(Partition log) {

@@ -32,6 +32,11 @@ public interface LogSlice extends AutoCloseable {
     /** Reads all bytes into a heap buffer, for callers that decode them. */
     ByteBuffer toBuffer();
 
+    /** Like {@link #toBuffer()}, but may overwrite and return the caller's buffer, which must be large enough. */
+    default ByteBuffer toBuffer(ByteBuffer reusable) {
+        return toBuffer();
+    }
+
     @Override
     void close();
 

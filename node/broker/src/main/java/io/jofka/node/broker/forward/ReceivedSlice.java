@@ -34,6 +34,12 @@ record ReceivedSlice(Data data) implements LogSlice {
     }
 
     @Override
+    public ByteBuffer toBuffer(ByteBuffer reusable) {
+        data.getBatches().copyTo(reusable.clear());
+        return reusable.flip();
+    }
+
+    @Override
     public void close() {
         // nothing to release
     }

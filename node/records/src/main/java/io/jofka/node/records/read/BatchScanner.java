@@ -22,7 +22,6 @@ final class BatchScanner {
     private final RecordSink sink;
     private final long maxDecodedBytes;
     private int records;
-    private int scanned;
 
     BatchScanner(ReadOptions options, InflationLimits inflation, RecordSink sink) {
         this.options = options;
@@ -36,15 +35,8 @@ final class BatchScanner {
         return records;
     }
 
-    /** Number of records scanned so far. */
-    int scanned() {
-        return scanned;
-    }
-
     boolean isFull() {
-        return records >= options.maxRecords()
-                || sink.decodedBytes() >= maxDecodedBytes
-                || (options.isFiltered() && scanned >= options.maxScan());
+        return records >= options.maxRecords() || sink.decodedBytes() >= maxDecodedBytes;
     }
 
     /** @param nextOffset the position after all bytes have been scanned */
@@ -90,11 +82,8 @@ final class BatchScanner {
                 if (record.offset() < position.next()) {
                     continue;
                 }
-                scanned++;
-                if (options.filter().accepts(record)) {
-                    sink.record(position, record);
-                    records++;
-                }
+                sink.record(position, record);
+                records++;
                 position.moveTo(record.offset() + 1);
                 if (isFull()) {
                     return;

@@ -52,7 +52,9 @@ record FetchMany(
         RecordFormat format = requested.options().recordFormat();
         context.admission().reads(options.waitMs()).admit(() -> {
             if (type.equals(MediaTypes.JSON)) {
-                pages.send(request, response, positions(starts, cursor), options, format, true);
+                Reading reading =
+                        new PlainReading(pages.reader(), images, positions(starts, cursor), options.isolation(), false);
+                pages.send(request, response, reading, options, format, true);
             } else if (starts.isEmpty()) {
                 throw BodyFields.invalid("/positions", "To fetch record batches, send positions instead of a cursor.");
             } else {

@@ -3,7 +3,6 @@ package io.jofka.node.records.read;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.rest.HeadRequest;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.DataContext;
@@ -21,27 +20,26 @@ import java.util.concurrent.TimeUnit;
  * buffered; a client that falls behind reads from the log. If its connection takes a page too slowly, the client
  * receives {@code lagged} with its cursor, and the stream ends; it can reconnect at any time. Thread-safe.
  */
-public record LiveTail(DataContext context, MetadataImages images, MultiPartitionReader reader) {
+public record LiveTail(DataContext context) {
     private static final int PAGE_RECORDS = 500;
     private static final int PAGE_BYTES = 1 << 20;
-    /** Maximum number of records scanned before a filtered tail reports its progress. */
-    private static final int PAGE_SCAN = 10_000;
 
     void send(
-            ServerRequest request,
-            ServerResponse response,
-            Positions positions,
-            ReadOptions options,
-            RecordFormat format) {
+            ServerRequest request, ServerResponse response, Reading reading, ReadOptions options, RecordFormat format) {
         SseEncoder.headers(response);
         try (GuardedStream stream = context.streams().open(request, response)) {
-            EventWriter events = new EventWriter(context, stream, positions::cursor, format, false);
+            EventWriter events = new EventWriter(context, stream, reading::cursor, format, false);
             events.open();
+            reading.onProgress(json -> {
+                events.event("progress").raw(json.array(), 0, json.length());
+                events.close();
+                events.flush();
+            });
             if (HeadRequest.is(request)) {
                 return;
             }
             try {
-                follow(request, positions, options, events, stream);
+                follow(request, reading, options, events, stream);
             } catch (ProblemException refusal) {
                 if (!context.streams().isClosed()) {
                     context.answers().slot(request, events.event("problem"), refusal.problem());
@@ -53,7 +51,7 @@ public record LiveTail(DataContext context, MetadataImages images, MultiPartitio
     }
 
     private void follow(
-            ServerRequest request, Positions positions, ReadOptions options, EventWriter events, GuardedStream stream) {
+            ServerRequest request, Reading reading, ReadOptions options, EventWriter events, GuardedStream stream) {
         long heartbeatNanos = context.limits().heartbeat().toNanos();
         long lastSent = context.clock().nanos();
         Set<TopicPartition> reported = Set.of();
@@ -65,8 +63,8 @@ public record LiveTail(DataContext context, MetadataImages images, MultiPartitio
                 silent = 0;
             }
             int waitMs = (int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(heartbeatNanos - silent));
-            events.positions(positions.size());
-            MultiPartitionReader.Result result = reader.next(positions, page(options, waitMs), events);
+            events.positions(reading.positions().size());
+            MultiPartitionReader.Result result = reading.next(page(options, waitMs), events);
             result.lags().forEach(events::gap);
             reported = unavailable(context.answers(), request, result.unavailable(), reported, events, false);
             if (events.endPage(result.records(), result.scanned())) {
@@ -77,20 +75,15 @@ public record LiveTail(DataContext context, MetadataImages images, MultiPartitio
                 events.flush();
                 return;
             }
-            positions.addNewPartitions(images.current());
+            if (reading.isOver()) {
+                return;
+            }
         }
     }
 
     /** Options for one page of a tail, the most that is held in memory. */
     public static ReadOptions page(ReadOptions options, int waitMs) {
-        return new ReadOptions(
-                PAGE_RECORDS,
-                PAGE_BYTES,
-                waitMs,
-                options.isolation(),
-                options.filter(),
-                Math.min(options.maxScan(), PAGE_SCAN),
-                options.group());
+        return new ReadOptions(PAGE_RECORDS, PAGE_BYTES, waitMs, options.isolation(), options.group());
     }
 
     /** Reports each unreadable partition once, and again if it was readable in between. */

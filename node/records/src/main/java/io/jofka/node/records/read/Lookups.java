@@ -5,10 +5,10 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.rest.ProblemException;
 
 /** Turns the results of offset lookups into values or problems. */
-final class Lookups {
+public final class Lookups {
     private Lookups() {}
 
-    static <T> T value(Outcome<T> result) {
+    public static <T> T value(Outcome<T> result) {
         return switch (result) {
             case Outcome.Ok<T>(T value) -> value;
             case Outcome.Refused<T>(Fault fault, String detail, String _) -> throw new ProblemException(fault, detail);

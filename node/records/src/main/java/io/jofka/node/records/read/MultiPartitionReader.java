@@ -29,6 +29,7 @@ public final class MultiPartitionReader {
 
     public record Unavailable(Position position, Problem problem) {}
 
+    /** @param scanned number of records that were returned, or of offsets that a search has passed */
     public record Result(int records, int scanned, List<Lag> lags, List<Unavailable> unavailable) {}
 
     /**
@@ -40,7 +41,7 @@ public final class MultiPartitionReader {
         PageReader.Page page = pages.read(ordered, options, sink);
         List<Lag> lags = new ArrayList<>(0);
         skipDeleted(ordered, lags);
-        return requireAvailable(ordered, result(ordered, page.records(), page.scanned(), lags));
+        return requireAvailable(ordered, result(ordered, page.records(), page.records(), lags));
     }
 
     /**
@@ -57,18 +58,19 @@ public final class MultiPartitionReader {
         List<Lag> lags = new ArrayList<>(0);
         PageReader.Page page = pages.read(ordered, options, sink);
         int records = page.records();
-        int scanned = page.scanned();
+
         if (page.records() == 0 && skipDeleted(ordered, lags)) {
             page = pages.read(ordered, options, sink);
             records += page.records();
-            scanned += page.scanned();
+
         } else {
             skipDeleted(ordered, lags);
         }
-        return result(ordered, records, scanned, lags);
+        return result(ordered, records, records, lags);
     }
 
-    private static Result result(List<Position> ordered, int records, int scanned, List<Lag> lags) {
+    /** Reports the positions whose last fetch was rejected as unavailable. */
+    public static Result result(List<Position> ordered, int records, int scanned, List<Lag> lags) {
         List<Unavailable> unavailable = new ArrayList<>(0);
         for (Position position : ordered) {
             Refused refused = position.refused();
@@ -79,7 +81,8 @@ public final class MultiPartitionReader {
         return new Result(records, scanned, lags, unavailable);
     }
 
-    private static Result requireAvailable(List<Position> ordered, Result result) {
+    /** Throws a problem if nothing was read and all partitions are unavailable. */
+    public static Result requireAvailable(List<Position> ordered, Result result) {
         if (!ordered.isEmpty()
                 && result.scanned() == 0
                 && result.records() == 0
@@ -90,7 +93,8 @@ public final class MultiPartitionReader {
         return result;
     }
 
-    private static boolean skipDeleted(List<Position> ordered, List<Lag> lags) {
+    /** Moves positions whose records were deleted to the start of their logs. Returns whether there were any. */
+    public static boolean skipDeleted(List<Position> ordered, List<Lag> lags) {
         boolean moved = false;
         for (Position position : ordered) {
             Refused refused = position.refused();

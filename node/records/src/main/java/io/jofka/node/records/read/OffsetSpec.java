@@ -43,7 +43,11 @@ public sealed interface OffsetSpec {
             }
             return new AtTime(time("at", params.text("at").orElseThrow()));
         }
-        String text = params.text("offset").orElse("earliest");
+        return offset(params.text("offset").orElse("earliest"));
+    }
+
+    /** Parses the value of the parameter {@code offset}. */
+    static OffsetSpec offset(String text) {
         return switch (text) {
             case "earliest" -> new Earliest();
             case "latest" -> new FromEnd(0);

@@ -43,7 +43,7 @@ final class PageReader {
     }
 
     /** The result of a read. {@code bytes} is the size of the batches read. */
-    record Page(int records, int scanned, long bytes) {}
+    record Page(int records, long bytes) {}
 
     /**
      * Reads from the positions in the given order and advances them. Positions whose fetch is rejected are marked and
@@ -80,7 +80,7 @@ final class PageReader {
         }
         metrics.read(scanner.records(), bytes);
         caller.use(QuotaKey.CONSUMER_BYTE_RATE, (double) bytes);
-        return new Page(scanner.records(), scanner.scanned(), bytes);
+        return new Page(scanner.records(), bytes);
     }
 
     /** At every page, since cursors come from the client, and ACLs may change while it reads. */

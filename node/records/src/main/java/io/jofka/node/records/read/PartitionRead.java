@@ -7,6 +7,7 @@ import io.jofka.node.broker.FetchService.FetchOutcome.Refused;
 import io.jofka.node.broker.OffsetService;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
@@ -22,10 +23,10 @@ import java.util.Set;
  * Serves {@code GET /topics/{t}/partitions/{p}/records}: a page of one partition, from an offset or a time.
  * Thread-safe.
  */
-record PartitionRead(DataContext context, PageReader pages, OffsetService offsets) {
+record PartitionRead(DataContext context, PageReader pages, OffsetService offsets, Searches searches) {
     private static final Set<String> PARAMETERS = ReadOptions.parametersAnd("offset", "at");
 
-    void serve(ServerRequest request, ServerResponse response, String topic, TopicPartition partition) {
+    void serve(ServerRequest request, ServerResponse response, TopicImage topic, TopicPartition partition) {
         MediaTypes.ofResponse(request.headers(), List.of(MediaTypes.JSON));
         Parameters params = Parameters.of(request.query(), PARAMETERS);
         ReadOptions options = ReadOptions.of(params, context.limits());
@@ -33,37 +34,46 @@ record PartitionRead(DataContext context, PageReader pages, OffsetService offset
         AdmissionLimit limit = context.admission().reads(options.waitMs());
         limit.enter(1);
         try {
-            serve(response, topic, partition, params, options, format);
+            JsonPageResponse answer = new JsonPageResponse(context, response, format, false);
+            searches.partition(
+                            new Searches.Request(request, params, topic, MediaTypes.JSON, options, format), partition)
+                    .ifPresentOrElse(
+                            search -> search(search, options, answer),
+                            () -> read(topic.name(), partition, params, options, answer));
+            answer.end();
         } finally {
             limit.leave(1);
         }
     }
 
-    private void serve(
-            ServerResponse response,
-            String topic,
-            TopicPartition partition,
-            Parameters params,
-            ReadOptions options,
-            RecordFormat format) {
+    private static void search(Reading search, ReadOptions options, JsonPageResponse answer) {
+        try (search) {
+            var _ = search.next(options, answer);
+            JsonOut out = answer.members();
+            write(out, search.positions().getFirst());
+            out.ascii(",\"atEnd\":").ascii(Boolean.toString(search.isAtEnd()));
+            search.progress().orElseThrow().writeToPage(out);
+        }
+    }
+
+    private void read(
+            String topic, TopicPartition partition, Parameters params, ReadOptions options, JsonPageResponse answer) {
         long start = OffsetSpec.of(params).resolve(offsets, partition, options.isolation());
         Position position = new Position(topic, partition, start);
-        JsonPageResponse answer = new JsonPageResponse(context, response, format, false);
         PageReader.Page page = pages.read(List.of(position), options, answer);
         Refused refused = position.refused();
         if (refused != null && page.records() == 0) {
             throw new ProblemException(problem(refused));
         }
+        write(answer.members(), position);
+    }
+
+    private static void write(JsonOut out, Position position) {
         PartitionOffsets now = position.offsets();
-        JsonOut out = answer.members();
         out.ascii(",\"nextOffset\":").number(position.next());
         out.ascii(",\"highWatermark\":").number(now.highWatermark());
         out.ascii(",\"logStartOffset\":").number(now.logStartOffset());
         out.ascii(",\"lastStableOffset\":").number(now.lastStableOffset());
-        if (options.isFiltered()) {
-            out.ascii(",\"scanned\":").number(page.scanned());
-        }
-        answer.end();
     }
 
     /** The problem for a rejected fetch, with the offsets that the client needs to continue. */

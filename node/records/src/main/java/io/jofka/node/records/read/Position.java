@@ -14,6 +14,7 @@ public final class Position {
     private final String topic;
     private final TopicPartition partition;
     private long next;
+    private long bound = Long.MAX_VALUE;
     private PartitionOffsets offsets = PartitionOffsets.UNKNOWN;
     private @Nullable Refused refused;
 
@@ -38,7 +39,7 @@ public final class Position {
         return partition;
     }
 
-    /** Offset of the next record to return. */
+    /** Offset of the next record to return. When reading backwards, the offset after it. */
     public long next() {
         return next;
     }
@@ -47,12 +48,21 @@ public final class Position {
         next = offset;
     }
 
+    /** Where a search with bounds ends: it has seen everything when {@link #next} reaches this offset. */
+    public long bound() {
+        return bound;
+    }
+
+    public void bound(long offset) {
+        bound = offset;
+    }
+
     /** Offsets of the partition as of the last fetch. */
     public PartitionOffsets offsets() {
         return offsets;
     }
 
-    void offsets(PartitionOffsets seen) {
+    public void offsets(PartitionOffsets seen) {
         offsets = seen;
     }
 
@@ -61,7 +71,7 @@ public final class Position {
         return refused;
     }
 
-    void refused(@Nullable Refused reason) {
+    public void refused(@Nullable Refused reason) {
         refused = reason;
     }
 

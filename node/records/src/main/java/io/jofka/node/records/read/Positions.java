@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.UUID;
 
 /** All positions of a reader, as stored in its cursor. Not thread-safe. */
-final class Positions {
+public final class Positions {
     private final OffsetService offsets;
     private final List<OfTopic> topics = new ArrayList<>();
     private int rotation;
@@ -72,7 +72,7 @@ final class Positions {
     }
 
     /** Adds partitions that whole topics gained in the meantime. Throws a problem if a topic was deleted. */
-    void addNewPartitions(ClusterImage image) {
+    public void addNewPartitions(ClusterImage image) {
         for (OfTopic of : topics) {
             TopicImage topic = image.topic(of.id())
                     .orElseThrow(() ->
@@ -97,7 +97,7 @@ final class Positions {
     }
 
     /** All positions for the next page, starting with a different one each time. */
-    List<Position> nextRotation() {
+    public List<Position> nextRotation() {
         List<Position> all = all();
         if (all.isEmpty()) {
             return all;
@@ -107,7 +107,7 @@ final class Positions {
         return Position.rotate(all, first);
     }
 
-    List<Position> all() {
+    public List<Position> all() {
         List<Position> all = new ArrayList<>();
         topics.forEach(t -> all.addAll(t.positions()));
         return all;
@@ -117,7 +117,7 @@ final class Positions {
         return all().stream().allMatch(position -> position.isAtEnd(isolation));
     }
 
-    String cursor() {
+    public String cursor() {
         List<Cursor.OfTopic> list = new ArrayList<>();
         for (OfTopic of : topics) {
             List<Cursor.At> at = new ArrayList<>(of.positions().size());

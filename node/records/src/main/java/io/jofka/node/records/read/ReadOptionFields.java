@@ -25,8 +25,6 @@ public record ReadOptionFields(
                 BodyFields.whole("waitMs", waitMs, 0, ReadOptions.MAX_WAIT_MS, 0),
                 ReadOptions.isolation(
                         BodyFields.choice("isolation", isolation, List.of("readCommitted", "readUncommitted"))),
-                RecordFilter.ALL,
-                limits.maxScanRecords(),
                 "");
     }
 

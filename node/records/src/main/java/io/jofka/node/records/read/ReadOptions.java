@@ -15,8 +15,7 @@ import java.util.stream.Stream;
  * @param waitMs how long to wait if there are no records
  * @param group group of the reading member; empty for readers without a group
  */
-public record ReadOptions(
-        int maxRecords, int maxBytes, int waitMs, Isolation isolation, RecordFilter filter, int maxScan, String group) {
+public record ReadOptions(int maxRecords, int maxBytes, int waitMs, Isolation isolation, String group) {
     static final int DEFAULT_RECORDS = 500;
     static final int DEFAULT_BYTES = 4 << 20;
     public static final int MAX_WAIT_MS = 60_000;
@@ -27,7 +26,7 @@ public record ReadOptions(
     private static Set<String> parameters() {
         Set<String> names = new HashSet<>(Set.of("maxRecords", "maxBytes", "waitMs", "isolation"));
         names.addAll(RecordFormat.PARAMETERS);
-        names.addAll(Filters.PARAMETERS);
+        names.addAll(Searches.PARAMETERS);
         return Set.copyOf(names);
     }
 
@@ -37,8 +36,6 @@ public record ReadOptions(
                 params.whole("maxBytes", 1, limits.maxReadBytes(), DEFAULT_BYTES),
                 params.whole("waitMs", 0, MAX_WAIT_MS, 0),
                 isolation(params.choice("isolation", "readCommitted", "readCommitted", "readUncommitted")),
-                Filters.of(params, limits.maxJsonDepth()),
-                limits.maxScanRecords(),
                 "");
     }
 
@@ -46,21 +43,17 @@ public record ReadOptions(
         return name.equals("readUncommitted") ? Isolation.READ_UNCOMMITTED : Isolation.READ_COMMITTED;
     }
 
-    boolean isFiltered() {
-        return !filter.isAll();
-    }
-
     public ReadOptions withWait(int milliseconds) {
-        return new ReadOptions(maxRecords, maxBytes, milliseconds, isolation, filter, maxScan, group);
+        return new ReadOptions(maxRecords, maxBytes, milliseconds, isolation, group);
     }
 
     /** The same options for a member of a group. */
     public ReadOptions of(String memberGroup) {
-        return new ReadOptions(maxRecords, maxBytes, waitMs, isolation, filter, maxScan, memberGroup);
+        return new ReadOptions(maxRecords, maxBytes, waitMs, isolation, memberGroup);
     }
 
     ReadOptions withRecords(int records) {
-        return new ReadOptions(records, maxBytes, waitMs, isolation, filter, maxScan, group);
+        return new ReadOptions(records, maxBytes, waitMs, isolation, group);
     }
 
     /** The query parameters of an operation that has more than those of all reads. */

@@ -23,7 +23,8 @@ public final class ReadRoutes {
     private final OffsetLookup lookup;
     private final RecordDeletion truncation;
 
-    public ReadRoutes(DataContext context, MetadataImages images, FetchService log, OffsetService offsets) {
+    public ReadRoutes(
+            DataContext context, MetadataImages images, FetchService log, OffsetService offsets, Searches searches) {
         this.images = images;
 
         ResponseSender answers = context.answers();
@@ -31,15 +32,10 @@ public final class ReadRoutes {
         MultiPartitionReader reader = new MultiPartitionReader(pages);
         TopicPage page = new TopicPage(context, reader);
         this.topics = new TopicRead(
-                context,
-                images,
-                offsets,
-                page,
-                new RecordStream(context, images, reader),
-                new LiveTail(context, images, reader));
+                context, images, offsets, page, new RecordStream(context), new LiveTail(context), searches);
         this.many = new FetchMany(
                 context, images, offsets, page, new BinaryFetchResponse(images, log, answers, context.metrics()));
-        this.partitions = new PartitionRead(context, pages, offsets);
+        this.partitions = new PartitionRead(context, pages, offsets, searches);
         this.stored = new StoredBatches(context, log, offsets);
         this.lookup = new OffsetLookup(offsets, answers);
         this.truncation = new RecordDeletion(context, offsets);
@@ -55,7 +51,7 @@ public final class ReadRoutes {
     }
 
     public void partition(ServerRequest request, ServerResponse response, String topic, int partition) {
-        partitions.serve(request, response, topic, find(topic, partition));
+        partitions.serve(request, response, find(topic), find(topic, partition));
     }
 
     public void batches(ServerRequest request, ServerResponse response, String topic, int partition) {

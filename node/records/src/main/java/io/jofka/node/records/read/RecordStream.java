@@ -6,7 +6,6 @@ import io.helidon.http.HeaderValues;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.batch.LogRecord;
-import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.exchange.MediaTypes;
@@ -19,7 +18,7 @@ import java.util.List;
  * topic once no new record arrives within {@code waitMs}. The last line contains the cursor to continue from.
  * Thread-safe.
  */
-record RecordStream(DataContext context, MetadataImages images, MultiPartitionReader reader) {
+record RecordStream(DataContext context) {
     private static final Header TYPE = HeaderValues.createCached(HeaderNames.CONTENT_TYPE, MediaTypes.NDJSON);
     private static final Header NO_STORE = HeaderValues.createCached(HeaderNames.CACHE_CONTROL, "no-store");
     private static final int CHUNK_BYTES = 128 << 10;
@@ -28,7 +27,7 @@ record RecordStream(DataContext context, MetadataImages images, MultiPartitionRe
     void send(
             ServerRequest request,
             ServerResponse response,
-            Positions positions,
+            Reading reading,
             ReadOptions options,
             RecordFormat format,
             long maxRecords) {
@@ -36,17 +35,22 @@ record RecordStream(DataContext context, MetadataImages images, MultiPartitionRe
         response.header(NO_STORE);
         try (GuardedStream stream = context.streams().openFinite(response.outputStream(), Thread.currentThread())) {
             Lines lines = new Lines(context, stream, format);
+            reading.onProgress(json -> {
+                lines.out.raw(json.array(), 0, json.length()).raw('\n');
+                lines.flush();
+            });
             try {
-                List<MultiPartitionReader.Unavailable> unavailable = copy(positions, options, lines, maxRecords);
+                List<MultiPartitionReader.Unavailable> unavailable = copy(reading, options, lines, maxRecords);
                 lines.out
                         .ascii("{\"cursor\":\"")
-                        .ascii(positions.cursor())
+                        .ascii(reading.cursor())
                         .ascii("\",\"atEnd\":")
-                        .ascii(Boolean.toString(positions.isAtEnd(options.isolation())));
+                        .ascii(Boolean.toString(reading.isAtEnd()));
+                reading.progress().ifPresent(progress -> progress.write(lines.out.raw(',')));
                 TopicPage.unavailable(context.answers(), request, lines.out, unavailable, false);
                 lines.out.ascii("}\n");
             } catch (ProblemException refusal) {
-                lines.out.ascii("{\"cursor\":\"").ascii(positions.cursor()).ascii("\",\"problem\":");
+                lines.out.ascii("{\"cursor\":\"").ascii(reading.cursor()).ascii("\",\"problem\":");
                 context.answers().slot(request, lines.out, refusal.problem());
                 lines.out.ascii("}\n");
             }
@@ -56,13 +60,13 @@ record RecordStream(DataContext context, MetadataImages images, MultiPartitionRe
 
     /** Returns the partitions that were unreadable at the end. */
     private List<MultiPartitionReader.Unavailable> copy(
-            Positions positions, ReadOptions options, Lines lines, long maxRecords) {
+            Reading reading, ReadOptions options, Lines lines, long maxRecords) {
         List<MultiPartitionReader.Unavailable> unavailable = List.of();
         long left = maxRecords < 0 ? Long.MAX_VALUE : maxRecords;
         while (left > 0) {
             ReadOptions page =
                     options.withRecords((int) Math.min(left, context.limits().maxReadRecords()));
-            MultiPartitionReader.Result result = reader.next(positions, page, lines);
+            MultiPartitionReader.Result result = reading.next(page, lines);
             for (MultiPartitionReader.Lag lag : result.lags()) {
                 lines.out.ascii("{\"lagged\":");
                 TopicPage.lag(lines.out, lag, false);
@@ -71,14 +75,12 @@ record RecordStream(DataContext context, MetadataImages images, MultiPartitionRe
             unavailable = result.unavailable();
             left -= result.records();
             lines.flush();
-            boolean scanned = options.isFiltered() && result.scanned() > 0;
-            if (result.records() == 0 && !scanned && result.lags().isEmpty()) {
+            if (reading.isOver() || (result.scanned() == 0 && result.lags().isEmpty())) {
                 return unavailable;
             }
-            if (options.waitMs() == 0 && positions.isAtEnd(options.isolation())) {
+            if (options.waitMs() == 0 && reading.isAtEnd()) {
                 return unavailable;
             }
-            positions.addNewPartitions(images.current());
         }
         return unavailable;
     }

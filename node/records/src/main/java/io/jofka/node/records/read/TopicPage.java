@@ -13,18 +13,16 @@ public record TopicPage(DataContext context, MultiPartitionReader reader) {
     void send(
             ServerRequest request,
             ServerResponse response,
-            Positions positions,
+            Reading reading,
             ReadOptions options,
             RecordFormat format,
             boolean withTopic) {
         JsonPageResponse answer = new JsonPageResponse(context, response, format, withTopic);
-        MultiPartitionReader.Result result = reader.read(positions, options, answer);
+        MultiPartitionReader.Result result = reading.next(options, answer);
         JsonOut out = answer.members();
-        out.ascii(",\"cursor\":\"").ascii(positions.cursor()).raw('"');
-        out.ascii(",\"atEnd\":").ascii(Boolean.toString(positions.isAtEnd(options.isolation())));
-        if (options.isFiltered()) {
-            out.ascii(",\"scanned\":").number(result.scanned());
-        }
+        out.ascii(",\"cursor\":\"").ascii(reading.cursor()).raw('"');
+        out.ascii(",\"atEnd\":").ascii(Boolean.toString(reading.isAtEnd()));
+        reading.progress().ifPresent(progress -> progress.writeToPage(out));
         lags(out, result.lags(), withTopic);
         unavailable(context.answers(), request, out, result.unavailable(), withTopic);
         answer.end();

@@ -15,6 +15,7 @@ import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.exchange.MediaTypes;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Serves {@code GET /topics/{t}/records}: all partitions from a cursor, as a page, as NDJSON or as a live tail.
@@ -26,8 +27,9 @@ record TopicRead(
         OffsetService offsets,
         TopicPage pages,
         RecordStream streams,
-        LiveTail tails) {
-    private static final Set<String> PARAMETERS = ReadOptions.parametersAnd("cursor", "from");
+        LiveTail tails,
+        Searches searches) {
+    private static final Set<String> PARAMETERS = ReadOptions.parametersAnd("cursor", "from", "progress");
     private static final List<String> ANSWERS = List.of(MediaTypes.JSON, MediaTypes.NDJSON, MediaTypes.SSE);
     private static final HeaderName LAST_EVENT_ID = HeaderNames.create("Last-Event-ID");
 
@@ -40,42 +42,58 @@ record TopicRead(
                 ? context.admission().reads(options.waitMs())
                 : context.admission().tails();
         limit.enter(1);
-        try {
-            Positions positions = positions(request, params, topic, options, type.equals(MediaTypes.SSE));
+        try (Reading reading = open(new Searches.Request(request, params, topic, type, options, format))) {
             switch (type) {
-                case MediaTypes.SSE -> tails.send(request, response, positions, options, format);
+                case MediaTypes.SSE -> tails.send(request, response, reading, options, format);
                 case MediaTypes.NDJSON ->
                     streams.send(
                             request,
                             response,
-                            positions,
+                            reading,
                             options,
                             format,
                             params.has("maxRecords") ? options.maxRecords() : -1);
-                default -> pages.send(request, response, positions, options, format, false);
+                default -> pages.send(request, response, reading, options, format, false);
             }
         } finally {
             limit.leave(1);
         }
     }
 
-    /** By default, a page starts at the earliest record and a tail at the end. */
-    private Positions positions(
-            ServerRequest request, Parameters params, TopicImage topic, ReadOptions options, boolean tail) {
-        Positions positions = new Positions(offsets);
+    private Reading open(Searches.Request read) {
+        ServerRequest request = read.http();
+        Parameters params = read.params();
+        boolean tail = read.type().equals(MediaTypes.SSE);
         String resumed = tail && request.headers().contains(LAST_EVENT_ID)
                 ? request.headers().get(LAST_EVENT_ID).get()
                 : "";
         if (params.has("cursor") && params.has("from")) {
             throw ProblemException.parameter("from", "Only one of cursor and from may be given.");
         }
-        if (resumed.isEmpty() && !params.has("cursor")) {
-            OffsetSpec absent = tail ? new OffsetSpec.FromEnd(0) : new OffsetSpec.Earliest();
-            positions.addTopic(topic, OffsetSpec.from(params, absent), options.isolation());
-            return positions;
-        }
-        String cursor = resumed.isEmpty() ? params.text("cursor").orElseThrow() : resumed;
-        positions.resume(cursor, resumed.isEmpty() ? "?cursor" : "", images.current());
+        String cursor = resumed.isEmpty() ? params.text("cursor").orElse("") : resumed;
+        Supplier<Positions> start = resumed.isEmpty() && !params.has("cursor")
+                ? () -> begin(read, tail)
+                : () -> resume(read.topic(), cursor, resumed.isEmpty() ? "?cursor" : "");
+        boolean isStream = !read.type().equals(MediaTypes.JSON);
+        return searches.topic(read, cursor, start)
+                .orElseGet(() -> new PlainReading(
+                        pages.reader(), images, start.get(), read.options().isolation(), isStream));
+    }
+
+    /** By default, a tail without an end starts after the newest record, and any other read at the earliest. */
+    private Positions begin(Searches.Request read, boolean tail) {
+        Positions positions = new Positions(offsets);
+        OffsetSpec absent = tail && !read.params().has("to") ? new OffsetSpec.FromEnd(0) : new OffsetSpec.Earliest();
+        positions.addTopic(
+                read.topic(),
+                OffsetSpec.from(read.params(), absent),
+                read.options().isolation());
+        return positions;
+    }
+
+    private Positions resume(TopicImage topic, String cursor, String pointer) {
+        Positions positions = new Positions(offsets);
+        positions.resume(cursor, pointer, images.current());
         if (!positions.isOnly(topic.id())) {
             throw ProblemException.at(
                     Fault.INVALID_PARAMETER, "?cursor", "The cursor belongs to another topic or operation.");

@@ -60,11 +60,12 @@ final class WatchedConnection {
     }
 
     /**
-     * Looks without reading. Call on the connection's own thread.
+     * Looks without reading, and restarts the time limit for silence. Call on the connection's own thread.
      *
      * @param encrypted with TLS, the client announces the end with a message
      */
     boolean isClosedByClient(boolean encrypted) {
+        progress();
         try {
             boolean readable;
             channel.configureBlocking(false);

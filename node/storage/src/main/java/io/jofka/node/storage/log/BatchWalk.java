@@ -186,7 +186,11 @@ final class BatchWalk implements AutoCloseable {
     }
 
     static ByteBuffer load(Segment segment, OpenFile file, int position, int sizeBytes) {
-        ByteBuffer bytes = ByteBuffer.allocate(sizeBytes);
+        return load(segment, file, position, ByteBuffer.allocate(sizeBytes));
+    }
+
+    static ByteBuffer load(Segment segment, OpenFile file, int position, ByteBuffer bytes) {
+        int sizeBytes = bytes.remaining();
         try {
             if (file.file().read(bytes, position) != sizeBytes) {
                 throw segment.unread(DirectoryHealth.damaged(segment + " ends before " + (position + sizeBytes)));

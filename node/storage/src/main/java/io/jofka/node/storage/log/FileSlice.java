@@ -67,6 +67,11 @@ final class FileSlice implements LogSlice {
         return bytes == null ? BatchWalk.load(segment, open(), position, sizeBytes) : bytes.duplicate();
     }
 
+    @Override
+    public ByteBuffer toBuffer(ByteBuffer reusable) {
+        return BatchWalk.load(segment, open(), position, reusable.clear().limit(sizeBytes));
+    }
+
     private OpenFile open() {
         OpenFile held = file;
         if (held == null) {

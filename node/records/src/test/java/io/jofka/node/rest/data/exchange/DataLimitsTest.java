@@ -174,15 +174,6 @@ class DataLimitsTest {
     }
 
     @Test
-    void scanningStopsAtItsLimitAndSaysSo() {
-        server.topic("scan", 1);
-        server.post("/topics/scan/records", "{\"records\":[" + "{\"value\":1},".repeat(20) + "{\"value\":2}]}");
-        HttpResponse<String> answer = server.get("/topics/scan/partitions/0/records?valueContains=2");
-        assertThat(answer.body(), containsString("\"records\":[],\"nextOffset\":5"));
-        assertThat(answer.body(), containsString("\"scanned\":5"));
-    }
-
-    @Test
     void endlessHeadersAreCutByTheServer() {
         String many = "x".repeat(100_000);
         try {

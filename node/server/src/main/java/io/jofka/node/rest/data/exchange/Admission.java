@@ -9,15 +9,24 @@ import io.jofka.api.fault.Fault;
  * @param bodies bytes of memory for request bodies and responses
  * @param longPolls reads that may wait for records
  * @param tails live tails and streams
+ * @param searches searches that are running
+ * @param searchBytes bytes of memory that searches hold
  */
 public record Admission(
-        AdmissionLimit requests, AdmissionLimit bodies, AdmissionLimit longPolls, AdmissionLimit tails) {
+        AdmissionLimit requests,
+        AdmissionLimit bodies,
+        AdmissionLimit longPolls,
+        AdmissionLimit tails,
+        AdmissionLimit searches,
+        AdmissionLimit searchBytes) {
     public static Admission of(DataLimits limits) {
         return new Admission(
                 limit(limits.concurrentRequests(), Fault.OVERLOADED, "data requests"),
                 limit(limits.bodyBudgetBytes(), Fault.OVERLOADED, "bytes of request bodies"),
                 limit(limits.longPolls(), Fault.TOO_MANY_REQUESTS, "long polls"),
-                limit(limits.sseClients(), Fault.TOO_MANY_REQUESTS, "live tails"));
+                limit(limits.sseClients(), Fault.TOO_MANY_REQUESTS, "live tails"),
+                limit(limits.searches(), Fault.TOO_MANY_REQUESTS, "searches"),
+                limit(Runtime.getRuntime().maxMemory() / 4, Fault.TOO_MANY_REQUESTS, "bytes for searches"));
     }
 
     private static AdmissionLimit limit(long limit, Fault fault, String what) {

@@ -22,7 +22,7 @@ import java.time.Duration;
  * @param sseClients open live tails (429)
  * @param maxReadRecords records in one response, per request; asking for more is a 400
  * @param maxReadBytes bytes of batches read for one response, per request; asking for more is a 400
- * @param maxScanRecords records scanned for one filtered response, per request
+ * @param searches searches that are running (429)
  * @param maxFetchPositions partitions that one request may name (400); reads of whole topics and of group members are
  *     exempt
  * @param heartbeat idle time on a live tail after which a comment is sent
@@ -45,11 +45,15 @@ public record DataLimits(
         int sseClients,
         int maxReadRecords,
         int maxReadBytes,
-        int maxScanRecords,
+        int searches,
         int maxFetchPositions,
         Duration heartbeat,
         Duration slowReader,
         Duration stalledReader) {
+    public int maxScanRecords() {
+        return searches;
+    }
+
     public static DataLimits defaults() {
         return new DataLimits(
                 /* maxBodyBytes= */ 32 << 20,
@@ -66,7 +70,7 @@ public record DataLimits(
                 /* sseClients= */ 2_000,
                 /* maxReadRecords= */ 10_000,
                 /* maxReadBytes= */ 16 << 20,
-                /* maxScanRecords= */ 100_000,
+                /* searches= */ 64,
                 /* maxFetchPositions= */ 1_000,
                 /* heartbeat= */ Duration.ofSeconds(15),
                 /* slowReader= */ Duration.ofSeconds(5),

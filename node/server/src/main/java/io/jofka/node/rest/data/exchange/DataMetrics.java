@@ -1,6 +1,7 @@
 package io.jofka.node.rest.data.exchange;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Meters;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.common.TrafficListener;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -29,6 +30,8 @@ public final class DataMetrics {
             Fault.BODY_TOO_LARGE, new LongAdder(),
             Fault.RECORD_TOO_LARGE, new LongAdder(),
             Fault.RECORD_LIST_TOO_LARGE, new LongAdder()));
+    private final LongAdder scannedRecords;
+    private final LongAdder scannedBytes;
     private final MeterRegistry registry;
     private final TrafficListener traffic;
 
@@ -36,6 +39,8 @@ public final class DataMetrics {
     public DataMetrics(MeterRegistry registry, TrafficListener traffic) {
         this.registry = registry;
         this.traffic = traffic;
+        this.scannedRecords = Meters.counter(registry, "jofka.rest.search.records", "Records scanned by searches");
+        this.scannedBytes = Meters.counter(registry, "jofka.rest.search.bytes", "Bytes of batches scanned by searches");
         moved("records", "Records appended (in) and returned to readers (out)", recordsIn, recordsOut);
         moved("bytes", "Bytes of batches appended (in) and read for responses (out)", bytesIn, bytesOut);
         tooLarge.forEach((fault, count) -> refusals(
@@ -98,17 +103,19 @@ public final class DataMetrics {
         gate("bodyBytes", admission.bodies());
         gate("longPolls", admission.longPolls());
         gate("tails", admission.tails());
+        gate("searches", admission.searches());
+        gate("searchBytes", admission.searchBytes());
     }
 
     private void gate(String name, AdmissionLimit gate) {
         refusals(name, gate.refusals());
         Gauge.builder("jofka.rest.data.taken", gate, AdmissionLimit::taken)
-                .description("Requests, long polls, live tails and body bytes in use")
+                .description("Requests, long polls, live tails, searches and bytes in use")
                 .tag("limit", name)
                 .strongReference(true)
                 .register(registry);
         Gauge.builder("jofka.rest.data.limit", gate, AdmissionLimit::limit)
-                .description("Maximum number of requests, long polls, live tails and body bytes in use")
+                .description("Maximum number of requests, long polls, live tails, searches and bytes in use")
                 .tag("limit", name)
                 .strongReference(true)
                 .register(registry);
@@ -119,6 +126,11 @@ public final class DataMetrics {
         if (count != null) {
             count.increment();
         }
+    }
+
+    public void scanned(long records, int bytes) {
+        scannedRecords.add(records);
+        scannedBytes.add(bytes);
     }
 
     public void appended(long records, int bytes) {

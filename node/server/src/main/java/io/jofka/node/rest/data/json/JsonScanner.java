@@ -310,8 +310,8 @@ public final class JsonScanner {
         }
         if (at < end && bytes[at] == '0') {
             at++;
-        } else {
-            digits("expected a value" + found());
+        } else if (!skipDigits()) {
+            throw fault("expected a value" + found());
         }
         if (at < end && bytes[at] == '.') {
             at++;
@@ -330,13 +330,17 @@ public final class JsonScanner {
     }
 
     private void digits(String message) {
+        if (!skipDigits()) {
+            throw fault(message);
+        }
+    }
+
+    private boolean skipDigits() {
         int start = at;
         while (at < end && bytes[at] >= '0' && bytes[at] <= '9') {
             at++;
         }
-        if (at == start) {
-            throw fault(message);
-        }
+        return at > start;
     }
 
     private String found() {

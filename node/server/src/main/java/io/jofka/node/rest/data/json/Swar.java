@@ -3,12 +3,13 @@ package io.jofka.node.rest.data.json;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 
 /**
  * Examines eight bytes of text at a time. In little-endian order, the lowest marked byte is the first in memory. Higher
- * marks may be wrong because borrows propagate upwards, so only the first one is used.
+ * marks may be wrong because borrows propagate upwards.
  */
-final class Swar {
+public final class Swar {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     private static final long ONES = 0x0101010101010101L;
@@ -36,6 +37,44 @@ final class Swar {
         long backslash = word ^ BACKSLASHES;
         long marks = ((quote - ONES) & ~quote) | ((backslash - ONES) & ~backslash) | ((word - SPACES) & ~word) | word;
         return marks & HIGHS;
+    }
+
+    /** The first position of {@code wanted} within a range, or -1. Tests its first, middle and last byte before the rest. */
+    public static int indexOf(byte[] bytes, int from, int to, byte[] wanted) {
+        int size = wanted.length;
+        if (size == 0) {
+            return from;
+        }
+        int half = size / 2;
+        long first = ONES * (wanted[0] & 0xff);
+        long middle = ONES * (wanted[half] & 0xff);
+        long last = ONES * (wanted[size - 1] & 0xff);
+        int at = from;
+        for (int end = to - size - Long.BYTES; at <= end; at += Long.BYTES) {
+            long differs =
+                    (get(bytes, at) ^ first) | (get(bytes, at + half) ^ middle) | (get(bytes, at + size - 1) ^ last);
+            long marks = (differs - ONES) & ~differs & HIGHS;
+            int found = marks == 0 ? -1 : confirm(bytes, at, marks, wanted);
+            if (found >= 0) {
+                return found;
+            }
+        }
+        for (; at <= to - size; at++) {
+            if (bytes[at] == wanted[0] && Arrays.equals(bytes, at, at + size, wanted, 0, size)) {
+                return at;
+            }
+        }
+        return -1;
+    }
+
+    private static int confirm(byte[] bytes, int word, long marks, byte[] wanted) {
+        for (long left = marks; left != 0; left &= left - 1) {
+            int at = word + first(left);
+            if (Arrays.equals(bytes, at, at + wanted.length, wanted, 0, wanted.length)) {
+                return at;
+            }
+        }
+        return -1;
     }
 
     /** Marks non-ASCII bytes. */

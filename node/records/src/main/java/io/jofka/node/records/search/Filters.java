@@ -1,0 +1,215 @@
+package io.jofka.node.records.search;
+
+import io.jofka.api.batch.BatchReader;
+import io.jofka.api.batch.LogRecord;
+import io.jofka.api.batch.RecordHeader;
+import io.jofka.node.records.expression.ExpressionFailure;
+import io.jofka.node.records.expression.WhereExpression;
+import io.jofka.node.records.read.RecordFormat;
+import io.jofka.node.records.read.RecordWriter;
+import io.jofka.node.records.read.Searches;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.DataContext;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.json.JsonPath;
+import io.jofka.node.rest.data.json.Swar;
+import io.jofka.node.rest.data.schema.InvalidValue;
+import io.jofka.node.rest.data.schema.JsonView;
+import io.jofka.node.rest.data.schema.RecordDecoder;
+import io.jofka.node.rest.data.schema.RecordPart;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The filters of a request. A record must match all of them. They see data that has a schema as JSON. */
+@SuppressWarnings("ByteBufferBackingArray") // adds the array offset
+final class Filters implements RecordFilter {
+    private static final int MAX_TEXT = 4_096;
+    private static final int MAX_KEPT_BYTES = 64 << 10;
+
+    private static final byte[] VALUE_SCHEMA = utf8("__value_schema_id");
+
+    private final List<RecordFilter> all = new ArrayList<>();
+    private final String topic;
+    private final RecordFormat format;
+    private final RecordDecoder decoder;
+    private final SearchBudget budget;
+    private JsonOut json = new JsonOut(0);
+    /** Where the text of {@code valueContains} next occurs in the batch. One pass over it is quicker than one for each value. */
+    private int nextText;
+
+    Filters(DataContext context, Searches.Request request, SearchBudget budget) {
+        this.topic = request.topic().name();
+        this.format = request.format();
+        this.decoder = context.schemas().decoder(RecordWriter.mayDescribe());
+        this.budget = budget;
+        Parameters params = request.params();
+        if (params.has("jsonPointer") != params.has("equals")) {
+            throw ProblemException.parameter(
+                    params.has("equals") ? "jsonPointer" : "equals", "jsonPointer and equals must be used together.");
+        }
+        params.text("keyEquals").ifPresent(key -> all.add(keyEquals(context, key)));
+        params.text("headerEquals").ifPresent(header -> all.add(headerEquals(header)));
+        params.text("valueContains", MAX_TEXT).ifPresent(text -> all.add(valueContains(utf8(text))));
+        params.text("jsonPointer")
+                .ifPresent(pointer -> all.add(jsonEquals(
+                        path(context, pointer), utf8(params.text("equals").orElseThrow()))));
+        params.text("where").ifPresent(expression -> all.add(new Where(expression)));
+    }
+
+    @Override
+    public void beginBatch() {
+        nextText = -1;
+    }
+
+    @Override
+    public boolean accepts(int partition, BatchReader.Records record) {
+        for (int i = 0; i < all.size(); i++) {
+            if (!all.get(i).accepts(partition, record)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private RecordFilter keyEquals(DataContext context, String key) {
+        StoredKey stored = StoredKey.of(context, topic, key);
+        byte[] text = utf8(key);
+        JsonPath whole = path(context, "");
+        return (partition, record) -> {
+            if (stored.accepts(partition, record)) {
+                return true;
+            }
+            ByteBuffer decoded = decode(RecordPart.KEY, record);
+            return decoded != null && whole.matches(decoded, text);
+        };
+    }
+
+    private static RecordFilter headerEquals(String nameAndValue) {
+        int colon = nameAndValue.indexOf(':');
+        if (colon < 0) {
+            throw ProblemException.parameter(
+                    "headerEquals", "The value must have the form name:value, for example source:web.");
+        }
+        RecordHeader wanted = new RecordHeader(
+                nameAndValue.substring(0, colon), ByteBuffer.wrap(utf8(nameAndValue.substring(colon + 1))));
+        byte[] name = utf8(wanted.name());
+        return (_, record) ->
+                record.hasHeader(name) && record.record().headers().contains(wanted);
+    }
+
+    private RecordFilter valueContains(byte[] text) {
+        return (_, record) -> {
+            try {
+                ByteBuffer decoded = decode(RecordPart.VALUE, record);
+                return decoded == null
+                        ? isStored(record, text)
+                        : Swar.indexOf(decoded.array(), decoded.position(), decoded.limit(), text) >= 0;
+            } catch (Failure undecodable) {
+                if (isStored(record, text)) {
+                    return true;
+                }
+                throw undecodable;
+            }
+        };
+    }
+
+    private boolean isStored(BatchReader.Records record, byte[] text) {
+        if (nextText < record.valueStart()) {
+            int base = record.data().arrayOffset();
+            int found = Swar.indexOf(record.data().array(), base + record.valueStart(), base + record.end(), text);
+            nextText = found < 0 ? Integer.MAX_VALUE : found - base;
+        }
+        return nextText <= record.valueStart() + record.valueLength() - text.length;
+    }
+
+    private RecordFilter jsonEquals(JsonPath path, byte[] wanted) {
+        return (_, record) -> {
+            ByteBuffer decoded = decode(RecordPart.VALUE, record);
+            return record.valueLength() >= 0
+                    && path.matches(
+                            decoded == null ? record.data().slice(record.valueStart(), record.valueLength()) : decoded,
+                            wanted);
+        };
+    }
+
+    /** A class of its own, so that other searches load no class of CEL. */
+    private final class Where implements RecordFilter {
+        private final WhereExpression expression;
+
+        Where(String text) {
+            this.expression = WhereExpression.compile(text);
+        }
+
+        @Override
+        public boolean accepts(int partition, BatchReader.Records at) {
+            beginSlowStep();
+            LogRecord record = at.record();
+            try {
+                return expression.matches(
+                        partition, record, decoded(RecordPart.KEY, at, record), decoded(RecordPart.VALUE, at, record));
+            } catch (ExpressionFailure failure) {
+                throw new Failure(String.valueOf(failure.getMessage()));
+            }
+        }
+
+        private @Nullable ByteBuffer decoded(RecordPart part, BatchReader.Records at, LogRecord record) {
+            return expression.uses(part) && mayHaveSchema(part, at)
+                    ? decode(part, record, expression.view(part))
+                    : null;
+        }
+    }
+
+    /** Decoding or evaluating one record can take a whole slice of time, and a lot of memory. */
+    private void beginSlowStep() {
+        if (json.array().length > MAX_KEPT_BYTES) {
+            json = new JsonOut(0);
+        }
+        json.length(0);
+        budget.work();
+    }
+
+    private @Nullable ByteBuffer decode(RecordPart part, BatchReader.Records record) {
+        if (!mayHaveSchema(part, record)) {
+            return null;
+        }
+        beginSlowStep();
+        return decode(part, record.record(), JsonView.PLAIN);
+    }
+
+    /** Null if the key or value has no schema. */
+    private @Nullable ByteBuffer decode(RecordPart part, LogRecord record, JsonView view) {
+        boolean isKey = part == RecordPart.KEY;
+        boolean anyId = (isKey ? format.key() : format.value()) == RecordFormat.Style.SCHEMA;
+        int start = json.length();
+        try {
+            return decoder.decode(topic, part, record, anyId, view, json) == RecordDecoder.NO_SCHEMA
+                    ? null
+                    : ByteBuffer.wrap(json.array(), start, json.length() - start);
+        } catch (InvalidValue invalid) {
+            throw new Failure(
+                    "The " + (isKey ? "key" : "value") + " cannot be decoded. " + RecordWriter.reason(invalid));
+        }
+    }
+
+    /** The id of a schema is in a header, or follows a first byte of 0 or 1. */
+    private static boolean mayHaveSchema(RecordPart part, BatchReader.Records record) {
+        boolean isKey = part == RecordPart.KEY;
+        int length = isKey ? record.keyLength() : record.valueLength();
+        return (length > 0 && (record.data().get(isKey ? record.keyStart() : record.valueStart()) & ~1) == 0)
+                || (length >= 0 && record.hasHeader(isKey ? StoredKey.SCHEMA_HEADER : VALUE_SCHEMA));
+    }
+
+    private static JsonPath path(DataContext context, String pointer) {
+        return JsonPath.parse(pointer, context.limits().maxJsonDepth())
+                .orElseThrow(() -> ProblemException.parameter(
+                        "jsonPointer", "The value must be a JSON pointer (RFC 6901), for example /a/0/b."));
+    }
+
+    private static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,259 @@
+package io.jofka.node.records.search;
+
+import io.jofka.api.batch.LogRecord;
+import io.jofka.api.batch.Partitioner;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.FetchService.FetchOutcome.Refused;
+import io.jofka.node.broker.FetchService.Isolation;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.records.read.OffsetSpec;
+import io.jofka.node.records.read.Position;
+import io.jofka.node.records.read.RecordFormat;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.Problem;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.DataContext;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the newest committed record of a key. It tries groups of partitions until one has the key: where Kafka's Java client
+ * and REST put it, where librdkafka puts it, and the rest. Within a group, the newest timestamp wins.
+ *
+ * <p>Each group takes two passes. The second covers what was appended during the first, because compaction may meanwhile have
+ * removed the record that the first pass would have found. Serves one request; not thread-safe.
+ */
+final class KeyLookup {
+    static final Set<String> PARAMETERS = Stream.concat(
+                    RecordFormat.PARAMETERS.stream(), Stream.of("key", "keyBase64", "partition", "cursor", "timeoutMs"))
+            .collect(Collectors.toUnmodifiableSet());
+    private static final int TIMEOUT_MS = 15_000;
+    private static final int MAX_KEY = 4_096;
+
+    private final SearchContext node;
+    private final TopicImage topic;
+    private final WindowScanner scanner;
+    private final List<List<Integer>> groups;
+    /** Tells whether a cursor belongs to this key and these groups. */
+    private final long fingerprint;
+
+    private final long deadlineNanos;
+    private int pass;
+    /** Empty before a group's first pass. The bounds are where the partitions ended at its start. */
+    private List<Position> positions = List.of();
+
+    KeyLookup(SearchContext node, SearchBudget budget, TopicImage topic, Parameters params) {
+        this.node = node;
+        this.topic = topic;
+        StoredKey key = key(node.data(), topic, params);
+        this.scanner = new WindowScanner(node, budget, key, Isolation.READ_COMMITTED, TimeRange.ALL);
+        this.groups = groups(key.encodings, topic.partitions().size(), params);
+        this.fingerprint = crc((Arrays.deepToString(key.encodings) + groups).getBytes(StandardCharsets.UTF_8));
+        this.deadlineNanos = node.data().clock().nanos()
+                + TimeUnit.MILLISECONDS.toNanos(params.whole("timeoutMs", 1, Search.MAX_TIMEOUT_MS, TIMEOUT_MS));
+        params.text("cursor").ifPresent(this::resume);
+    }
+
+    private static StoredKey key(DataContext context, TopicImage topic, Parameters params) {
+        if (params.has("key") == params.has("keyBase64")) {
+            throw ProblemException.parameter("key", "Exactly one of key and keyBase64 is required.");
+        } else if (params.has("key")) {
+            return StoredKey.of(
+                    context, topic.name(), params.text("key", MAX_KEY).orElseThrow());
+        }
+        // In a query, a + that was not percent-encoded is decoded as a space.
+        String base64 = params.text("keyBase64", 2 * MAX_KEY).orElseThrow().replace(' ', '+');
+        try {
+            return StoredKey.ofBytes(Base64.getDecoder().decode(base64));
+        } catch (IllegalArgumentException invalid) {
+            throw ProblemException.parameter("keyBase64", "'keyBase64' is not valid base64.");
+        }
+    }
+
+    private static List<List<Integer>> groups(byte[][] keys, int partitions, Parameters params) {
+        Stream<Integer> java = Stream.of(keys).map(key -> Partitioner.forKey(key, partitions));
+        Stream<Integer> librdkafka = Stream.of(keys).map(key -> (int) (crc(key) % partitions));
+        Stream<Integer> all = IntStream.range(0, partitions).boxed();
+        if (params.has("partition")) {
+            return List.of(
+                    params.text("partition").orElseThrow().equals("all")
+                            ? all.toList()
+                            : List.of(params.whole("partition", 0, partitions - 1, 0)));
+        }
+        Set<Integer> seen = new HashSet<>();
+        return Stream.of(java, librdkafka, all)
+                .map(group -> group.filter(seen::add).toList())
+                .toList();
+    }
+
+    private static long crc(byte[] bytes) {
+        CRC32 crc = new CRC32();
+        crc.update(bytes);
+        return crc.getValue();
+    }
+
+    private void resume(String text) {
+        SearchCursor cursor = SearchCursor.decode(text, SearchCursor.LATEST, topic)
+                .filter(found -> found.numbers().getFirst() == fingerprint)
+                .orElseThrow(
+                        () -> ProblemException.parameter(
+                                "cursor",
+                                "The value is not a cursor for this key, or the topic's partitions or key schemas have changed."));
+        pass = Math.clamp(cursor.numbers().getLast(), 0, 2 * groups.size() - 1);
+        positions = cursor.positions();
+    }
+
+    /** Returns the scan whose match is the record, or throws a problem. */
+    BackwardScan find() {
+        try {
+            for (; pass < 2 * groups.size(); pass++) {
+                if (positions.isEmpty()) {
+                    List<Position> group = groups.get(pass / 2).stream()
+                            .sorted()
+                            .map(partition -> new Position(topic.name(), new TopicPartition(topic.id(), partition), 0))
+                            .toList();
+                    moveToEnds(group);
+                    group.forEach(position -> position.bound(position.next()));
+                    positions = group;
+                }
+                BackwardScan found = scanPass();
+                if (found != null) {
+                    return requireValue(found);
+                } else if (isFirstPass()) {
+                    moveToEnds(positions);
+                } else {
+                    positions = List.of();
+                }
+            }
+        } catch (ProblemException stopped) {
+            if (!stopped.problem().fault().retriable()) {
+                throw stopped;
+            }
+            String cursor =
+                    new SearchCursor(List.of(fingerprint, (long) pass), positions).encode(SearchCursor.LATEST, topic);
+            throw new ProblemException(Problem.of(
+                            Fault.SEARCH_INCOMPLETE,
+                            stopped.problem().detail() + " Repeat the request with the cursor.")
+                    .extra(Map.of("cursor", cursor)));
+        }
+        throw new ProblemException(
+                Fault.UNKNOWN_KEY, "No committed record with this key was found in topic '" + topic.name() + "'.");
+    }
+
+    private boolean isFirstPass() {
+        return pass % 2 == 0;
+    }
+
+    private void moveToEnds(List<Position> group) {
+        scanner.budget.check();
+        node.lookUp(group);
+        group.forEach(position -> position.moveTo(position.offsets().lastStableOffset()));
+    }
+
+    /** A position stays after its match, so that a resumed lookup finds it again at once. */
+    private @Nullable BackwardScan scanPass() {
+        List<BackwardScan> scans = new ArrayList<>();
+        for (Position saved : positions) {
+            Position position = new Position(saved.topic(), saved.partition(), saved.next());
+            position.bound(isFirstPass() ? 0 : saved.bound());
+            scans.add(new BackwardScan(scanner, position, Long.MAX_VALUE));
+        }
+        try {
+            return newest(scans);
+        } finally {
+            for (int i = 0; i < scans.size(); i++) {
+                positions.get(i).moveTo(scans.get(i).position.next());
+            }
+        }
+    }
+
+    private @Nullable BackwardScan newest(List<BackwardScan> scans) {
+        PriorityQueue<BackwardScan> open = new PriorityQueue<>(BackwardScan.NEWEST_FIRST);
+        scans.stream().filter(BackwardScan::isOpen).forEach(open::add);
+        Set<BackwardScan> narrowed = new HashSet<>();
+        BackwardScan best = null;
+        while (!open.isEmpty()) {
+            if (scanner.passed() >= SearchPage.MIN_OFFSETS && scanner.budget.isPast(deadlineNanos)) {
+                throw new ProblemException(Fault.SEARCH_INCOMPLETE, "The search has timed out.");
+            }
+            BackwardScan scan = open.remove();
+            if (best != null && narrowed.add(scan)) {
+                skipOlder(scan.position, best.match().record().timestampMs());
+            }
+            if (scan.isOpen()) {
+                scan.scan(1, _ -> {});
+                requireReadable(scan);
+            }
+            if (scan.hasMatch()) {
+                best = best == null ? scan : keepNewer(best, scan);
+            } else if (scan.isOpen()) {
+                open.add(scan);
+            }
+        }
+        return best;
+    }
+
+    private void skipOlder(Position position, long timestampMs) {
+        if (timestampMs > 0) {
+            scanner.budget.check();
+            position.bound(Math.max(
+                    position.bound(),
+                    new OffsetSpec.AtTime(timestampMs)
+                            .resolve(node.log().offsets(), position.partition(), Isolation.READ_COMMITTED)));
+        }
+    }
+
+    /** With equal timestamps, the partition of the newer key schema wins. */
+    private BackwardScan keepNewer(BackwardScan one, BackwardScan other) {
+        boolean keepsOne = Comparator.<BackwardScan>comparingLong(
+                                scan -> scan.match().record().timestampMs())
+                        .thenComparingInt(scan -> -groups.get(pass / 2)
+                                .indexOf(scan.position.partition().partition()))
+                        .compare(one, other)
+                > 0;
+        (keepsOne ? other : one).discard();
+        return keepsOne ? one : other;
+    }
+
+    /** Records that cannot be read may have the key. */
+    private static void requireReadable(BackwardScan scan) {
+        Refused refused = scan.position.refused();
+        int partition = scan.position.partition().partition();
+        if (refused != null) {
+            throw new ProblemException(
+                    refused.fault(), "Partition " + partition + " cannot be read. " + refused.detail());
+        } else if (scan.hasMatch() && !scan.match().unreadable().isEmpty()) {
+            throw new ProblemException(
+                    Fault.RECORDS_LOST,
+                    "Partition " + partition + " cannot be read at offset "
+                            + scan.match().record().offset() + ". "
+                            + scan.match().unreadable());
+        }
+    }
+
+    private static BackwardScan requireValue(BackwardScan scan) {
+        LogRecord record = scan.match().record();
+        if (record.value() == null) {
+            throw new ProblemException(
+                    Fault.KEY_DELETED,
+                    "The key was deleted at offset " + record.offset() + " of partition "
+                            + scan.position.partition().partition() + ".");
+        }
+        return scan;
+    }
+}

@@ -1,0 +1,151 @@
+package io.jofka.node.records.search;
+
+import io.jofka.node.broker.FetchService.FetchOutcome.Refused;
+import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.records.read.MultiPartitionReader;
+import io.jofka.node.records.read.Position;
+import io.jofka.node.records.read.ReadOptions;
+import io.jofka.node.records.read.Reading;
+import io.jofka.node.records.read.RecordSink;
+import io.jofka.node.records.read.Searches;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.DataContext;
+import io.jofka.node.rest.data.exchange.MediaTypes;
+import io.jofka.node.rest.data.json.JsonOut;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** A search for the length of one request. Not thread-safe. */
+final class Search implements Reading {
+    static final int MAX_TIMEOUT_MS = 60_000;
+    private static final int PAGE_MS = 1_000;
+    /** A stream sends its matches at least this often. */
+    private static final long STREAM_PAGE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** The web server does not tell when a client closes an HTTP/2 stream. */
+    private static final long HTTP_2_MS = TimeUnit.MINUTES.toMillis(5);
+
+    private final DataContext context;
+    private final WindowScanner scanner;
+    private final ScanOrder order;
+    private final Supplier<String> cursor;
+    private final boolean isTail;
+    private final boolean reportsProgress;
+    private final long startNanos;
+    private final long timeoutNanos;
+    private final long pageNanos;
+    private Consumer<JsonOut> events = _ -> {};
+    private long reportedNanos;
+    private boolean isStuck;
+
+    Search(
+            DataContext context,
+            Searches.Request request,
+            WindowScanner scanner,
+            ScanOrder order,
+            Supplier<String> cursor) {
+        this.context = context;
+        this.scanner = scanner;
+        this.order = order;
+        this.cursor = cursor;
+        this.isTail = request.type().equals(MediaTypes.SSE);
+        this.reportsProgress = request.params().flag("progress").orElse(false);
+        boolean isPage = request.type().equals(MediaTypes.JSON);
+        long streamMs = request.http().prologue().protocolVersion().startsWith("1.") ? Long.MAX_VALUE : HTTP_2_MS;
+        this.timeoutNanos = TimeUnit.MILLISECONDS.toNanos(
+                request.params().whole("timeoutMs", 1, MAX_TIMEOUT_MS, isPage ? PAGE_MS : streamMs));
+        this.pageNanos = isPage ? timeoutNanos : Math.min(timeoutNanos, STREAM_PAGE_NANOS);
+        this.startNanos = context.clock().nanos();
+        this.reportedNanos = startNanos;
+        if (order.isBounded() || (!isTail && request.options().waitMs() == 0)) {
+            scanner.budget.admit();
+        }
+    }
+
+    @Override
+    public MultiPartitionReader.Result next(ReadOptions options, RecordSink sink) {
+        long leftMs = TimeUnit.NANOSECONDS.toMillis(leftNanos());
+        ReadOptions limits = isTail ? options.withWait(Math.clamp(leftMs, 1, options.waitMs())) : options;
+        SearchPage page = new SearchPage(context, scanner, limits, sink, pageNanos);
+        try {
+            scanner.budget.check();
+            order.fill(page);
+        } catch (ProblemException ended) {
+            if (page.passed() == 0 && page.records() == 0 && page.lags.isEmpty()) {
+                throw ended;
+            }
+            // A part of the response may have been sent.
+            Refused refused =
+                    new Refused(ended.problem().fault(), ended.problem().detail(), PartitionOffsets.UNKNOWN);
+            positions().stream()
+                    .filter(position -> !order.isAtEnd(position))
+                    .forEach(position -> position.refused(refused));
+        } finally {
+            scanner.budget.pause();
+        }
+        isStuck = page.passed() == 0 && page.lags.isEmpty();
+        if (isTail && isOver()) {
+            report();
+        }
+        return MultiPartitionReader.requireAvailable(
+                positions(), MultiPartitionReader.result(positions(), page.records(), page.passed(), page.lags));
+    }
+
+    private long leftNanos() {
+        return timeoutNanos - (context.clock().nanos() - startNanos);
+    }
+
+    @Override
+    public void onProgress(Consumer<JsonOut> send) {
+        events = send;
+        if (reportsProgress) {
+            scanner.budget.onCheck(() -> {
+                if (context.clock().nanos() - reportedNanos >= PROGRESS_NANOS) {
+                    report();
+                }
+            });
+        }
+    }
+
+    private void report() {
+        reportedNanos = context.clock().nanos();
+        JsonOut json = new JsonOut(256).raw('{');
+        progress().orElseThrow().write(json);
+        events.accept(json.ascii(",\"resumeCursor\":").string(cursor()).raw('}'));
+    }
+
+    @Override
+    public Optional<Progress> progress() {
+        return Optional.of(scanner.progress(
+                positions().stream().mapToLong(order::remaining).sum()));
+    }
+
+    @Override
+    public List<Position> positions() {
+        return order.positions();
+    }
+
+    @Override
+    public String cursor() {
+        return cursor.get();
+    }
+
+    @Override
+    public boolean isAtEnd() {
+        return positions().stream().allMatch(order::isAtEnd);
+    }
+
+    @Override
+    public boolean isOver() {
+        return leftNanos() <= 0 || (order.isBounded() && (isStuck || isAtEnd()));
+    }
+
+    @Override
+    public void close() {
+        scanner.budget.close();
+    }
+}
