@@ -2,6 +2,7 @@ package io.jofka.node.registry.protobuf;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.protobuf.DescriptorProtos;
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -9,14 +10,14 @@ import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.jofka.node.registry.protobuf.MessageType.Field;
 import io.jofka.node.registry.protobuf.MessageType.Shape;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** All messages that the records of a schema can contain. */
@@ -30,22 +31,36 @@ final class MessageTypes {
     private final Map<String, MessageType> names = new HashMap<>();
 
     MessageTypes(Symbols symbols) {
+        Deque<MessageType> pending = new ArrayDeque<>();
         for (Descriptor message : symbols.messages) {
-            types.put(message, new MessageType(message, shape(message)));
-            names.putIfAbsent(message.getFullName(), of(message));
+            // descriptor.proto is large, and mostly imported only for options.
+            if (!message.getFile().equals(DescriptorProtos.getDescriptor())
+                    || symbols.root().getMessageTypes().isEmpty()) {
+                declare(message, pending);
+            }
         }
         var extensions =
                 symbols.extensions.values().stream().collect(Collectors.groupingBy(FieldDescriptor::getContainingType));
-        types.forEach((message, type) -> {
-            List<Field> fields = new ArrayList<>();
-            Set<Integer> numbers = new HashSet<>();
-            Stream.concat(message.getFields().stream(), extensions.getOrDefault(message, List.of()).stream())
-                    .filter(field -> numbers.add(field.getNumber()))
-                    .forEach(field -> fields.add(new Field(
-                            field,
-                            fields.size(),
-                            field.getJavaType() == JavaType.MESSAGE ? of(field.getMessageType()) : null)));
-            type.define(fields);
+        while (!pending.isEmpty()) {
+            MessageType type = pending.removeFirst();
+            Map<Integer, Field> fields = new LinkedHashMap<>();
+            List<FieldDescriptor> declared = new ArrayList<>(type.descriptor.getFields());
+            declared.addAll(extensions.getOrDefault(type.descriptor, List.of()));
+            for (FieldDescriptor field : declared) {
+                MessageType message =
+                        field.getJavaType() == JavaType.MESSAGE ? declare(field.getMessageType(), pending) : null;
+                fields.putIfAbsent(field.getNumber(), new Field(field, fields.size(), message));
+            }
+            type.define(List.copyOf(fields.values()));
+        }
+    }
+
+    private MessageType declare(Descriptor message, Deque<MessageType> pending) {
+        return types.computeIfAbsent(message, _ -> {
+            var type = new MessageType(message, shape(message));
+            names.putIfAbsent(type.name(), type);
+            pending.add(type);
+            return type;
         });
     }
 

@@ -79,7 +79,6 @@ final class ProtoRules {
     private static void field(FieldDescriptor field, boolean proto3) {
         require(field.getNumber() / 1000 != 19, field, "The numbers 19000 to 19999 are reserved for Protobuf itself.");
         require(!field.isExtension() || !field.isRequired(), field, "An extension cannot be required.");
-        require(!field.getOptions().hasFeatures(), field, "Features need editions, which are not supported.");
         if (proto3) {
             require(!field.hasDefaultValue(), field, "Defaults are not allowed in proto3.");
             require(!field.isRequired(), field, "Required fields are not allowed in proto3.");
