@@ -48,6 +48,9 @@ final class Assertions {
             case "propertyNames" -> names(subschema.get());
             case "contains" -> owner.knows("minContains") ? null : contains(subschema.get());
             case "minContains", "maxContains" -> (_, _, _) -> true; // part of "contains"
+            // The library would compile these twice at each level.
+            case "then", "else" -> owner.node.has("if") ? (_, _, _) -> true : null;
+            case "additionalItems" -> owner.node.path("items").isArray() ? (_, _, _) -> true : null;
             default -> null;
         };
     }

@@ -7,8 +7,10 @@ import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.json.JsonScanner;
 import io.jofka.node.rest.data.json.JsonText;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Reads the strings of a CSV row as JSON where the schema allows no string. Thread-safe. */
@@ -21,6 +23,7 @@ final class Cells {
 
     private final Map<String, Column> columns = new ConcurrentHashMap<>();
     private final List<Shape> objects;
+    private final Set<String> required = new HashSet<>();
     private final boolean text;
 
     Cells(Subschema schema, Steps steps) {
@@ -28,6 +31,7 @@ final class Cells {
         objects = shapes.stream()
                 .filter(shape -> shape.kind() == Shape.Kind.OBJECT)
                 .toList();
+        objects.forEach(object -> required.addAll(object.required(steps)));
         text = allow(shapes, Shape.Kind.STRING);
     }
 
@@ -85,9 +89,7 @@ final class Cells {
                     .toList();
             column = new Column(
                     shapes.isEmpty() || allow(shapes, Shape.Kind.STRING),
-                    allow(shapes, Shape.Kind.NULL)
-                            && objects.stream()
-                                    .anyMatch(object -> object.required(steps).contains(name)));
+                    allow(shapes, Shape.Kind.NULL) && required.contains(name));
             if (columns.size() < MAX_COLUMNS && name.length() <= MAX_NAME) {
                 columns.put(name, column);
             }

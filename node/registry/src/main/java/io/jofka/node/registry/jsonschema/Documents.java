@@ -3,6 +3,7 @@ package io.jofka.node.registry.jsonschema;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.re2j.Pattern;
 import com.networknt.schema.AbsoluteIri;
 import com.networknt.schema.InputFormat;
@@ -30,12 +31,14 @@ final class Documents extends SchemaLoader implements NodeReader {
 
     private final Map<String, String> byName = new TreeMap<>();
     private final Map<String, String> byAddress = new HashMap<>();
+    private final Map<String, JsonNode> loadedById = new HashMap<>();
     private String written = "";
     private long characters;
 
     Documents(JsonNode root, List<SchemaSource.Import> imports) {
         super(List.of(), List.of());
         measure(root, 0);
+        loadedById.put(id(root), root);
         String base = id(root).isEmpty() ? BASE : AbsoluteIri.resolve(BASE, id(root));
         for (SchemaSource.Import reference : imports) {
             String name = withoutFragment(reference.name());
@@ -86,6 +89,12 @@ final class Documents extends SchemaLoader implements NodeReader {
         JsonNode tree = read(text);
         characters += text.length();
         measure(tree, written.length());
+        // Some generators give all schemas one $id, and the library would mix up their definitions.
+        if (tree instanceof ObjectNode schema
+                && !id(tree).isEmpty()
+                && !loadedById.computeIfAbsent(id(tree), _ -> tree).equals(tree)) {
+            schema.remove(List.of("$id", "id"));
+        }
         return tree;
     }
 

@@ -6,6 +6,7 @@ import com.google.re2j.PatternSyntaxException;
 import com.networknt.schema.regex.RegularExpression;
 import io.jofka.node.common.PatternExpansion;
 import io.jofka.node.rest.data.schema.InvalidValue;
+import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -46,7 +47,26 @@ final class EcmaPattern implements RegularExpression {
             "Separator",
             "Z");
 
-    private record Condition(Pattern pattern, boolean found) {}
+    /** A program can be a thousand times the size of its text, by which caches weigh a schema, so it may be collected. */
+    private static final class Condition {
+        private final String expression;
+        private final boolean found;
+        private volatile SoftReference<@Nullable Pattern> program = new SoftReference<>(null);
+
+        Condition(String expression, boolean found) {
+            this.expression = expression;
+            this.found = found;
+        }
+
+        Pattern pattern() {
+            Pattern pattern = program.get();
+            if (pattern == null) {
+                pattern = Pattern.compile(expression);
+                program = new SoftReference<>(pattern);
+            }
+            return pattern;
+        }
+    }
 
     private final String source;
     private final List<Condition> conditions = new ArrayList<>();
@@ -95,7 +115,7 @@ final class EcmaPattern implements RegularExpression {
             throw new InvalidValue(problem);
         }
         for (Condition condition : conditions) {
-            if (condition.pattern.matcher(text).find() != condition.found) {
+            if (condition.pattern().matcher(text).find() != condition.found) {
                 return false;
             }
         }
@@ -111,9 +131,9 @@ final class EcmaPattern implements RegularExpression {
         require(
                 !PatternExpansion.exceeds(expression, MAX_PARTS - instructions),
                 "it is too large with its repetitions written out");
-        Pattern pattern = Pattern.compile(expression);
-        instructions += pattern.programSize();
-        conditions.add(new Condition(pattern, found));
+        Condition condition = new Condition(expression, found);
+        instructions += condition.pattern().programSize();
+        conditions.add(condition);
     }
 
     /** Translates up to the end of the current group. */

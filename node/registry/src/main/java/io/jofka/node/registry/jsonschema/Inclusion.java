@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Proves that a reader's schema accepts all that a writer's does: every {@link Shape} of the writer must imply every keyword
@@ -20,17 +21,16 @@ import java.util.function.Predicate;
 final class Inclusion {
     private static final int MAX_STEPS = 10_000_000;
     private static final int MAX_NESTING = 400;
-    private static final int MAX_REASONS = 20;
 
     /** The cost of what is kept in memory. */
     private static final int STEPS_PER_ENTRY = 40;
 
-    private record Claim(List<Subschema> writer, Subschema reader) {}
+    private record Claim(List<Subschema> writer, Subschema reader, boolean onlyProperties) {}
 
     private final Steps steps = new Steps(MAX_STEPS);
     private final Sameness same = new Sameness(steps);
     private final LinkedHashSet<Claim> assumed = new LinkedHashSet<>();
-    private final Map<Claim, Set<String>> failed = new HashMap<>();
+    private final Map<Claim, Reasons> failed = new HashMap<>();
     private final boolean readerIsNewer;
     private final boolean lenient;
     private final String readerName;
@@ -48,7 +48,7 @@ final class Inclusion {
         String cause = "$dynamicRef or $recursiveRef is used across several schemas.";
         try {
             if (!writer.isDynamic() && !reader.isDynamic()) {
-                return List.copyOf(prove(List.of(writer.root()), reader.root(), ""));
+                return prove(List.of(writer.root()), reader.root()).sentences();
             }
         } catch (InvalidValue e) {
             cause = e.rule();
@@ -59,22 +59,28 @@ final class Inclusion {
                 + " If the change is safe, register it with the compatibility level NONE.");
     }
 
+    /** For the whole value, a property or an item. */
+    private Reasons prove(List<Subschema> writer, Subschema reader) {
+        return prove(
+                new Claim(writer, reader, false),
+                () -> writer.stream().anyMatch(part -> same.test(part, reader))
+                        ? new Reasons()
+                        : fit(Shape.of(writer, steps), reader));
+    }
+
     /**
-     * For the whole value, a property or an item. A claim that recurs within its own proof is about a smaller value there, so
-     * it holds by induction. If it fails, all that was proved meanwhile is forgotten.
+     * A claim that recurs within its own proof is about a smaller value there, so it holds by induction. If it fails, all
+     * that was proved meanwhile is forgotten.
      */
-    private Set<String> prove(List<Subschema> writer, Subschema reader, String path) {
-        Claim claim = new Claim(writer, reader);
-        steps.spend(1L + writer.size());
-        if (reader.isTrue() || assumed.contains(claim) || failed.containsKey(claim)) {
-            return failed.getOrDefault(claim, Set.of());
+    private Reasons prove(Claim claim, Supplier<Reasons> proof) {
+        steps.spend(1L + claim.writer.size());
+        if (claim.reader.isTrue() || assumed.contains(claim) || failed.containsKey(claim)) {
+            return failed.getOrDefault(claim, new Reasons());
         }
         steps.spend(STEPS_PER_ENTRY);
         int before = assumed.size();
         assumed.add(claim);
-        Set<String> reasons = writer.stream().anyMatch(part -> same.test(part, reader))
-                ? Set.of()
-                : fit(Shape.of(writer, steps), reader, path);
+        Reasons reasons = proof.get();
         if (!reasons.isEmpty()) {
             while (assumed.size() > before) {
                 assumed.removeLast();
@@ -85,15 +91,15 @@ final class Inclusion {
         return reasons;
     }
 
-    private Set<String> fit(List<Shape> shapes, Subschema reader, String path) {
+    private Reasons fit(List<Shape> shapes, Subschema reader) {
         if (++nesting > MAX_NESTING) {
             throw new InvalidValue("They are nested too deeply.");
         }
-        Set<String> reasons = new LinkedHashSet<>();
+        Reasons reasons = new Reasons();
         for (Shape shape : shapes) {
-            Set<String> found = reasons.size() < MAX_REASONS ? new Comparison(shape, reader, path).run() : Set.of();
+            Reasons found = !reasons.isFull() ? new Comparison(shape, reader).run() : new Reasons();
             if (!found.isEmpty() && !shape.isEmpty(steps)) {
-                found.stream().limit((long) MAX_REASONS - reasons.size()).forEach(reasons::add);
+                reasons.addAll(found);
             }
         }
         nesting--;
@@ -104,23 +110,21 @@ final class Inclusion {
     private final class Comparison {
         private final Shape shape;
         private final Subschema reader;
-        private final String path;
-        private final Set<String> reasons = new LinkedHashSet<>();
+        private final Reasons reasons = new Reasons();
 
-        Comparison(Shape shape, Subschema reader, String path) {
+        Comparison(Shape shape, Subschema reader) {
             this.shape = shape;
             this.reader = reader;
-            this.path = path;
         }
 
-        Set<String> run() {
+        Reasons run() {
             steps.spend(1L + shape.parts().size());
             JsonNode value = shape.value();
             if (reader.isFalse()) {
                 narrower("allows no value here");
             } else if (!shape.kind().isIn(reader.get("type"))) {
                 report(
-                        path,
+                        "",
                         "has the type " + reader.get("type") + ", but " + writerName + " allows other types",
                         "Keep the type, or add a property with another name.",
                         "Keep the type, or add a property with another name.");
@@ -129,7 +133,7 @@ final class Inclusion {
                     String text = JsonTree.canonical(value);
                     steps.spend(text.length());
                     report(
-                            path,
+                            "",
                             "rejects the value " + JsonTree.brief(text) + ", which " + writerName + " allows",
                             "Keep allowing it.",
                             "Do not add it.");
@@ -140,8 +144,7 @@ final class Inclusion {
                 if (shape.kind() == Shape.Kind.ARRAY) {
                     items();
                 } else if (shape.kind() == Shape.Kind.OBJECT) {
-                    namedProperties();
-                    otherProperties();
+                    properties();
                     dependencies();
                 }
             }
@@ -171,7 +174,7 @@ final class Inclusion {
 
         private void combinations() {
             for (Subschema conjunct : reader.conjuncts()) {
-                reasons.addAll(fit(List.of(shape), conjunct, path));
+                reasons.addAll(fit(List.of(shape), conjunct));
             }
             union("anyOf");
             union("oneOf");
@@ -186,9 +189,9 @@ final class Inclusion {
                             met.add(part.child("then"));
                             unmet.add(part.child("else"));
                         });
-                reasons.addAll(fit(shape.and(met, steps), reader.child("then"), path));
-                if (reader.has("else") && !fit(List.of(shape), condition, path).isEmpty()) {
-                    reasons.addAll(fit(shape.and(unmet, steps), reader.child("else"), path));
+                reasons.addAll(fit(shape.and(met, steps), reader.child("then")));
+                if (reader.has("else") && !fit(List.of(shape), condition).isEmpty()) {
+                    reasons.addAll(fit(shape.and(unmet, steps), reader.child("else")));
                 }
             }
         }
@@ -204,22 +207,22 @@ final class Inclusion {
             }
             List<Subschema> possible =
                     alternatives.stream().filter(other -> !contradicts(other)).toList();
-            Set<String> closest = null;
+            Reasons closest = null;
             for (Subschema alternative : possible) {
-                Set<String> found = fit(List.of(shape), alternative, path);
+                Reasons found = fit(List.of(shape), alternative);
                 if (found.isEmpty()) {
                     List<Subschema> others = new ArrayList<>(possible);
                     others.remove(alternative);
-                    if (keyword.equals("oneOf")
-                            && !others.stream().allMatch(other -> excludes(other) || needsUndeclared(other))) {
-                        String remedy = "Use anyOf, or give each alternative a required property with its own const.";
-                        report(
-                                path,
-                                "has a oneOf in which a value of " + writerName + " may match several alternatives",
-                                remedy,
-                                remedy);
+                    steps.spend(others.size());
+                    if (keyword.equals("anyOf")
+                            || others.stream().allMatch(other -> excludes(other) || needsUndeclared(other))) {
+                        return;
                     }
-                    return;
+                    found.add(
+                            reader,
+                            "",
+                            readerName + " has a oneOf in which a value of " + writerName
+                                    + " may match several alternatives. Use anyOf, or give each alternative a required property with its own const.");
                 }
                 closest = closest == null || found.size() < closest.size() ? found : closest;
             }
@@ -227,11 +230,11 @@ final class Inclusion {
                 // The alternative may still be there, with a change that contradicts it.
                 closest = alternatives.stream()
                         .filter(other -> !shape.and(List.of(other), steps).isEmpty())
-                        .map(other -> fit(List.of(shape), other, path))
-                        .min(Comparator.comparingInt(Set::size))
-                        .orElse(Set.of());
+                        .map(other -> fit(List.of(shape), other))
+                        .min(Comparator.comparingInt(Reasons::size))
+                        .orElse(new Reasons());
                 report(
-                        path,
+                        "",
                         "has no alternative in " + keyword + " for some values of type " + shape.kind().type + " that "
                                 + writerName + " allows",
                         "Keep all alternatives.",
@@ -256,8 +259,8 @@ final class Inclusion {
                             .forEach(excluded::add));
             return excluded.stream().anyMatch(other -> same.test(other, schema))
                     || excluded.stream()
-                            .anyMatch(other -> fit(Shape.of(List.of(schema), steps), other, path)
-                                    .isEmpty());
+                            .anyMatch(other ->
+                                    fit(Shape.of(List.of(schema), steps), other).isEmpty());
         }
 
         /** LENIENT assumes that writers use only the properties that they declare. */
@@ -274,8 +277,7 @@ final class Inclusion {
         private void items() {
             int tuple = Math.max(shape.tupleSize(), reader.tuple().size());
             for (int i = 0; i <= tuple && shape.mayHaveItem(i); i++) {
-                reasons.addAll(
-                        prove(shape.item(i, steps), reader.item(i, true), below(i < tuple ? String.valueOf(i) : "*")));
+                reasons.addAll(i < tuple ? String.valueOf(i) : "*", prove(shape.item(i, steps), reader.item(i, true)));
             }
             require(
                     "uniqueItems",
@@ -286,7 +288,7 @@ final class Inclusion {
                     _ -> shape.with("contains")
                             .anyMatch(part -> part.get("minContains").asInt(1)
                                             >= reader.get("minContains").asInt(1)
-                                    && prove(List.of(part.child("contains")), wanted, below("*"))
+                                    && prove(List.of(part.child("contains")), wanted)
                                             .isEmpty()));
             require(
                     "maxContains",
@@ -296,12 +298,25 @@ final class Inclusion {
                                             && same.test(part.child("contains"), wanted)));
         }
 
+        /** Compares two definitions once, however many references lead to them. */
+        private void properties() {
+            Shape own = shape.withoutWrappers();
+            if (!reader.isWrapper()) {
+                reasons.addAll(prove(new Claim(List.copyOf(own.parts()), reader, true), () -> {
+                    Comparison members = new Comparison(own, reader);
+                    members.namedProperties();
+                    members.otherProperties();
+                    return members.reasons;
+                }));
+            }
+        }
+
         private void namedProperties() {
             Set<String> required = shape.required(steps);
             for (JsonNode name : reader.get("required")) {
                 if (!required.contains(name.asText())) {
                     report(
-                            below(name.asText()),
+                            Reasons.below(name.asText()),
                             "requires this property, but " + writerName + " does not",
                             "Make it optional.",
                             "Keep it required.");
@@ -321,23 +336,23 @@ final class Inclusion {
                     if (lenient && optional && (onlyRead || onlyWritten)) {
                         continue;
                     }
-                    Set<String> found = prove(written, read, below(name));
+                    Reasons found = prove(written, read);
                     if (onlyRead && !found.isEmpty()) {
                         report(
-                                below(name),
+                                Reasons.below(name),
                                 "declares this property, but " + writerName
                                         + " allows any value for it (additionalProperties is not false)",
                                 "Leave it undeclared" + policy,
                                 "Keep the property" + policy);
                     } else if (onlyWritten && !found.isEmpty()) {
                         report(
-                                below(name),
+                                Reasons.below(name),
                                 "does not allow this property (additionalProperties), but " + writerName
                                         + " declares it",
                                 "Keep the property" + policy,
                                 "Do not add it" + policy);
                     } else {
-                        reasons.addAll(found);
+                        reasons.addAll(name, found);
                     }
                 }
             }
@@ -354,7 +369,7 @@ final class Inclusion {
                 if (written.isEmpty()) {
                     unnamed("patternProperties", reader.at(entry.getValue()), MissingNode.getInstance());
                 } else {
-                    reasons.addAll(prove(written, reader.at(entry.getValue()), below("*")));
+                    reasons.addAll("*", prove(written, reader.at(entry.getValue())));
                 }
             }
             unnamed(
@@ -367,22 +382,22 @@ final class Inclusion {
                         .toList();
                 return fit(
                                 new Shape(Shape.Kind.STRING, Set.of(), null).and(written, steps),
-                                reader.child("propertyNames"),
-                                path)
+                                reader.child("propertyNames"))
                         .isEmpty();
             });
         }
 
         /** It is enough that one part of the writer confines all unnamed properties, apart from the exempt patterns. */
         private void unnamed(String keyword, Subschema read, JsonNode exempt) {
-            Set<String> found = new LinkedHashSet<>();
+            Reasons found = new Reasons();
             for (Subschema part : shape.parts()) {
                 Subschema rest = part.otherProperties(false, steps);
                 if (!rest.isTrue()) {
-                    found = new LinkedHashSet<>(prove(List.of(rest), read, below("*")));
+                    found = new Reasons();
+                    found.addAll("*", prove(List.of(rest), read));
                     for (var entry : part.get("patternProperties").properties()) {
                         if (!exempt.has(entry.getKey())) {
-                            found.addAll(prove(List.of(part.at(entry.getValue())), read, below("*")));
+                            found.addAll("*", prove(List.of(part.at(entry.getValue())), read));
                         }
                     }
                     if (found.isEmpty()) {
@@ -392,7 +407,7 @@ final class Inclusion {
             }
             reasons.addAll(found);
             if (found.isEmpty()) {
-                require(keyword, _ -> prove(List.of(), read, below("*")).isEmpty());
+                require(keyword, _ -> prove(List.of(), read).isEmpty());
             }
         }
 
@@ -422,8 +437,7 @@ final class Inclusion {
             return shape.property(name, steps).stream().anyMatch(Subschema::isFalse)
                     || (wanted.isArray()
                             ? wanted.valueStream().allMatch(other -> present.contains(other.asText()))
-                            : fit(shape.and(matched, steps), reader.at(wanted), path)
-                                    .isEmpty());
+                            : fit(shape.and(matched, steps), reader.at(wanted)).isEmpty());
         }
 
         private void require(String keyword, Predicate<JsonNode> implied) {
@@ -435,7 +449,7 @@ final class Inclusion {
 
         private void narrower(String constraint) {
             report(
-                    path,
+                    "",
                     constraint + ", which values of " + writerName + " may violate",
                     "Remove or relax the constraint.",
                     "Keep the constraint.");
@@ -444,12 +458,7 @@ final class Inclusion {
         /** The remedy is always a change to the new schema, which is either the reader or the writer. */
         private void report(String at, String finding, String forReader, String forWriter) {
             steps.spend(STEPS_PER_ENTRY + at.length() / 4);
-            reasons.add("At " + (at.isEmpty() ? "the top level" : at) + ", " + readerName + " " + finding + ". "
-                    + (readerIsNewer ? forReader : forWriter));
-        }
-
-        private String below(String name) {
-            return JsonTree.brief(path + Violations.step(JsonTree.brief(name)));
+            reasons.add(reader, at, readerName + " " + finding + ". " + (readerIsNewer ? forReader : forWriter));
         }
     }
 }

@@ -2,17 +2,19 @@ package io.jofka.node.registry.jsonschema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds out whether two subschemas have the same constraints, also behind their references. */
 final class Sameness {
     private record Pair(Subschema left, Subschema right) {}
 
-    private final Set<Pair> same = new HashSet<>();
+    private final Map<Pair, Boolean> known = new HashMap<>();
     private final Steps steps;
 
     Sameness(Steps steps) {
@@ -25,22 +27,38 @@ final class Sameness {
     }
 
     boolean test(Subschema left, Subschema right) {
-        Set<Pair> seen = new HashSet<>();
-        Deque<Pair> open = new ArrayDeque<>(List.of(new Pair(left, right)));
+        Pair start = new Pair(left, right);
+        Map<Pair, @Nullable Pair> parents = new HashMap<>();
+        parents.put(start, null);
+        Deque<Pair> open = new ArrayDeque<>(List.of(start));
         while (!open.isEmpty()) {
             Pair pair = open.remove();
+            List<Pair> children = new ArrayList<>();
             steps.spend(1);
-            if (!same.contains(pair) && seen.add(pair) && !alike(pair.left, pair.right, open)) {
+            Boolean same = known.get(pair);
+            if (same == null ? !alike(pair.left, pair.right, children) : !same) {
+                for (Pair above = parents.get(pair); above != null; above = parents.get(above)) {
+                    remember(above, false);
+                }
                 return false;
             }
+            for (Pair child : children) {
+                if (!child.equals(start) && parents.putIfAbsent(child, pair) == null) {
+                    steps.spend(4);
+                    open.add(child);
+                }
+            }
         }
-        steps.spend(10L * seen.size());
-        same.addAll(seen);
+        parents.keySet().forEach(pair -> remember(pair, true));
         return true;
     }
 
+    private void remember(Pair pair, boolean same) {
+        steps.spend(known.put(pair, same) == null ? 10 : 0);
+    }
+
     /** Compares their own keywords, and adds the pairs of their subschemas. */
-    private boolean alike(Subschema left, Subschema right, Deque<Pair> open) {
+    private boolean alike(Subschema left, Subschema right, List<Pair> children) {
         if (left.isFalse() != right.isFalse()
                 || left.keywords().size() != right.keywords().size()
                 || (left.has("contains") && left.knows("minContains") != right.knows("minContains"))) {
@@ -63,7 +81,7 @@ final class Sameness {
                     if (theirs == null || ((mine.isArray() || theirs.isArray()) && !mine.equals(theirs))) {
                         return false;
                     }
-                    open.add(new Pair(left.at(mine), right.at(theirs)));
+                    children.add(new Pair(left.at(mine), right.at(theirs)));
                 }
             } else if (!Subschema.APPLICATORS.contains(keyword) && !Subschema.REFERENCES.contains(keyword)) {
                 if (!one.equals(other)) {
@@ -71,10 +89,10 @@ final class Sameness {
                 }
             } else if (one.isArray()) {
                 for (int i = 0; i < one.size(); i++) {
-                    open.add(new Pair(left.at(one.get(i)), right.at(other.get(i))));
+                    children.add(new Pair(left.at(one.get(i)), right.at(other.get(i))));
                 }
             } else {
-                open.add(new Pair(left.child(keyword), right.child(keyword)));
+                children.add(new Pair(left.child(keyword), right.child(keyword)));
             }
         }
         return true;

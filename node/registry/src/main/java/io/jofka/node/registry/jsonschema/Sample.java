@@ -38,7 +38,7 @@ final class Sample {
             "00000000-0000-4000-8000-000000000000");
 
     private final Steps steps = new Steps(1_000_000);
-    private final Set<Set<Subschema>> enclosing = new HashSet<>();
+    private final Set<List<Subschema>> enclosing = new HashSet<>();
     private int optional;
 
     private Sample() {}
@@ -55,9 +55,11 @@ final class Sample {
     private @Nullable JsonNode value(List<Subschema> schemas) {
         JsonNode fallback = null;
         for (Shape shape : Shape.of(schemas, steps)) {
-            if (enclosing.size() < MAX_DEPTH && enclosing.add(shape.parts())) {
+            List<Subschema> declaring = shape.with("properties").toList();
+            List<Subschema> model = declaring.isEmpty() ? List.copyOf(shape.parts()) : declaring;
+            if (enclosing.size() < MAX_DEPTH && enclosing.add(model)) {
                 JsonNode value = suggested(shape).orElseGet(() -> invented(shape));
-                enclosing.remove(shape.parts());
+                enclosing.remove(model);
                 steps.spend(JsonTree.canonical(value).length());
                 if (shape.admits(value, steps)) {
                     return value;

@@ -168,6 +168,12 @@ record Shape(Kind kind, Set<Subschema> parts, @Nullable JsonNode value) {
                 .anyMatch(schemas -> of(schemas, steps).stream().allMatch(shape -> shape.isEmpty(depth + 1, steps)));
     }
 
+    Shape withoutWrappers() {
+        Set<Subschema> own = new LinkedHashSet<>(parts);
+        own.removeIf(Subschema::isWrapper);
+        return new Shape(kind, own, value);
+    }
+
     Stream<Subschema> with(String keyword) {
         return parts.stream().filter(part -> part.has(keyword));
     }

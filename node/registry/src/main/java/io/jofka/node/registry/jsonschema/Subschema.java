@@ -113,6 +113,11 @@ final class Subschema {
         return keywords.isEmpty() && !isFalse();
     }
 
+    /** Whether it only leads to other subschemas. */
+    boolean isWrapper() {
+        return List.of("$ref", "allOf", "anyOf", "oneOf").containsAll(keywords);
+    }
+
     boolean accepts(JsonNode value, Steps steps) {
         steps.spend(4);
         return validator == null ? isTrue() : Evaluation.violation(validator, value, steps) == null;
