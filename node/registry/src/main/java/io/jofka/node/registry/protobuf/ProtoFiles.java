@@ -40,16 +40,7 @@ final class ProtoFiles {
 
     static Linked link(SchemaSource source) {
         var files = new ProtoFiles();
-        for (SchemaSource.Import reference : source.imports()) {
-            String other = files.references.putIfAbsent(reference.name(), reference.text());
-            if (other != null
-                    && !other.equals(reference.text())
-                    && !source.imported()
-                    && !BuiltInFiles.RUNTIME.containsKey(reference.name())) {
-                throw new InvalidSchema("The references contain two versions of \"%s\". Use one version in all of them."
-                        .formatted(reference.name()));
-            }
-        }
+        source.imports().forEach(reference -> files.references.putIfAbsent(reference.name(), reference.text()));
         return files.file(ROOT, source.text(), !source.imported());
     }
 
@@ -58,7 +49,8 @@ final class ProtoFiles {
     }
 
     private Linked file(String name, String source, boolean strict) {
-        String text = source.startsWith("\uFEFF") ? source.substring(1) : source;
+        // Parsers, also those of clients, end a comment only at a line feed.
+        String text = source.substring(source.startsWith("\uFEFF") ? 1 : 0).replaceAll("\r(?!\n)", "\n");
         if (text.isBlank()) {
             throw new InvalidSchema("The schema is empty.");
         }

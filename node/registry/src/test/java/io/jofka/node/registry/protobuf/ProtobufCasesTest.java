@@ -62,6 +62,7 @@ class ProtobufCasesTest {
 
     @Test
     void aByteOrderMarkAndCarriageReturnsAreAccepted() {
+        assertThat(proto3("// c\rmessage M {}\r").recordNames(), contains("M"));
         assertThat(
                 schema("\uFEFFsyntax = 'proto3'; // c\r\nmessage M {}\r\n//").canonical(),
                 is(proto3("message M {}").canonical()));

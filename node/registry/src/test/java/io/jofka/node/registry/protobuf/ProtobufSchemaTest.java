@@ -229,9 +229,6 @@ class ProtobufSchemaTest {
                         FileDescriptorProto.newBuilder().setSyntax("editions").build())),
                 containsString("Editions"));
         assertThat(rejection("import 'a';", new Import("a", "import 'a';")), containsString("imports itself"));
-        assertThat(
-                rejection("import 'a';", new Import("a", "message A {}"), new Import("a", "message B {}")),
-                containsString("two versions"));
     }
 
     @Test
