@@ -57,13 +57,33 @@ final class AvroCompatibility {
     }
 
     private void add(AvroType reader, AvroType writer, Place place) {
-        for (AvroType branch : writer.branches()) {
+        boolean byPosition = reader.schema.isUnion()
+                && writer.schema.isUnion()
+                && differOnlyInNamespaces(reader.branches(), writer.branches());
+        for (int i = 0; i < writer.branches().size(); i++) {
             steps++;
-            Pair pair = new Pair(reader, branch);
+            Pair pair = new Pair(
+                    byPosition ? reader.branches().get(i) : reader,
+                    writer.branches().get(i));
             if (seen.size() <= MAX_PAIRS && seen.add(pair)) {
                 tasks.add(new Task(pair, place));
             }
         }
+    }
+
+    /** Avro's reader does not look up the branches of such unions by name. */
+    private boolean differOnlyInNamespaces(List<AvroType> readers, List<AvroType> writers) {
+        boolean same = readers.size() == writers.size();
+        for (int i = 0; same && i < readers.size(); i++) {
+            AvroType reader = readers.get(i);
+            AvroType writer = writers.get(i);
+            same = reader.kind == writer.kind
+                    && reader.children.length == 0
+                    && reader.schema.getName().equals(writer.schema.getName());
+            steps += same ? reader.names.size() : 0;
+            same = same && reader.names.equals(writer.names);
+        }
+        return same;
     }
 
     private void resolve(AvroType reader, AvroType writer, Place place) {
@@ -115,9 +135,11 @@ final class AvroCompatibility {
     }
 
     private boolean namesMatch(AvroType reader, AvroType writer) {
-        return reader.schema.getName().equals(writer.schema.getName())
-                || aliases.computeIfAbsent(reader, type -> type.schema.getAliases())
-                        .contains(writer.name());
+        return reader.schema.getName().equals(writer.schema.getName()) || hasAlias(reader, writer);
+    }
+
+    private boolean hasAlias(AvroType reader, AvroType writer) {
+        return aliases.computeIfAbsent(reader, type -> type.schema.getAliases()).contains(writer.name());
     }
 
     /** Takes the branch that a reader takes: that of the same name, otherwise the first that matches. */
@@ -126,7 +148,12 @@ final class AvroCompatibility {
         for (int i = 0; branch < 0 && i < reader.children.length; i++) {
             steps++;
             AvroType candidate = reader.children[i];
-            if ((candidate.kind == writer.kind && namesMatch(candidate, writer)) || promotes(candidate, writer)) {
+            // In a union, Avro's reader does not find an enum or fixed type whose namespace has changed.
+            boolean renamed = candidate.kind == writer.kind
+                    && (writer.kind != Schema.Type.RECORD
+                            ? hasAlias(candidate, writer)
+                            : namesMatch(candidate, writer));
+            if (renamed || promotes(candidate, writer)) {
                 branch = i;
             }
         }
@@ -138,7 +165,9 @@ final class AvroCompatibility {
                     "MISSING_UNION_BRANCH",
                     reader,
                     writer,
-                    readerIsNewer ? "Add that type to the union." : "Put that type in a new field.");
+                    readerIsNewer
+                            ? "Add that type to the union, or its full name to the \"aliases\" of a branch."
+                            : "Put that type in a new field.");
         }
     }
 

@@ -13,6 +13,7 @@ import io.jofka.node.registry.format.SchemaSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,12 +26,14 @@ import org.apache.avro.NameValidator;
 import org.apache.avro.ParseContext;
 import org.apache.avro.Schema;
 import org.apache.avro.util.SchemaResolver;
+import org.apache.avro.util.Schemas;
 
 /** Parses and prints schemas. */
 final class AvroText {
     private static final ObjectMapper JSON = new ObjectMapper().enable(JsonParser.Feature.ALLOW_COMMENTS);
     private static final Set<String> NESTED_SCHEMAS = Set.of("type", "fields", "items", "values");
     private static final int MAX_TOKENS = 500_000;
+    private static final int MAX_LINK_STEPS = 20_000_000;
     private static final int MAX_NAME_CHARACTERS = 16 << 20;
 
     /** A nested record takes up to four levels of JSON: itself, its fields, a field and a union. */
@@ -57,9 +60,11 @@ final class AvroText {
 
     private AvroText() {}
 
-    @SuppressWarnings("deprecation") // the only switch that also applies while references are resolved
+    @SuppressWarnings("deprecation") // the only switches that also apply while references are resolved
     static Parsed parse(SchemaSource source) {
-        boolean before = Schema.getValidateDefaults();
+        boolean defaultsBefore = Schema.getValidateDefaults();
+        NameValidator namesBefore = Schema.getNameValidator();
+        Schema.setNameValidator(NameValidator.NO_VALIDATION);
         Schema.setValidateDefaults(false); // for this thread; the library's check can take exponential time
         try {
             return new AvroText().read(source);
@@ -72,7 +77,8 @@ final class AvroText {
         } catch (StackOverflowError longChain) { // the library follows names recursively to compare or report a type
             throw AvroType.tooDeep();
         } finally {
-            Schema.setValidateDefaults(before);
+            Schema.setValidateDefaults(defaultsBefore);
+            Schema.setNameValidator(namesBefore);
         }
     }
 
@@ -90,12 +96,24 @@ final class AvroText {
         Map<String, Schema> referenced = context.typesByName();
         checkNames = !source.imported();
         Schema schema = parser.parseInternal(withinLimits(source.text()));
-        checkNames = false;
         if (SchemaResolver.isUnresolvedSchema(schema)) {
             throw new InvalidSchema("Undefined schema: " + SchemaResolver.getUnresolvedSchemaName(schema));
         }
-        context.commit();
-        return new Parsed(context.resolve(schema), referenced);
+        return new Parsed(resolve(schema, context), referenced);
+    }
+
+    /** Links names that were used before their type was complete. The context's own method takes quadratic time. */
+    private Schema resolve(Schema schema, ParseContext context) {
+        Set<String> linked = new HashSet<>();
+        var resolver = new SchemaResolver.ResolvingVisitor(name -> {
+            if (linked.add(name) && (long) linked.size() * tokens > MAX_LINK_STEPS) {
+                throw new InvalidSchema(
+                        "Too many types are recursive or used before their definition for a schema of this size.");
+            }
+            return context.getNamedSchema(name);
+        });
+        Schemas.visit(schema, resolver);
+        return resolver.getResolved(schema);
     }
 
     /** Limits what the library builds: a tree of all tokens, and a copy of the namespace for each name. */

@@ -72,7 +72,12 @@ final class JsonToAvro {
         boolean isText = (!cell.isEmpty() && has(type, Schema.Type.FIXED))
                 || type.branches().stream()
                         .anyMatch(branch -> branch.kind == Schema.Type.ENUM && branch.indexOf(cell) >= 0);
-        if (!isText && JsonText.isJson(content, 0, content.length, MAX_JSON_DEPTH)) {
+        // Spreadsheets count days from another year than Avro does.
+        boolean isDate = !cell.isEmpty()
+                && type.branches().stream()
+                        .anyMatch(
+                                branch -> branch.logical instanceof AvroTime time && time.form() == AvroTime.Form.DATE);
+        if (!isText && !isDate && JsonText.isJson(content, 0, content.length, MAX_JSON_DEPTH)) {
             new JsonToAvro(content, 0, content.length, out, false).document(type, depth);
         } else {
             new JsonToAvro(bytes, json.tokenStart() - 1, json.position(), out, false).document(type, depth);
@@ -92,11 +97,10 @@ final class JsonToAvro {
         } else if (found == Shape.STRING && (type.kind == Schema.Type.FLOAT || type.kind == Schema.Type.DOUBLE)) {
             String text = string();
             if (!NOT_FINITE.contains(text)) {
-                throw mismatch(type, found);
+                throw mismatch(type, '"' + text + '"');
             }
             out.real(type, Double.parseDouble(text));
         } else if (found != Shape.of(type)) {
-            json.value();
             throw mismatch(type, found);
         } else if (type.logical != null) {
             type.logical.write(type, found == Shape.STRING ? string() : literal(), out);
@@ -264,7 +268,6 @@ final class JsonToAvro {
         }
         branch = type.union().bare(found);
         if (branch == AvroUnion.NONE) {
-            json.value();
             throw mismatch(type, found);
         }
         if (branch == AvroUnion.SEVERAL) {
@@ -293,7 +296,15 @@ final class JsonToAvro {
         return new InvalidValue("The field is required: it is missing and has no default.");
     }
 
-    private static InvalidValue mismatch(AvroType type, Shape found) {
-        return new InvalidValue("Expected " + type + ", found " + found.description + ".");
+    private InvalidValue mismatch(AvroType type, Shape found) {
+        if (found == Shape.STRING) {
+            return mismatch(type, '"' + string() + '"');
+        }
+        json.value();
+        return mismatch(type, found.description);
+    }
+
+    private static InvalidValue mismatch(AvroType type, String found) {
+        return new InvalidValue("Expected " + type + ", found " + AvroText.shorten(found) + ".");
     }
 }

@@ -76,7 +76,7 @@ class AvroJsonTest {
             'long'                | 1e2147483647                | 64 bits
             'long'                | 1e-999999999                | whole number
             'long'                | 1e99999999999               | exponent
-            'long'                | '1'                         | Expected long, found a string
+            'long'                | '1'                         | Expected long, found "1"
             'long'                | 1 2                         | Invalid JSON
             'float'               | 1e39                        | out of range
             'double'              | '1.5'                       | Expected double
@@ -110,6 +110,7 @@ class AvroJsonTest {
             {'day':null}                            | /id            | required
             {'id':''}                               | /id            | required
             {'id':'seven'}                          | /id            | Expected long
+            {'id':1,'day':'46053'}                  | /day           | Expected a date such as
             {'id':1,'id':1}                         | /id            | twice
             {'id':1,'a/b':1}                        | /a~1b          | Unknown field
             {'items':[{'price':1},{'price':'2'}]}   | /items/1/price | Expected int

@@ -112,7 +112,7 @@ class AvroLimitsTest {
     void longChainsOfNamesOverflowNoStack() {
         assertThat(
                 invalidSchema("[" + join(5000, i -> record("R" + i, field("f", "'R" + (i + 1) % 5000 + "'"))) + "]"),
-                containsString("deeper than 100"));
+                containsString("before their definition"));
         String backwards =
                 "[" + join(5000, i -> record("R" + i, field("f", i == 0 ? "'int'" : "'R" + (i - 1) + "'"))) + "]";
         assertThat(reasons(backwards, backwards), is(empty()));
@@ -187,7 +187,7 @@ class AvroLimitsTest {
 
     @Test
     void comparingEveryBranchWithEveryOtherEndsAtALimit() {
-        String reader = "[" + join(3500, i -> record("a.R" + i)) + "]";
+        String reader = "[" + join(3500, i -> record("a.R" + i, field("f", "'int'"))) + "]";
         assertThat(reasons(reader, reader.replace("a.R", "b.R")), contains(containsString("too complex")));
     }
 

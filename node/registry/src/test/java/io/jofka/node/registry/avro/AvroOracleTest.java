@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.matchesPattern;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.jofka.node.registry.format.ParsedSchema;
@@ -135,7 +136,7 @@ class AvroOracleTest {
 
     @Test
     void noValueRefutesCompatibleAndAvroAgrees() {
-        Seeds seeds = Seeds.of(1000);
+        Seeds seeds = Seeds.of(1000, 498, 1615);
         AtomicInteger compatibleChanges = new AtomicInteger();
         seeds.forEach(seed -> {
             Schema writer = RandomAvro.schema(seed, 0, false);
@@ -152,9 +153,9 @@ class AvroOracleTest {
                 assertThat(pair, avroAccepts, is(true));
                 IntStream.range(0, 20).forEach(_ -> readOne.run());
                 compatibleChanges.addAndGet(reader.equals(writer) ? 0 : 1);
-            } else if (avroAccepts) { // being stricter needs a value that Avro's reader cannot read
-                assertThrows(
-                        AssertionError.class, () -> IntStream.range(0, 5000).forEach(_ -> readOne.run()), pair);
+            } else if (avroAccepts) { // its reader fails on these, unless all other branches stay the same
+                reasons.forEach(reason -> assertThat(
+                        pair, reason, matchesPattern(".*cannot read (enum|fixed) .*MISSING_UNION_BRANCH.*")));
             }
         });
         if (seeds.isComplete()) {

@@ -68,6 +68,25 @@ class AvroSchemaTest {
     }
 
     @Test
+    void aTypeThatIsUsedBeforeItsDefinitionIsPrintedAtItsFirstUse() {
+        assertThat(
+                schema(record("R", field("a", "'S'"), field("b", record("S")))).text(),
+                is(quoted(record("R", field("a", record("S")), field("b", "'S'")))));
+    }
+
+    @Test
+    void anOptionalEnumMayChangeItsNamespaceIfItsUnionStaysTheSame() {
+        ParsedSchema before = schema("['null',{'type':'enum','name':'a.E','symbols':['A']}]");
+        assertThat(
+                schema("['null',{'type':'enum','name':'b.E','symbols':['A']}]").incompatibilities(before, true, false),
+                is(empty()));
+        assertThat(
+                schema("['null',{'type':'enum','name':'b.E','symbols':['A']},'int']")
+                        .incompatibilities(before, true, false),
+                contains(containsString("aliases")));
+    }
+
+    @Test
     void aUnionOfRecordsNamesTheOneInTheData() {
         ParsedSchema events = referencing("['a.Item'," + record("Ping") + ",'null']");
         assertThat(events.recordNames(), contains("a.Item", "Ping"));
