@@ -29,7 +29,7 @@ servers:
 tags:
   - {name: Topics, description: "Topics, their configuration and their partitions"}
   - {name: Records, description: "Produce and read records"}
-  - {name: Schemas, description: "The schema registry, with the API of Confluent's. It has its own error format, and ignores unknown parameters and fields"}
+  - {name: Schemas, description: "The schema registry, with the API of Confluent's. It has its own error format, and ignores unknown parameters and fields. Unless Accept asks for another type, responses are application/vnd.schemaregistry.v1+json"}
   - {name: Offsets, description: Offsets of partitions}
   - {name: Producers, description: "Idempotent producers"}
   - {name: Groups, description: "Consumer groups and their members"}
@@ -1905,6 +1905,7 @@ paths:
       x-right: inside
       tags: [Schemas]
       summary: Get only the schema text of a version
+      description: For curl. Generated clients use `getSchemaVersion`.
       parameters: [{$ref: '#/components/parameters/Deleted'}, {$ref: '#/components/parameters/SchemaFormat'}]
       responses:
         '200': {description: "The text", content: {text/plain: {schema: {type: string}}}}
@@ -1988,6 +1989,7 @@ paths:
       x-right: inside
       tags: [Schemas]
       summary: Get only the text of a schema
+      description: For curl. Generated clients use `getSchemaById`.
       parameters: [{$ref: '#/components/parameters/InSubject'}, {$ref: '#/components/parameters/SchemaFormat'}]
       responses:
         '200': {description: "The text", content: {text/plain: {schema: {type: string}}}}

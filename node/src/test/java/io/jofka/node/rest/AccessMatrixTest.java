@@ -57,9 +57,11 @@ final class AccessMatrixTest {
 
     /** Leave out what the caller may not see. */
     private static final Set<String> LISTS =
-            Set.of("listTopics", "listGroups", "listQueues", "listTransactions", "listStreams");
+            Set.of("listTopics", "listGroups", "listQueues", "listTransactions", "listStreams", "listSubjects", "listSchemas");
+/** Also open to those who may read a schema that references the version. */
+private static final Set<String> VERSIONS = Set.of("getSchemaVersion", "getSchemaVersionText");
 
-    private static final Map<String, String> NAMES = Map.of("topic", "t", "partition", "0", "node", "1", "user", "bob");
+    private static final Map<String, String> NAMES = Map.of("topic", "t", "partition", "0", "node", "1", "user", "bob", "version", "1");
     private static final String ANN = basic("ann");
     private static final String ROOT = basic("root");
 
@@ -134,7 +136,7 @@ final class AccessMatrixTest {
         int denied = 0;
         for (Operation operation : new OpenApiContract().operations()) {
             OperationRight right = operation.right();
-            boolean closed = !right.permissions().isEmpty() || INSIDE.containsKey(operation.id());
+            boolean closed = !right.permissions().isEmpty() || INSIDE.containsKey(operation.id()) || VERSIONS.contains(operation.id());
             boolean endless = operation.produces().equals(List.of("text/event-stream"));
             permitNothing();
             int anonymous = isOpen(right) && endless ? 200 : status(operation, "");
@@ -171,7 +173,8 @@ final class AccessMatrixTest {
                 "a parameter inside", path -> path.replace("/v1/", "/v1;a=b/"),
                 "a dot", path -> path.replace("/v1/", "/v1/./"),
                 "two dots", path -> path.replace("/v1/", "/v1/x/../"),
-                "a public page", path -> path.replace("/v1/", "/v1/session/%2E%2E/"));
+                "a subject", path -> "/schemas/guids/..%2F.." + path.replace("/", "%2F"),
+"a public page", path -> path.replace("/v1/", "/v1/session/%2E%2E/"));
         List<String> open = new ArrayList<>();
         for (Operation operation : new OpenApiContract().operations()) {
             if (operation.right().permissions().isEmpty()) {

@@ -1,5 +1,6 @@
 package io.jofka.node.controller;
 
+import java.util.Map;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.jofka.node.metadata.MetadataRecord;
 import java.util.ArrayDeque;
@@ -31,7 +32,9 @@ public final class MetadataHistory {
     public record Page(List<Entry> entries, long firstIndex, long endIndex, OptionalLong next) {}
 
     public synchronized void add(Entry entry) {
-        entries.addLast(entry);
+        // rows are not shown, and would keep megabytes alive after their deletion
+entries.addLast(entry.metadata() instanceof MetadataRecord.TableChange change
+? new Entry(entry.index(), entry.term(), new MetadataRecord.TableChange(change.table(), change.revision(), Map.of()), entry.topic()) : entry);
         if (entries.size() > MAX_KEPT) {
             entries.removeFirst();
         }

@@ -45,7 +45,9 @@ final class SnapshotStore implements ImageSnapshots, AutoCloseable {
     private final long maxBytes;
     private final long intervalNanos;
     private final ThreadPoolExecutor writer;
-    private final CompletableFuture<Optional<MetadataImage>> prefetched;
+    /** Emptied when it is used, so that the first image does not stay in memory. */
+private volatile CompletableFuture<Optional<MetadataImage>> prefetched;
+
     private final AtomicBoolean busy = new AtomicBoolean();
     private final LongAdder taken = new LongAdder();
 
@@ -89,6 +91,7 @@ final class SnapshotStore implements ImageSnapshots, AutoCloseable {
             return MetadataImage.empty();
         }
         Optional<MetadataImage> read = prefetched.join();
+prefetched = CompletableFuture.completedFuture(Optional.empty());
         if (read.isPresent()
                 && read.get().index() == index
                 && read.get().term() == term

@@ -18,13 +18,14 @@ import java.util.stream.Collectors;
 /** An image file as an H2 database. Confined to one thread. */
 public final class ImageDatabase implements AutoCloseable {
     private static final int BATCH = 1_000;
+private static final int BATCH_CHARACTERS = 1 << 20;
     private static final String HEADER_TABLE = "image";
 
     /** Writes are followed by an explicit sync; nothing else may close or clean up the file. */
     private static final String WRITE_OPTIONS = ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE;TRACE_LEVEL_FILE=0";
 
     private static final String READ_OPTIONS =
-            ";ACCESS_MODE_DATA=r;IFEXISTS=TRUE;DB_CLOSE_ON_EXIT=FALSE;TRACE_LEVEL_FILE=0";
+            ";ACCESS_MODE_DATA=r;LAZY_QUERY_EXECUTION=TRUE;IFEXISTS=TRUE;DB_CLOSE_ON_EXIT=FALSE;TRACE_LEVEL_FILE=0";
 
     private final Connection connection;
     private final ImageHeader header;
@@ -211,6 +212,7 @@ public final class ImageDatabase implements AutoCloseable {
         private final PreparedStatement insert;
         private final TableSum.Adder sum = new TableSum.Adder();
         private int waiting;
+private long characters;
 
         Inserter(PreparedStatement insert) {
             this.insert = insert;
@@ -221,12 +223,15 @@ public final class ImageDatabase implements AutoCloseable {
             try {
                 for (int i = 0; i < row.length; i++) {
                     insert.setObject(i + 1, row[i]);
+characters += row[i] instanceof String text ? text.length() : 0;
                 }
                 insert.addBatch();
                 sum.add(row);
-                if (++waiting == BATCH) {
+                if (++waiting == BATCH || characters >= BATCH_CHARACTERS) {
                     insert.executeBatch();
-                    waiting = 0;
+                    // H2 keeps the rows of an open transaction in memory, and writes them twice
+if (characters >= BATCH_CHARACTERS) { insert.getConnection().commit(); characters = 0; }
+waiting = 0;
                 }
             } catch (SQLException e) {
                 throw new IllegalStateException("cannot write a row of an image: " + e.getMessage(), e);
