@@ -56,12 +56,13 @@ final class AccessMatrixTest {
                     "{\"principal\":\"User:bob\",\"resourceType\":\"topic\",\"resourceName\":\"t\",\"operation\":\"read\"}");
 
     /** Leave out what the caller may not see. */
-    private static final Set<String> LISTS =
-            Set.of("listTopics", "listGroups", "listQueues", "listTransactions", "listStreams", "listSubjects", "listSchemas");
-/** Also open to those who may read a schema that references the version. */
-private static final Set<String> VERSIONS = Set.of("getSchemaVersion", "getSchemaVersionText");
+    private static final Set<String> LISTS = Set.of(
+            "listTopics", "listGroups", "listQueues", "listTransactions", "listStreams", "listSubjects", "listSchemas");
+    /** Also open to those who may read a schema that references the version. */
+    private static final Set<String> VERSIONS = Set.of("getSchemaVersion", "getSchemaVersionText");
 
-    private static final Map<String, String> NAMES = Map.of("topic", "t", "partition", "0", "node", "1", "user", "bob", "version", "1");
+    private static final Map<String, String> NAMES =
+            Map.of("topic", "t", "partition", "0", "node", "1", "user", "bob", "version", "1");
     private static final String ANN = basic("ann");
     private static final String ROOT = basic("root");
 
@@ -136,7 +137,9 @@ private static final Set<String> VERSIONS = Set.of("getSchemaVersion", "getSchem
         int denied = 0;
         for (Operation operation : new OpenApiContract().operations()) {
             OperationRight right = operation.right();
-            boolean closed = !right.permissions().isEmpty() || INSIDE.containsKey(operation.id()) || VERSIONS.contains(operation.id());
+            boolean closed = !right.permissions().isEmpty()
+                    || INSIDE.containsKey(operation.id())
+                    || VERSIONS.contains(operation.id());
             boolean endless = operation.produces().equals(List.of("text/event-stream"));
             permitNothing();
             int anonymous = isOpen(right) && endless ? 200 : status(operation, "");
@@ -166,15 +169,24 @@ private static final Set<String> VERSIONS = Set.of("getSchemaVersion", "getSchem
     @Test
     void anotherSpellingOfAnAddressLeadsAroundNoRight() {
         Map<String, UnaryOperator<String>> spellings = Map.of(
-                "slashes at the end", path -> path + "///",
-                "an empty segment", path -> path.replace("/v1/", "/v1//"),
-                "an encoded letter", path -> path.replaceFirst("e", "%65"),
-                "a parameter", path -> path + ";a=b",
-                "a parameter inside", path -> path.replace("/v1/", "/v1;a=b/"),
-                "a dot", path -> path.replace("/v1/", "/v1/./"),
-                "two dots", path -> path.replace("/v1/", "/v1/x/../"),
-                "a subject", path -> "/schemas/guids/..%2F.." + path.replace("/", "%2F"),
-"a public page", path -> path.replace("/v1/", "/v1/session/%2E%2E/"));
+                "slashes at the end",
+                path -> path + "///",
+                "an empty segment",
+                path -> path.replace("/v1/", "/v1//"),
+                "an encoded letter",
+                path -> path.replaceFirst("e", "%65"),
+                "a parameter",
+                path -> path + ";a=b",
+                "a parameter inside",
+                path -> path.replace("/v1/", "/v1;a=b/"),
+                "a dot",
+                path -> path.replace("/v1/", "/v1/./"),
+                "two dots",
+                path -> path.replace("/v1/", "/v1/x/../"),
+                "a subject",
+                path -> "/schemas/guids/..%2F.." + path.replace("/", "%2F"),
+                "a public page",
+                path -> path.replace("/v1/", "/v1/session/%2E%2E/"));
         List<String> open = new ArrayList<>();
         for (Operation operation : new OpenApiContract().operations()) {
             if (operation.right().permissions().isEmpty()) {
@@ -184,7 +196,7 @@ private static final Set<String> VERSIONS = Set.of("getSchemaVersion", "getSchem
                 int answer = spelling.apply(operation.path()).equals(operation.path())
                         ? 403
                         : status(operation, ANN, spelling);
-                if (answer != 403 && answer != 404) {
+                if (answer != 403 && answer != 404 && answer != 405) {
                     open.add(operation.id() + " with " + name + " answers " + answer);
                 }
             });

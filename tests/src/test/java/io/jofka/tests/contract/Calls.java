@@ -136,17 +136,26 @@ final class Calls {
             List<String> types = new ArrayList<>();
             operation.node().at("/responses/200/content").fieldNames().forEachRemaining(types::add);
             // an answer to records comes in their own form
-            if (isRegistry()) { headers.put("Accept", types.getFirst() + ", application/json;q=0.5"); } else if (types.size() > 1 && body.length == 0 && random.nextInt(3) == 0) {
+            if (isRegistry()) {
+                headers.put("Accept", types.getFirst() + ", application/json;q=0.5");
+            } else if (types.size() > 1 && body.length == 0 && random.nextInt(3) == 0) {
                 headers.put("Accept", types.get(random.nextInt(types.size())));
             }
         }
 
         /** The registry has its own default media type, and tolerates unknown and loosely typed input. */
-private boolean isRegistry() { return operation.tag().equals("Schemas"); }
+        private boolean isRegistry() {
+            return operation.tag().equals("Schemas");
+        }
 
-Call done() {
+        Call done() {
             String target = path + (query.isEmpty() ? "" : "?" + String.join("&", query));
-            return new Call(operation, target, headers, body, isRegistry() && !wrong.contains("not JSON") ? "" : String.join("; ", wrong));
+            return new Call(
+                    operation,
+                    target,
+                    headers,
+                    body,
+                    isRegistry() && !wrong.contains("not JSON") ? "" : String.join("; ", wrong));
         }
     }
 

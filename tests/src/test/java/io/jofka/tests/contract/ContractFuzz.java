@@ -65,11 +65,11 @@ final class ContractFuzz {
         values.know("configName", "retention.ms", "cleanup.policy", "durability", "max.message.bytes", "segment.bytes");
         values.know("configValue", "1", "1000000", "compact", "delete", "forced", 1_000_000);
         values.know("subject", "fuzz-1-value", "../a ü");
-values.know("schema", "\"int\"", "\"long\"", "{\"type\":\"string\"}", "syntax = \"proto3\"; message A {}");
-values.know("schemaType", "AVRO", "JSON", "PROTOBUF");
-values.know("version", 1, "1", "latest");
-values.know("compatibility", "NONE", "FULL_TRANSITIVE");
-// demo loads, which are to end soon
+        values.know("schema", "\"int\"", "\"long\"", "{\"type\":\"string\"}", "syntax = \"proto3\"; message A {}");
+        values.know("schemaType", "AVRO", "JSON", "PROTOBUF");
+        values.know("version", 1, "1", "latest");
+        values.know("compatibility", "NONE", "FULL_TRANSITIVE");
+        // demo loads, which are to end soon
         values.know("recordsPerSecond", 1, 10);
         values.know("ttlSeconds", 1, 2);
         values.know("slug", "internal", "unknown-topic-or-partition");

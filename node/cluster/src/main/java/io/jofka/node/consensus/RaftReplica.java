@@ -37,6 +37,8 @@ import org.apache.kafka.snapshot.SnapshotWriter;
 final class RaftReplica {
     private static final System.Logger LOGGER = System.getLogger(RaftReplica.class.getName());
     private static final int SNAPSHOT_BATCH = 500;
+    /** The engine rejects batches of more than 8 MiB. */
+    private static final int SNAPSHOT_BATCH_BYTES = 1 << 20;
 
     /** Share of the fetch timeout for which a leader may hold a fetch. */
     private static final double FETCH_WAIT = 0.4;
@@ -159,11 +161,14 @@ final class RaftReplica {
         }
         try (SnapshotWriter<byte[]> writer = created.get()) {
             List<byte[]> batch = new ArrayList<>(SNAPSHOT_BATCH);
+            int bytes = 0;
             while (records.hasNext()) {
                 batch.add(records.next());
-                if (batch.size() == SNAPSHOT_BATCH || !records.hasNext()) {
+                bytes += batch.getLast().length;
+                if (batch.size() == SNAPSHOT_BATCH || bytes >= SNAPSHOT_BATCH_BYTES || !records.hasNext()) {
                     writer.append(List.copyOf(batch));
                     batch.clear();
+                    bytes = 0;
                 }
             }
             writer.freeze();

@@ -1,12 +1,12 @@
 package io.jofka.node.controller;
 
-import java.util.Map;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.jofka.node.metadata.MetadataRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 
@@ -33,8 +33,14 @@ public final class MetadataHistory {
 
     public synchronized void add(Entry entry) {
         // rows are not shown, and would keep megabytes alive after their deletion
-entries.addLast(entry.metadata() instanceof MetadataRecord.TableChange change
-? new Entry(entry.index(), entry.term(), new MetadataRecord.TableChange(change.table(), change.revision(), Map.of()), entry.topic()) : entry);
+        entries.addLast(
+                entry.metadata() instanceof MetadataRecord.TableChange change
+                        ? new Entry(
+                                entry.index(),
+                                entry.term(),
+                                new MetadataRecord.TableChange(change.table(), change.revision(), Map.of()),
+                                entry.topic())
+                        : entry);
         if (entries.size() > MAX_KEPT) {
             entries.removeFirst();
         }

@@ -46,7 +46,7 @@ final class SnapshotStore implements ImageSnapshots, AutoCloseable {
     private final long intervalNanos;
     private final ThreadPoolExecutor writer;
     /** Emptied when it is used, so that the first image does not stay in memory. */
-private volatile CompletableFuture<Optional<MetadataImage>> prefetched;
+    private volatile CompletableFuture<Optional<MetadataImage>> prefetched;
 
     private final AtomicBoolean busy = new AtomicBoolean();
     private final LongAdder taken = new LongAdder();
@@ -91,7 +91,7 @@ private volatile CompletableFuture<Optional<MetadataImage>> prefetched;
             return MetadataImage.empty();
         }
         Optional<MetadataImage> read = prefetched.join();
-prefetched = CompletableFuture.completedFuture(Optional.empty());
+        prefetched = CompletableFuture.completedFuture(Optional.empty());
         if (read.isPresent()
                 && read.get().index() == index
                 && read.get().term() == term

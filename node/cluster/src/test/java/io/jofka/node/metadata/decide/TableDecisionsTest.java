@@ -2,6 +2,7 @@ package io.jofka.node.metadata.decide;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 
 import com.google.protobuf.ByteString;
@@ -24,8 +25,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TableDecisionsTest {
     private static final Optional<ByteString> VALUE = Optional.of(ByteString.copyFrom(new byte[] {0, -1}));
@@ -46,6 +50,16 @@ class TableDecisionsTest {
 
     @Test
     void theFirstChangeRaisesTheLevelOnceAllNodesSupportIt() {
+        registerOldNode();
+        assertThat(MachineFixture.faultOf(change("t", 0, Map.of("a", VALUE))), is(Fault.FEATURE_OFF));
+        assertThat(cluster.image.metadataLevel(), is(1));
+
+        cluster.replay(new MetadataRecord.RemoveNode(2));
+        change("t", 0, Map.of("a", VALUE));
+        assertThat(cluster.image.metadataLevel(), is(7));
+    }
+
+    private void registerOldNode() {
         NodeImage old = new NodeImage(
                 2,
                 new UUID(7, 2),
@@ -56,11 +70,40 @@ class TableDecisionsTest {
                 Map.of("kafka", new NodeImage.Endpoint("h", 9092)),
                 List.of());
         cluster.run(MetadataCommand.RegisterNode.of(cluster.image, old));
-        assertThat(MachineFixture.faultOf(change("t", 0, Map.of("a", VALUE))), is(Fault.FEATURE_OFF));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"schema", "new topic", "changed topic"})
+    void theFirstUseOfSchemasRaisesTheLevelOnceAllNodesSupportIt(String use) {
+        cluster.create(cluster.topic("plain", Map.of()));
+        Supplier<Outcome<?>> first = () -> switch (use) {
+            case "schema" -> change(FeatureTable.SCHEMAS, 0, Map.of("a", VALUE));
+            case "new topic" -> cluster.create(cluster.topic("typed", Map.of("schema.value", "id")));
+            default ->
+                cluster.run(new MetadataCommand.AlterConfigs(List.of(new MetadataCommand.ConfigChange(
+                                true,
+                                "plain",
+                                List.of(new MetadataCommand.ConfigOp(
+                                        MetadataCommand.ConfigOp.Kind.SET, "schema.key", "full")),
+                                Optional.empty()))))
+                        .getFirst();
+        };
+        registerOldNode();
+        assertThat(first.get().toString(), containsString("level 9, which these nodes do not support: 2."));
         assertThat(cluster.image.metadataLevel(), is(1));
+
         cluster.replay(new MetadataRecord.RemoveNode(2));
-        change("t", 0, Map.of("a", VALUE));
-        assertThat(cluster.image.metadataLevel(), is(7));
+        MachineFixture.accepted(first.get());
+        assertThat(cluster.image.metadataLevel(), is(9));
+    }
+
+    @Test
+    void schemasLeaveTheOtherTablesTheirRoom() {
+        Optional<ByteString> large = Optional.of(ByteString.copyFrom(new byte[2 << 20]));
+        for (long revision = 0; revision < 33; revision++) {
+            MachineFixture.accepted(change(FeatureTable.SCHEMAS, revision, Map.of("row" + revision, large)));
+        }
+        assertThat(change("other", 0, Map.of("a", VALUE)), is(new Outcome.Ok<>(1L)));
     }
 
     @Test

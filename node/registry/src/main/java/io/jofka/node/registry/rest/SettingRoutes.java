@@ -23,6 +23,8 @@ record SettingRoutes(RegistryReads reads, RegistryChanges changes) {
     private static final List<String> MODES = List.of("READWRITE", "READONLY", "READONLY_OVERRIDE", "IMPORT");
     private static final List<String> ATTACHMENTS =
             List.of("defaultMetadata", "overrideMetadata", "defaultRuleSet", "overrideRuleSet");
+    private static final List<String> IGNORED =
+            List.of("alias", "validateFields", "validateRules", "validateNewSchemas");
     private static final String NORMALIZE = "normalize";
     private static final String SHOWN_LEVEL = "compatibilityLevel";
 
@@ -78,6 +80,10 @@ record SettingRoutes(RegistryReads reads, RegistryChanges changes) {
         });
         RegistryBodies.flag(body, NORMALIZE).ifPresent(flag -> values.put(NORMALIZE, flag.toString()));
         ATTACHMENTS.forEach(name -> RegistryBodies.attachment(body, name).ifPresent(text -> values.put(name, text)));
+        if (values.isEmpty() && IGNORED.stream().noneMatch(body::has)) {
+            throw new RegistryError(
+                    42203, "Invalid compatibility level. The body has neither 'compatibility' nor another setting.");
+        }
         // metadata may hold secrets
         String details = values.entrySet().stream()
                 .map(entry -> ATTACHMENTS.contains(entry.getKey()) ? entry.getKey() : entry.toString())

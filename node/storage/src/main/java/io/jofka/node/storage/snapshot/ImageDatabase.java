@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /** An image file as an H2 database. Confined to one thread. */
 public final class ImageDatabase implements AutoCloseable {
     private static final int BATCH = 1_000;
-private static final int BATCH_CHARACTERS = 1 << 20;
+    private static final int BATCH_CHARACTERS = 1 << 20;
     private static final String HEADER_TABLE = "image";
 
     /** Writes are followed by an explicit sync; nothing else may close or clean up the file. */
@@ -212,7 +212,7 @@ private static final int BATCH_CHARACTERS = 1 << 20;
         private final PreparedStatement insert;
         private final TableSum.Adder sum = new TableSum.Adder();
         private int waiting;
-private long characters;
+        private long characters;
 
         Inserter(PreparedStatement insert) {
             this.insert = insert;
@@ -223,15 +223,18 @@ private long characters;
             try {
                 for (int i = 0; i < row.length; i++) {
                     insert.setObject(i + 1, row[i]);
-characters += row[i] instanceof String text ? text.length() : 0;
+                    characters += row[i] instanceof String text ? text.length() : 0;
                 }
                 insert.addBatch();
                 sum.add(row);
                 if (++waiting == BATCH || characters >= BATCH_CHARACTERS) {
                     insert.executeBatch();
                     // H2 keeps the rows of an open transaction in memory, and writes them twice
-if (characters >= BATCH_CHARACTERS) { insert.getConnection().commit(); characters = 0; }
-waiting = 0;
+                    if (characters >= BATCH_CHARACTERS) {
+                        insert.getConnection().commit();
+                        characters = 0;
+                    }
+                    waiting = 0;
                 }
             } catch (SQLException e) {
                 throw new IllegalStateException("cannot write a row of an image: " + e.getMessage(), e);
