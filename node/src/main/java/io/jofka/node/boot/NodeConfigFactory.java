@@ -178,7 +178,7 @@ final class NodeConfigFactory {
                 settings.integer("jofka.rest.max-streams"),
                 base.maxReadRecords(),
                 base.maxReadBytes(),
-                base.maxScanRecords(),
+                base.searches(),
                 base.maxFetchPositions(),
                 base.heartbeat(),
                 base.slowReader(),

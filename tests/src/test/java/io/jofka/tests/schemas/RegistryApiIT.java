@@ -190,6 +190,19 @@ class RegistryApiIT {
     }
 
     @Test
+    void aSchemasOwnReferenceWinsOverAnOlderOneOfTheSameName() {
+        registry.register("shared", symbols("S"));
+        registry.register("middle", referencing("shared"));
+        registry.register("shared", symbols("ST"));
+        int id = registry.register(
+                "top",
+                schema(
+                        "['R','E']",
+                        "'references':[{'name':'R','subject':'middle','version':1},{'name':'E','subject':'shared','version':-1}]"));
+        assertThat(registry.ask("GET /schemas/ids/" + id + "/schema?format=resolved"), containsString("['S','T']"));
+    }
+
+    @Test
     void aLookUpIgnoresWhatJavaGeneratorsAdd() {
         String record = "{'type':'record','name':'J','fields':[{'name':'s','type':%s}]}";
         registry.register("java", schema(record.replace("%s", "'string'")));

@@ -58,8 +58,9 @@ class RegistryRightsIT {
             ann.ok("DELETE /subjects/orders-key");
             List<String> audited = node.awaitLog("permanent=false")
                     .lines()
-                    .filter(line ->
-                            line.contains("jofka.audit") && line.contains("User:ann") && line.contains("\"change\""))
+                    .filter(line -> line.contains("jofka.audit")
+                            && line.contains("\"User:ann\"")
+                            && line.contains("\"change\""))
                     .toList();
             assertThat(audited, hasSize(2));
             assertThat(

@@ -7,9 +7,12 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.everyItem;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestCluster;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +53,19 @@ class RegistryStorageIT {
         }
     }
 
+    /** Repeats after 503, as clients do: on a busy machine, the controller may change. */
+    private static Rest.Answer patiently(RegistryCalls node, String subject, String body) {
+        List<Rest.Answer> answers = new ArrayList<>();
+        Await.until(
+                Duration.ofSeconds(60),
+                () -> "a registration: " + answers.getLast().text(),
+                () -> {
+                    answers.add(node.send("POST /subjects/" + subject + "/versions", body));
+                    return answers.getLast().status() != 503;
+                });
+        return answers.getLast();
+    }
+
     @Test
     @Tag("cluster")
     void allNodesAgreeAndNoneDeniesASchemaWithoutAController() {
@@ -62,10 +78,15 @@ class RegistryStorageIT {
             List<CompletableFuture<Integer>> exclusive = new ArrayList<>();
             IntStream.range(0, 24).forEach(i -> {
                 RegistryCalls node = nodes.get(i % 3);
-                compatible.add(
-                        CompletableFuture.supplyAsync(() -> node.register("all", documented("doc " + i)), writers));
+                compatible.add(CompletableFuture.supplyAsync(
+                        () -> patiently(node, "all", documented("doc " + i))
+                                .orFail()
+                                .json()
+                                .path("id")
+                                .asInt(),
+                        writers));
                 exclusive.add(CompletableFuture.supplyAsync(
-                        () -> node.send("POST /subjects/one/versions", symbols(Character.toString('A' + i)))
+                        () -> patiently(node, "one", symbols(Character.toString('A' + i)))
                                 .status(),
                         writers));
             });

@@ -5,6 +5,8 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.TableAdmin;
 import io.jofka.node.metadata.FeatureTable;
+import io.jofka.node.metadata.MetadataLevel;
+import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.registry.machine.RegistryError;
 import io.jofka.node.registry.machine.RegistryMachine;
 import io.jofka.node.registry.machine.RegistryState;
@@ -124,6 +126,11 @@ public final class BatchCommitter {
         if (machine.rows().isEmpty()) {
             return reads.confirmed().table().revision() == revision ? replies : List.of();
         }
+        // a controller of an earlier version would accept the table without raising the level
+        MetadataLevel.obstacle(reads.images().current(), MetadataRecord.Feature.SCHEMAS_LEVEL)
+                .ifPresent(reason -> {
+                    throw RegistryError.notPermitted(reason);
+                });
         Outcome<Long> outcome = tables.change(FeatureTable.SCHEMAS, revision, machine.rows(), COMMIT_MS)
                 .join()
                 .outcomes()

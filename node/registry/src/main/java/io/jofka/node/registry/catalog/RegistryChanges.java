@@ -91,16 +91,20 @@ public final class RegistryChanges {
     }
 
     private Plan plan(RegistryState state, SchemaRequest request, boolean importing, Runnable importRight) {
-        SchemaProposal proposal = new SchemaProposal(state, parsing, request);
+
         RegistryCommand.Builder command = command(request, importing);
         if (request.version().getId() > 0
                 && (importing || state.mode(request.subject()).equals(RegistryState.IMPORT))) {
             importRight.run();
             return new Plan(
-                    Optional.empty(), command.setAdd(proposal.imported()).build());
+                    Optional.empty(),
+                    command.setAdd(SchemaProposal.with(state, parsing, request, SchemaProposal::imported))
+                            .build());
         }
-        Optional<RegistryReply> answer = proposal.registered();
-        return new Plan(answer, (answer.isPresent() ? command : command.setAdd(proposal.registration())).build());
+        return SchemaProposal.with(state, parsing, request, proposal -> {
+            Optional<RegistryReply> answer = proposal.registered();
+            return new Plan(answer, (answer.isPresent() ? command : command.setAdd(proposal.registration())).build());
+        });
     }
 
     private static RegistryCommand.Builder command(SchemaRequest request, boolean importing) {

@@ -14,9 +14,11 @@ import io.jofka.node.registry.machine.RegistryState;
 import io.jofka.node.registry.proto.StoredReference;
 import io.jofka.node.registry.proto.StoredSchema;
 import io.jofka.node.registry.protobuf.ProtobufSchema;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -25,6 +27,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /** Parses schemas with all that they reference, and caches the stored ones by id. Thread-safe. */
@@ -39,6 +42,7 @@ public final class SchemaParsing {
     private static final int WEIGHT_PER_SCHEMA = 2_048;
 
     private final long cacheBytes;
+    private final ReentrantLock largeRequest = new ReentrantLock(true);
     private final Cache<Integer, Sized> cache;
     private final ExecutorService large = new ThreadPoolExecutor(
             0,
@@ -79,12 +83,8 @@ public final class SchemaParsing {
 
     /** @param lenient whether names and defaults are not checked */
     Sized parse(RegistryState state, StoredSchema schema, boolean lenient) {
-        Map<String, StoredSchema> imports = new LinkedHashMap<>();
-        collect(state, schema, new HashSet<>(), imports);
-        int bytes = schema.getText().size()
-                + imports.values().stream()
-                        .mapToInt(each -> each.getText().size())
-                        .sum();
+        Map<String, StoredSchema> imports = imports(state, schema);
+        int bytes = bytes(schema, imports);
         if (bytes > MAX_TOTAL_BYTES) {
             throw RegistryError.overLimit(
                     "A schema with all that it references may have at most " + MAX_TOTAL_BYTES + " bytes.");
@@ -111,18 +111,49 @@ public final class SchemaParsing {
         }
     }
 
-    /** Where references of one name lead to different versions, the first one wins. */
+    private static int bytes(StoredSchema schema, Map<String, StoredSchema> imports) {
+        return schema.getText().size()
+                + imports.values().stream()
+                        .mapToInt(each -> each.getText().size())
+                        .sum();
+    }
+
+    private static Map<String, StoredSchema> imports(RegistryState state, StoredSchema schema) {
+        Map<String, StoredSchema> imports = new LinkedHashMap<>();
+        collect(state, schema, new HashMap<>(), new HashSet<>(), imports);
+        return imports;
+    }
+
+    /** Where one name leads to different versions, a schema's own reference wins over those of what it references. */
     private static void collect(
-            RegistryState state, StoredSchema schema, Set<String> seen, Map<String, StoredSchema> imports) {
+            RegistryState state,
+            StoredSchema schema,
+            Map<String, Integer> ids,
+            Set<String> seen,
+            Map<String, StoredSchema> imports) {
+        schema.getReferencesList().forEach(reference -> ids.putIfAbsent(reference.getName(), reference.getId()));
         for (StoredReference reference : schema.getReferencesList()) {
             if (seen.add(reference.getName())) {
                 if (seen.size() > MAX_REFERENCES) {
                     throw tooManyReferences();
                 }
-                StoredSchema referenced = state.requireSchema(reference.getId());
-                collect(state, referenced, seen, imports);
+                StoredSchema referenced = state.requireSchema(Objects.requireNonNull(ids.get(reference.getName())));
+                collect(state, referenced, ids, seen, imports);
                 imports.put(reference.getName(), referenced);
             }
+        }
+    }
+
+    /** Lets only one request at a time hold a large schema that is not in the cache. */
+    <T> T inTurn(RegistryState state, StoredSchema schema, Supplier<T> use) {
+        if (bytes(schema, imports(state, schema)) <= SMALL_BYTES) {
+            return use.get();
+        }
+        largeRequest.lock();
+        try {
+            return use.get();
+        } finally {
+            largeRequest.unlock();
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A client's schema, parsed and compared with a subject in one state of the registry. */
@@ -36,13 +37,18 @@ public final class SchemaProposal {
     /** Why it cannot become a new version. It can still be imported, and found afterwards. */
     private @Nullable RegistryError flaw;
 
-    public SchemaProposal(RegistryState state, SchemaParsing parsing, SchemaRequest request) {
+    private SchemaProposal(RegistryState state, SchemaParsing parsing, SchemaRequest request, StoredSchema source) {
         this.state = state;
         this.parsing = parsing;
         this.request = request;
         this.subject = request.subject();
         this.basis = state.basis(subject);
-        StoredSchema source = resolve(source());
+        for (StoredReference reference : source.getReferencesList()) {
+            if (state.version(reference.getSubject(), reference.getVersion(), false)
+                    .isEmpty()) {
+                flaw = badReference(reference, "is deleted");
+            }
+        }
         this.parsed = parse(source);
         ParsedSchema schema = parsed.schema();
         this.sent = parsing.run(
@@ -62,12 +68,19 @@ public final class SchemaProposal {
                 .build();
     }
 
+    /** Parses the schema for one use. */
+    public static <T> T with(
+            RegistryState state, SchemaParsing parsing, SchemaRequest request, Function<SchemaProposal, T> use) {
+        StoredSchema source = resolve(state, source(state, request), request.rights());
+        return parsing.inTurn(state, source, () -> use.apply(new SchemaProposal(state, parsing, request, source)));
+    }
+
     /** A request with only metadata or rules applies them to the newest schema. */
-    private StoredSchema source() {
+    private static StoredSchema source(RegistryState state, SchemaRequest request) {
         if (!request.schema().getText().isEmpty()) {
             return withinLimit(request.schema());
         }
-        return state.version(subject, RegistryState.LATEST, false)
+        return state.version(request.subject(), RegistryState.LATEST, false)
                 .filter(_ -> request.metadata().isPresent() || request.ruleSet().isPresent())
                 .map(latest -> state.requireSchema(latest.getId()))
                 .orElseThrow(() -> new RegistryError(42201, "Empty schema"));
@@ -84,22 +97,24 @@ public final class SchemaProposal {
         return schema;
     }
 
-    private StoredSchema resolve(StoredSchema source) {
+    private static RegistryError badReference(StoredReference reference, String fault) {
+        return RegistryError.invalidSchema("the reference '" + reference.getName() + "' names version "
+                + reference.getVersion() + " of subject '" + reference.getSubject() + "', which " + fault + ".");
+    }
+
+    private static StoredSchema resolve(RegistryState state, StoredSchema source, SchemaRequest.ReadRights rights) {
         StoredSchema.Builder resolved = source.toBuilder().clearReferences();
         for (StoredReference reference : source.getReferencesList()) {
             int number = reference.getVersion();
-            request.rights().require(state, reference.getSubject(), number);
-            String target = "the reference '" + reference.getName() + "' names version " + number + " of subject '"
-                    + reference.getSubject() + "', which ";
+            rights.require(state, reference.getSubject(), number);
+
             StoredVersion version = state.version(reference.getSubject(), number, number != RegistryState.LATEST)
-                    .orElseThrow(() -> RegistryError.invalidSchema(target + "does not exist."));
+                    .orElseThrow(() -> badReference(reference, "does not exist"));
             String type = state.requireSchema(version.getId()).getType();
             if (!type.equals(source.getType())) {
-                throw RegistryError.invalidSchema(target + "is " + type + ", not " + source.getType() + ".");
+                throw badReference(reference, "is " + type + ", not " + source.getType());
             }
-            if (version.getDeleted()) {
-                flaw = RegistryError.invalidSchema(target + "is deleted.");
-            }
+
             resolved.addReferences(
                     reference.toBuilder().setVersion(version.getNumber()).setId(version.getId()));
         }
@@ -138,15 +153,12 @@ public final class SchemaProposal {
     /** The version with this schema or, failing that, one that differs only in what serializers add or do not know. */
     public StoredVersion lookUp(boolean withDeleted) {
         return state.find(subject, sent, withDeleted)
-                .or(() -> state.newestFirst(subject, withDeleted)
-                        .filter(version -> resembles(state.requireSchema(version.getId())))
-                        .findFirst())
+                .or(() -> state.find(subject, sent, withDeleted, this::resembles))
                 .orElseThrow(() -> flaw == null ? RegistryError.noSchema() : flaw);
     }
 
     private boolean resembles(StoredSchema stored) {
-        return stored.getLookupForm().equals(sent.getLookupForm())
-                && (sent.getReferencesCount() == 0
+        return (sent.getReferencesCount() == 0
                         || Set.copyOf(sent.getReferencesList()).equals(Set.copyOf(stored.getReferencesList())))
                 && (request.metadata().isEmpty() || merged.getMetadata().equals(stored.getMetadata()))
                 && (request.ruleSet().isEmpty() || merged.getRuleSet().equals(stored.getRuleSet()));

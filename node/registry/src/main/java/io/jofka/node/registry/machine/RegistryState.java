@@ -68,7 +68,7 @@ public record RegistryState(FeatureTable table) {
     }
 
     Stream<Integer> idsOfForm(StoredSchema schema) {
-        return numbers(RowKeys.form(schema.getForm()));
+        return numbers(RowKeys.form(schema.getLookupForm()));
     }
 
     RetiredIds retiredNear(int id) {
@@ -132,10 +132,15 @@ public record RegistryState(FeatureTable table) {
 
     /** The newest version of the subject that has this schema. */
     public Optional<StoredVersion> find(String subject, StoredSchema schema, boolean withDeleted) {
+        return find(subject, schema, withDeleted, stored -> SchemaIdentity.finds(schema, stored));
+    }
+
+    /** The newest version whose schema has the same form for look-ups, and passes the test. */
+    public Optional<StoredVersion> find(
+            String subject, StoredSchema schema, boolean withDeleted, Predicate<StoredSchema> test) {
         return idsOfForm(schema)
                 .flatMap(id -> versionsWith(subject, id))
-                .filter(version -> (withDeleted || !version.getDeleted())
-                        && SchemaIdentity.finds(schema, requireSchema(version.getId())))
+                .filter(version -> (withDeleted || !version.getDeleted()) && test.test(requireSchema(version.getId())))
                 .max(Comparator.comparingInt(StoredVersion::getNumber));
     }
 

@@ -29,8 +29,18 @@ public final class SchemaIdentity {
 
     /** Also true for an Avro schema that spells out the types that the stored one references, as generated classes do. */
     static boolean finds(StoredSchema asked, StoredSchema stored) {
-        boolean inlined = asked.getReferencesCount() == 0 && asked.getType().equals("AVRO");
-        return same(asked, inlined ? stored.toBuilder().clearReferences().build() : stored);
+        boolean inlined = asked.getReferencesCount() == 0
+                && stored.getReferencesCount() > 0
+                && asked.getType().equals("AVRO")
+                && asked.getLookupForm().equals(stored.getLookupForm());
+        return same(
+                asked,
+                inlined
+                        ? stored.toBuilder()
+                                .clearReferences()
+                                .setForm(asked.getForm())
+                                .build()
+                        : stored);
     }
 
     private static StoredSchema identity(StoredSchema schema) {

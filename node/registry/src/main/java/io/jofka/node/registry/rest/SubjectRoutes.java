@@ -127,7 +127,9 @@ record SubjectRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges
         return reads.recent(state -> {
             state.requireSubject(request.subject(), deleted);
             return new SchemaViews(state, parsing, call)
-                    .version(request.subject(), new SchemaProposal(state, parsing, request).lookUp(deleted));
+                    .version(
+                            request.subject(),
+                            SchemaProposal.with(state, parsing, request, proposal -> proposal.lookUp(deleted)));
         });
     }
 
@@ -167,10 +169,13 @@ record SubjectRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges
             if (version.isEmpty() && call.version() != RegistryState.LATEST) {
                 throw RegistryError.noVersion(call.version());
             }
-            reasons = new SchemaProposal(state, parsing, request)
-                    .incompatibilities(version.stream().toList());
+            reasons = SchemaProposal.with(
+                    state,
+                    parsing,
+                    request,
+                    proposal -> proposal.incompatibilities(version.stream().toList()));
         } else {
-            reasons = new SchemaProposal(state, parsing, request).incompatibilities();
+            reasons = SchemaProposal.with(state, parsing, request, SchemaProposal::incompatibilities);
         }
         Map<String, Object> result = new TreeMap<>(Map.of("is_compatible", reasons.isEmpty()));
         if (call.flag("verbose")) {

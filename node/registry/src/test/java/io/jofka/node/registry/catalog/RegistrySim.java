@@ -24,6 +24,7 @@ import io.jofka.node.metadata.decide.MachineFixture;
 import io.jofka.node.registry.machine.RegistryError;
 import io.jofka.node.registry.machine.RegistryMachine;
 import io.jofka.node.registry.machine.RegistryState;
+import io.jofka.node.registry.proto.AddVersion;
 import io.jofka.node.registry.proto.DeleteVersions;
 import io.jofka.node.registry.proto.RegistryCommand;
 import io.jofka.node.registry.proto.RegistryReply;
@@ -69,6 +70,19 @@ class RegistrySim {
         }
     }
 
+    @Test
+    void aNodeThatLostARaceForASubjectGoesNext() {
+        History history = new History(1);
+        history.faulty = false;
+        RegistryState empty = history.state();
+
+        assertThat(history.register(1, empty, "int"), is(RegistryReply.Status.DONE));
+        assertThat(history.register(2, empty, "long"), is(RegistryReply.Status.STALE));
+        assertThat(history.register(1, history.state(), "double"), is(RegistryReply.Status.STALE));
+        assertThat(history.register(2, history.state(), "long"), is(RegistryReply.Status.DONE));
+        assertThat(history.register(1, history.state(), "double"), is(RegistryReply.Status.DONE));
+    }
+
     private static List<String> symbols(StoredSchema schema) {
         return SYMBOLS.stream()
                 .filter(schema.getText().toStringUtf8()::contains)
@@ -85,6 +99,7 @@ class RegistrySim {
         private final Set<StoredVersion> kept = new HashSet<>();
 
         private long nanos;
+        private boolean faulty = true;
 
         History(long seed) {
             this.random = new Random(seed);
@@ -121,6 +136,25 @@ class RegistrySim {
             deleteEverything();
         }
 
+        RegistryReply.Status register(int from, RegistryState seen, String type) {
+            StoredSchema schema =
+                    StoredSchema.newBuilder().setForm(type).setLookupForm(type).build();
+            CompletableFuture<RegistryReply> reply = nodes.getFirst()
+                    .committer
+                    .submit(
+                            from,
+                            RegistryCommand.newBuilder()
+                                    .setSubject("a")
+                                    .setAdd(AddVersion.newBuilder()
+                                            .setSchema(schema)
+                                            .setBasis(seen.basis("a")))
+                                    .build());
+            while (!reply.isDone()) {
+                deliver();
+            }
+            return reply.join().getStatus();
+        }
+
         private void deliver() {
             if (!pending.isEmpty()) {
                 pending.remove(random.nextInt(pending.size())).run();
@@ -141,7 +175,8 @@ class RegistrySim {
             SchemaRequest request = new SchemaRequest(
                     subject, schema.build(), version, Optional.empty(), Optional.empty(), (_, _, _) -> {});
             try {
-                SchemaProposal proposal = new SchemaProposal(node.reads.state(), node.parsing, request);
+                SchemaProposal proposal =
+                        SchemaProposal.with(node.reads.state(), node.parsing, request, parsed -> parsed);
                 boolean importing = version.getId() > 0;
                 send(RegistryCommand.newBuilder()
                         .setSubject(subject)
@@ -267,7 +302,7 @@ class RegistrySim {
                 if (random.nextInt(4) == 0) {
                     pending.add(() -> commit(change));
                 }
-                switch (random.nextInt(10)) {
+                switch (faulty ? random.nextInt(10) : -1) {
                     case 0 -> {}
                     case 1 -> commit(change);
                     default -> {

@@ -40,7 +40,8 @@ class RegistryMachineTest {
                         .setBasis(state.basis(subject))
                         .setSchema(StoredSchema.newBuilder()
                                 .setText(ByteString.copyFromUtf8(text))
-                                .setForm(SchemaIdentity.hash(text))));
+                                .setForm(text)
+                                .setLookupForm(SchemaIdentity.hash(text))));
     }
 
     private RegistryReply delete(String subject, boolean permanent) {
