@@ -72,7 +72,8 @@ public final class TypedTopic {
     }
 
     /**
-     * Stores records in one request, each at most once. Returns a result for each, which has a problem if its partition has failed.
+     * Stores records in one request, each at most once. Only with {@code acks=all} is a request without a response repeated.
+     * Returns a result for each, which has a problem if its partition has failed.
      *
      * @throws ProblemException if one does not fit; then none is stored, and {@code errors} has pointers such as {@code /records/3/value/total}
      */
@@ -82,6 +83,9 @@ public final class TypedTopic {
         if (encoding.acks() == ProducerConfig.Acks.NONE) {
             nodes.call(request);
             return Collections.nCopies(records.size(), new RecordResult(null, null, null, null));
+        }
+        if (encoding.acks() == ProducerConfig.Acks.LEADER) {
+            return attempt(request).orElseThrow();
         }
         HttpRequest once =
                 request.header("Idempotency-Key", UUID.randomUUID().toString()).asRepeatable();

@@ -26,7 +26,7 @@ final class TypedSender implements AutoCloseable {
     /** Each request uses an idempotency key, of which a cluster keeps a limited number. */
     private static final long LINGER_MS = 100;
 
-    private static final Pattern POINTER = Pattern.compile("/records/(\\d{1,9})/?(.*)", Pattern.DOTALL);
+    private static final Pattern POINTER = Pattern.compile("/records/(\\d{1,9})(/.*)?", Pattern.DOTALL);
 
     private final TypedTopic topic;
     private final boolean isCheck;
@@ -108,15 +108,10 @@ final class TypedSender implements AutoCloseable {
             int index = pointer.matches() ? Integer.parseInt(pointer.group(1)) : count;
             if (index < count) {
                 sendFirst(index);
-                String field = pointer.group(2).replaceFirst("^(key|value)Base64", "$1");
                 String advice = encoding.input() == JsonEncoding.Input.STORED
                         ? " A dump is stored byte for byte; --format values encodes plain JSON."
                         : "";
-                throw stopped(
-                        index,
-                        (field.isEmpty() ? "" : field + ": ") + error.detail().replaceFirst("\\.?$", ".") + advice,
-                        ExitCode.REFUSED,
-                        refused);
+                throw stopped(index, error.detail().replaceFirst("\\.?$", ".") + advice, ExitCode.REFUSED, refused);
             }
         }
     }

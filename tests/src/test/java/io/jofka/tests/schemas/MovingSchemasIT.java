@@ -5,12 +5,14 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.everyItem;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 
 import io.jofka.cli.EmbeddedCli;
 import io.jofka.sdk.JofkaClient;
+import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
 import java.io.IOException;
@@ -225,6 +227,33 @@ class MovingSchemasIT {
                     containsString("with id 2"));
             assertThat(registry(target), is(before));
             assertThat(target.api().get("/topics/orders").status(), is(404));
+        }
+    }
+
+    @Test
+    void aUserWithRightsToOneTopicSavesItsSchemasButCannotImport() throws IOException {
+        Path users = Files.writeString(old.folder().resolve("users"), "admin:a-long-password\nann:a-long-password\n");
+        Files.writeString(old.folder().resolve("password"), "a-long-password");
+        String ann = " --user ann --password-file DIR/password";
+        try (NodeProcess node = NodeProcess.start(NodeOptions.fresh("moving-rights")
+                .withProperty("jofka.security.mode", "enforce")
+                .withProperty("jofka.security.super-users", "User:admin")
+                .withProperty("jofka.security.bootstrap-file", users.toString()))) {
+            EmbeddedCli cli = new EmbeddedCli(node.rest(), old.folder());
+            cli.run("acl allow ann all topic orders" + ann.replace("ann", "admin"))
+                    .ok();
+            assertThat(
+                    cli.run("restore DIR/all --topic orders" + ann).failed(5), containsString("Nothing was restored"));
+            cli.run("restore DIR/all" + ann.replace("ann", "admin")).ok();
+            assertThat(cli.run("consume orders -e" + ann).ok(), endsWith(VALUE));
+            assertThat(
+                    cli.run("backup DIR/own --topic orders" + ann).ok(),
+                    containsString("3 schema versions of 2 subjects"));
+            assertThat(
+                    old.run("import registry --from " + node.rest()
+                                    + " --from-user ann --from-password-file DIR/password")
+                            .failed(1),
+                    containsString("FORBIDDEN"));
         }
     }
 

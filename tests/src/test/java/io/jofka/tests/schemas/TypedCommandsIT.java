@@ -157,7 +157,7 @@ class TypedCommandsIT {
     @Test
     void everyFormatIsPlainJsonButDumpsKeepTheirBytes() {
         typed("plain", 1);
-        cli.feed(orders(0, 1) + "\n", "produce plain").ok();
+        cli.feed(orders(0, 1) + "\n", "produce plain --acks leader").ok();
         cli.feed("[" + orders(1, 2) + "]", "produce plain -f values --key-field id")
                 .ok();
         cli.feed("id;total\n007;9007199254740993\n", "produce plain -f csv -H a=b")
@@ -211,7 +211,7 @@ class TypedCommandsIT {
                         client.tail(TailConfig.of("piped").fromEarliest(), Serde.text(), Serde.text())) {
             InputStream in = new PipedInputStream(pipe);
             pipe.write(orders(0, 1).getBytes(StandardCharsets.UTF_8));
-            producing = CompletableFuture.supplyAsync(() -> cli.feed(in, "produce piped"));
+            producing = CompletableFuture.supplyAsync(() -> cli.feed(in, "produce piped --acks none"));
             assertThat(
                     "a tail gets the stored bytes",
                     Objects.requireNonNull(tail.next(Duration.ofSeconds(30))).value(),
@@ -259,7 +259,8 @@ class TypedCommandsIT {
         typed("jobs", 1);
         cli.run("queue create plain-jobs jobs").ok();
         cli.run("queue create raw-jobs jobs").ok();
-        client.typed("jobs").send("k", orders(0, 1));
+        // an eight-byte number looks like a schema id
+        client.typed("jobs").send("\0\0\0\0\1\0\0\7", orders(0, 1));
         cli.run("queue work plain-jobs -e", "--", "sh", "-c", "cat >DIR/plain").ok();
         cli.run("queue work raw-jobs -e --raw", "--", "sh", "-c", "cat >DIR/raw")
                 .ok();

@@ -7,6 +7,7 @@ import io.jofka.sdk.http.HttpResponse;
 import io.jofka.sdk.http.Nodes;
 import io.jofka.sdk.json.Json;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Reads a whole schema registry: Jofka's, or any other with Confluent's API. Sends only GET requests. */
 public final class RegistryReader {
@@ -63,8 +65,25 @@ public final class RegistryReader {
             addSettings(settings, SavedRegistry.GLOBAL, values(SavedRegistry.GLOBAL));
             names(get("/subjects?configured=true&complete=" + complete))
                     .forEach(subject -> addSettings(settings, subject, values(subject)));
-            return new SavedRegistry(Json.readAll(all.text(), RegisteredSchema.class), settings, maxId(get(MAX_ID)));
+            return new SavedRegistry(
+                    withReferences(Json.readAll(all.text(), RegisteredSchema.class)), settings, maxId(get(MAX_ID)));
         });
+    }
+
+    /** A user may read what a visible schema references, even in subjects that lists leave out. */
+    private List<RegisteredSchema> withReferences(List<RegisteredSchema> listed) {
+        List<RegisteredSchema> all = new ArrayList<>(listed);
+        Set<SavedRegistry.Place> known =
+                listed.stream().map(SavedRegistry.Place::of).collect(Collectors.toCollection(HashSet::new));
+        for (int i = 0; i < all.size(); i++) {
+            for (SavedRegistry.Place place : SavedRegistry.Place.referencedBy(all.get(i))) {
+                if (known.add(place)) {
+                    all.add(get(path("/subjects", place.subject()) + "/versions/" + place.version() + "?deleted=true")
+                            .as(RegisteredSchema.class));
+                }
+            }
+        }
+        return all;
     }
 
     /** Reads any registry. {@code progress} gets each subject. */
