@@ -82,7 +82,7 @@ test('records that are being repaired appear by themselves afterwards', async ({
   // A real repair is too quick to be seen reliably.
   const problem = { title: 'Records are being repaired', detail: 'The log is damaged at offset 0.', code: 'RECORDS_DAMAGED', retriable: true };
   await page.route('**/records?*', (route) => route.fulfill({ status: 503, json: problem }));
-  await open(page, `/topics/${topic}/messages`);
+  await open(page, `/topics/${topic}/messages?partition=0`);
   await expect(page.getByRole('alert')).toContainText('Partition 0: Records are being repaired');
   await page.unrouteAll();
   await expect(page.getByText('first a')).toBeVisible();

@@ -26,6 +26,10 @@ const screens: [name: string, path: string][] = [
   ['groups', '/groups'],
   ['group', '/groups/demo'],
   ['reset', '/groups/demo?reset=yes'],
+  ['schemas', '/schemas'],
+  ['subject', `/schemas/${topic}-value?compare=1`],
+  ['topic-schemas', `/topics/${topic}/schemas`],
+  ['search', `/topics/${topic}/messages?where=value.total>100`],
   ['transactions', '/transactions'],
   ['transaction', '/transactions/billing-1'],
   ['waiting', '/topics/invoices/partitions'],
@@ -51,6 +55,10 @@ test.beforeAll(async ({ request }) => {
       partition: at % 3,
     })),
   );
+  for (const type of ['int', 'long']) {
+    const schema = JSON.stringify({ type: 'record', name: 'Order', fields: [{ name: 'order', type }] });
+    await expect(await request.post(`${url()}/subjects/${topic}-value/versions`, { data: { schema } })).toBeOK();
+  }
   await openTransaction(request, 'billing-1', 'invoices');
   stopApplication = runApplication('word-count');
   load = (await (await request.post(`${url()}/api/v1/demo`, { data: { recordsPerSecond: 400, ttlSeconds: 3_600 } })).json()).id;

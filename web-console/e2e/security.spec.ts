@@ -172,6 +172,10 @@ test('a new user may do what ACLs allow', async ({ page, browser }) => {
   await hers.getByRole('button', { name: 'Delete topic…' }).press('Enter');
   await expect(hers.getByRole('dialog')).toBeHidden();
   await expect(hers.getByText('has not responded')).toBeHidden();
+  await expect(await page.request.post(`${node.origin}/subjects/billing-value/versions`, { headers: asAdmin(), data: { schema: '"string"' } })).toBeOK();
+  await open(hers, '/topics/billing/schemas');
+  await hers.getByRole('link', { name: 'billing-value, version 1' }).click();
+  await expect(hers.getByRole('button', { name: 'New version' })).toHaveAttribute('title', 'Missing right: write on topic billing');
   await open(hers, '/live');
   await expect(hers.getByText('Missing right: describe on the cluster')).toBeVisible();
   // A new password ends the session, which the page replaces.

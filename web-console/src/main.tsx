@@ -7,11 +7,12 @@ import './styles/surfaces.css';
 import './styles/palette.css';
 import './styles/parts.css';
 import './styles/access.css';
+import './styles/schemas.css';
 import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { RouterProvider } from '@tanstack/react-router';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { Failure } from './api/client';
+import { isFinal } from './api/client';
 import { router } from './app/router';
 import { showTheme } from './app/theme';
 
@@ -21,7 +22,7 @@ const queries = new QueryClient({
   defaultOptions: {
     queries: {
       // Retry once, unless the node says that a retry cannot succeed.
-      retry: (failures, error) => failures < 1 && !(error instanceof Failure && error.problem?.retriable === false),
+      retry: (failures, error) => failures < 1 && !isFinal(error),
       retryDelay: 500,
       staleTime: 1_000,
     },

@@ -15,7 +15,7 @@ export const api = createClient<paths, 'application/json'>({ baseUrl: `${globalT
 /** Default request timeout. */
 const PATIENCE_MS = 20_000;
 
-/** A failed request. `problem` is undefined if the node did not respond. */
+/** A failed request. `problem` is undefined if the node did not respond, or responded as the schema registry. */
 export class Failure extends Error {
   constructor(
     message: string,
@@ -24,6 +24,18 @@ export class Failure extends Error {
     super(message);
   }
 }
+
+/** An error of the schema registry, which has a format of its own. */
+export class RegistryFailure extends Failure {
+  constructor(
+    message: string,
+    readonly status: number,
+  ) {
+    super(message);
+  }
+}
+
+export const isFinal = (error: Error) => (error instanceof RegistryFailure ? error.status < 500 : error instanceof Failure && error.problem?.retriable === false);
 
 const patient =
   (patienceMs: number): Fetch =>
@@ -51,6 +63,10 @@ export async function run<T>(call: Call<T>, patienceMs = PATIENCE_MS): Promise<T
   if (response.status === 401) {
     loginRequired(login);
   }
-  const problem = error as Problem | undefined;
+  const body = typeof error === 'object' && error ? error : undefined;
+  if (body && 'error_code' in body && 'message' in body) {
+    throw new RegistryFailure(String(body.message), response.status);
+  }
+  const problem = body as Problem | undefined;
   throw new Failure(problem?.detail ?? `The node responded with status ${response.status}.`, problem);
 }

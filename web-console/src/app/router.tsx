@@ -52,7 +52,7 @@ const topicHome = createRoute({
 const messages = createRoute({
   getParentRoute: () => topic,
   path: '/messages',
-  validateSearch: texts('from', 'partition', 'key', 'text', 'header', 'pointer', 'equals', 'record', 'produce', 'file'),
+  validateSearch: texts('from', 'partition', 'where', 'since', 'until', 'key', 'text', 'header', 'pointer', 'equals', 'record', 'produce', 'file', 'latest'),
   component: lazyRouteComponent(() => import('../messages/MessagesTab'), 'MessagesTab'),
 });
 
@@ -72,6 +72,12 @@ const topicGroups = createRoute({
   getParentRoute: () => topic,
   path: '/groups',
   component: lazyRouteComponent(() => import('../topics/GroupsTab'), 'GroupsTab'),
+});
+
+const topicSchemas = createRoute({
+  getParentRoute: () => topic,
+  path: '/schemas',
+  component: lazyRouteComponent(() => import('../schemas/SchemasTab'), 'SchemasTab'),
 });
 
 const configuration = createRoute({
@@ -113,6 +119,20 @@ const queue = createRoute({
   path: '/queues/$queue',
   validateSearch: texts('state'),
   component: lazyRouteComponent(() => import('../queues/QueueScreen'), 'QueueScreen'),
+});
+
+const schemas = createRoute({
+  getParentRoute: () => root,
+  path: '/schemas',
+  validateSearch: texts('q', 'sort', 'deleted', 'id'),
+  component: lazyRouteComponent(() => import('../schemas/SchemasScreen'), 'SchemasScreen'),
+});
+
+const subject = createRoute({
+  getParentRoute: () => root,
+  path: '/schemas/$subject',
+  validateSearch: texts('version', 'compare'),
+  component: lazyRouteComponent(() => import('../schemas/SubjectScreen'), 'SubjectScreen'),
 });
 
 const transactions = createRoute({
@@ -193,11 +213,13 @@ export const router = createRouter({
     home,
     live,
     topics,
-    topic.addChildren([topicHome, messages, partitions, partition, topicGroups, configuration, settings]),
+    topic.addChildren([topicHome, messages, partitions, partition, topicGroups, topicSchemas, configuration, settings]),
     groups,
     group,
     queues,
     queue,
+    schemas,
+    subject,
     transactions,
     transaction,
     streams,

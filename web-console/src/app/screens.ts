@@ -1,6 +1,7 @@
 import {
   IconActivityHeartbeat,
   IconArrowsExchange,
+  IconBraces,
   IconChartLine,
   IconInfoCircle,
   IconLayoutList,
@@ -19,6 +20,7 @@ export const screens = [
   { to: '/topics', name: 'Topics', key: 't', icon: IconLayoutList },
   { to: '/groups', name: 'Groups', key: 'g', icon: IconUsersGroup },
   { to: '/queues', name: 'Queues', key: 'q', icon: IconListCheck },
+  { to: '/schemas', name: 'Schemas', key: 'h', icon: IconBraces },
   { to: '/nodes', name: 'Nodes', key: 'n', icon: IconServer2 },
   { to: '/streams', name: 'Streams', key: 's', icon: IconSitemap },
   { to: '/transactions', name: 'Transactions', key: 'x', icon: IconArrowsExchange },

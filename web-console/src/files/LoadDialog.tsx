@@ -1,6 +1,8 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
-import { api, run, type Schema } from '../api/client';
+import { Failure, run, type Schema } from '../api/client';
+import { fieldErrors, produce } from '../messages/outgoing';
+import { useEncoding, useTopicSchemas } from '../schemas/encoding';
 import { Code } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
 import { Field, Input, Select } from '../ui/Field';
@@ -21,12 +23,14 @@ const encodings = [
   ['windows-1252', 'Windows-1252'],
 ] as const;
 
-async function store(topic: string, records: Schema['RecordInput'][], stored: (count: number) => void) {
+async function store(topic: string, records: Schema['RecordInput'][], coerce: boolean, stored: (count: number) => void) {
   let count = 0;
   for (const part of requestsOf(records)) {
-    const { results, failed } = await run<Schema['ProduceResult']>((fetch) =>
-      api.POST('/api/v1/topics/{topic}/records', { params: { path: { topic } }, body: { records: part }, fetch }),
-    );
+    const { results, failed } = await run(produce(topic, part, coerce)).catch((error) => {
+      // The node counts from the start of the request, the user from the start of the file.
+      const [invalid] = fieldErrors(error instanceof Failure ? error.problem?.errors : []);
+      throw invalid ? new Error(`Record ${grouped(count + invalid.record + 1)}, ${invalid.part}${invalid.field}: ${invalid.detail}`) : error;
+    });
     const first = results.findIndex(({ offset }) => offset === undefined);
     stored(count + part.length - failed);
     if (failed > 0) {
@@ -39,6 +43,9 @@ async function store(topic: string, records: Schema['RecordInput'][], stored: (c
 /** Reads a whole file and shows its first records before any is sent. */
 export default function LoadDialog({ topic, partitions, close }: { topic: string; partitions: number; close: () => void }) {
   const queries = useQueryClient();
+  const schemas = useTopicSchemas(topic);
+  const keys = useEncoding('key', schemas.data?.key);
+  const values = useEncoding('value', schemas.data?.value);
   const [file, setFile] = useState<File>();
   const [encoding, setEncoding] = useState<(typeof encodings)[number][0]>('utf-8');
   const [chosen, setFormat] = useState<Format>();
@@ -56,14 +63,16 @@ export default function LoadDialog({ topic, partitions, close }: { topic: string
   const format = chosen ?? formatOf(file?.name ?? '', text.data ?? '');
   const read = useMemo((): { loaded?: Loaded; error?: Error } => {
     try {
-      return text.data ? { loaded: recordsOf(text.data, format, keyField, headerRow ? Number(headerRow) : undefined) } : {};
+      return text.data ? { loaded: recordsOf(text.data, format, keyField, headerRow ? Number(headerRow) : undefined, { key: keys.typed, value: values.typed }) } : {};
     } catch (error) {
       return { error: error as Error };
     }
-  }, [text.data, format, keyField, headerRow]);
+  }, [text.data, format, keyField, headerRow, keys.typed, values.typed]);
   const records = read.loaded?.records ?? [];
+  const encodes = !read.loaded?.isDump && (keys.typed || values.typed);
+  const prepared = (record: Schema['RecordInput']) => placed(encodes ? { ...record, ...(record.key ? keys.members : {}), ...values.members } : record, partitions);
   const load = useMutation({
-    mutationFn: () => store(topic, records.map((record) => placed(record, partitions)), setStored),
+    mutationFn: () => store(topic, records.map(prepared), encodes && format === 'csv', setStored),
     onSettled: () => queries.invalidateQueries(),
   });
   const choose = (next?: File) => {
@@ -74,8 +83,8 @@ export default function LoadDialog({ topic, partitions, close }: { topic: string
     setStored(0);
     load.reset();
   };
-  const error = text.error ?? read.error;
-  const isReady = records.length > 0 && load.isIdle;
+  const error = schemas.error ?? text.error ?? read.error;
+  const isReady = records.length > 0 && load.isIdle && schemas.isSuccess;
   return (
     <Dialog title={`Load a file into ${topic}`} close={close} submit={() => isReady && load.mutate()}>
       <Field label="File" hint="CSV, TSV, JSON or text, also compressed with gzip; up to 100 MiB">
@@ -97,6 +106,8 @@ export default function LoadDialog({ topic, partitions, close }: { topic: string
           </Field>
         )}
       </div>
+      {!read.loaded?.isDump && keyField && keys.fields}
+      {!read.loaded?.isDump && values.fields}
       {error && (
         <div className="notice down" role="alert">
           {error.message}

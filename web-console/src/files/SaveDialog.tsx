@@ -51,7 +51,7 @@ export default function SaveDialog({ topic, close }: { topic: string; close: () 
   });
   return (
     <Dialog title={`Save ${topic} as a file`} close={close} submit={() => save.isPending || save.mutate()}>
-      <Field label="Format" hint="All records of the topic, whatever the filters; up to 100 MiB">
+      <Field label="Format" hint="All records as they are stored, not filtered or decoded; up to 100 MiB">
         <Select label="Format" value={format} options={formats} change={setFormat} />
       </Field>
       <ProblemNotice error={save.error} />

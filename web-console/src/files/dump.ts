@@ -1,4 +1,5 @@
 import type { Schema } from '../api/client';
+import { JsonText } from '../messages/outgoing';
 import { plain, rawItems, rawMembers } from './rawJson';
 
 type Stored = Schema['LogRecord'];
@@ -13,8 +14,25 @@ function cell(text: string): string {
   return /^(-?\d+(\.\d+)?|\w*)$/.test(text) ? text : `"${FORMULA.test(text) ? "'" : ''}${text.replaceAll('"', '""')}"`;
 }
 
+/** Replaces a key or value that is text by its bytes, if `wanted` says so. */
+export function withBytes<T extends Input | Stored>(record: T, wanted: (part: 'key' | 'value', text: string) => boolean): T {
+  const result = { ...record };
+  for (const part of ['key', 'value'] as const) {
+    const text = record[part];
+    if (typeof text === 'string' && wanted(part, text)) {
+      delete result[part];
+      result[`${part}Base64`] = btoa(Array.from(new TextEncoder().encode(text), (byte) => String.fromCharCode(byte)).join(''));
+    }
+  }
+  return result;
+}
+
+/** Avro and Protobuf are often valid UTF-8, but a CSV file cannot hold their control characters. */
+const CONTROL = /[^\P{Cc}\t\r\n]/u;
+
 /** A record, read as text, in the CSV of the command line. Text that a spreadsheet would run gets an apostrophe. */
-export function csvRow(topic: string, record: Stored): string {
+export function csvRow(topic: string, stored: Stored): string {
+  const record = withBytes(stored, (_, text) => CONTROL.test(text));
   const time = (record.timestampMs ?? -1) < 0 ? '' : new Date(record.timestampMs ?? 0).toISOString();
   const tombstone = record.value === null && record.valueBase64 === undefined;
   const cells = [topic, record.partition, record.offset, time, record.key, record.value, record.headers && JSON.stringify(record.headers)];
@@ -43,8 +61,8 @@ function headersOf(json: string): Input['headers'] {
 }
 
 const RENAMED: Record<string, string> = { payload: 'value', ts: 'timestampMs' };
-const IGNORED = ['topic', 'offset', 'tstype', 'broker'];
-const KEPT = ['keyBase64', 'valueBase64', 'partition', 'timestamp', 'timestampMs'];
+const IGNORED = ['topic', 'offset', 'tstype', 'broker', 'keyError', 'valueError'];
+const KEPT = ['keyBase64', 'valueBase64', 'partition', 'timestamp', 'timestampMs', 'keySchemaId', 'keyMessage', 'valueSchemaId', 'valueMessage'];
 
 /** The records in a value of a dump by the command line, REST or kcat: one, those of a page, or none. */
 export function fromJson(json: string): Input[] {
@@ -58,7 +76,7 @@ export function fromJson(json: string): Input[] {
   const entries = [...members].filter(([name]) => !IGNORED.includes(name)).map(([given, raw]) => {
     const name = RENAMED[given] ?? given;
     if (name === 'key' || name === 'value') {
-      return [name, plain(raw)];
+      return [name, members.has(`${name}SchemaId`) ? new JsonText(raw) : plain(raw)];
     }
     if (name !== 'headers' && !KEPT.includes(name)) {
       throw new Error(`A record has no member "${name}". To store each object as a value, choose the format "JSON values".`);

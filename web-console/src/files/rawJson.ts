@@ -1,4 +1,4 @@
-const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\],:]|[^\s{}[\],:"]+|"/g;
+export const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\],:]|[^\s{}[\],:"]+|"/g;
 
 /** The values that follow each other in a text, without white space. Numbers would lose digits in JSON.parse. */
 function sequence(text: string): string[] {
@@ -31,7 +31,8 @@ export const plain = (json = 'null') => (json.startsWith('"') || json === 'null'
 
 export const rawItems = parts;
 
-function problemOf(json: string): string | undefined {
+/** Why a text is not JSON. */
+export function problemOf(json: string): string | undefined {
   try {
     JSON.parse(json);
     return undefined;

@@ -1,5 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
+import { bodyOf } from '../messages/outgoing';
 import { COLUMNS, csvRow } from './dump';
 import { formatOf, placed, recordsOf, requestsOf } from './records';
 import { textOf } from './text';
@@ -53,4 +54,24 @@ test('gzip and UTF-16 are read, and another encoding is not guessed', async () =
 test('requests contain every record once', () => {
   const records = Array.from({ length: 2_001 }, (_, at) => ({ value: `${at}` }));
   expect([...requestsOf(records)].map((part) => part.length)).toEqual([1_000, 1_000, 1]);
+});
+
+const typed = { key: true, value: true };
+
+test.each([
+  ['values', '{"id":9007199254740993}', '{"key":9007199254740993,"value":{"id":9007199254740993}}'],
+  ['values', '{"id":"18"}', '{"key":"18","value":{"id":"18"}}'],
+  ['csv', 'id,total\n007,1.50', '{"key":"007","value":{"id":"007","total":"1.50"}}'],
+  ['lines', '[1.50]\n1},{"value":2', '{"value":[1.50]},{"value":"1},{\\"value\\":2"}'],
+  ['json', '{"value":{"total":1.50},"valueSchemaId":3}', '{"value":{"total":1.50},"valueSchemaId":3}'],
+] as const)('a typed topic gets %s %j as JSON with all digits', (format, text, sent) => {
+  expect(bodyOf(recordsOf(text, format, 'id', undefined, typed))).toBe(`{"records":[${sent}]}`);
+});
+
+test('dumps of Avro that is valid UTF-8 keep their bytes', async () => {
+  const record = { partition: 0, offset: 0, value: '\0\0\0\0\x01\x04ö' };
+  for (const [format, file] of [['json', JSON.stringify(record)], ['csv', `${COLUMNS.join()}\r\n${csvRow('t', record)}`]] as const) {
+    const { records } = recordsOf(await textOf(new Blob([file]), 'utf-8'), format, '', undefined, typed);
+    expect(records).toEqual([{ partition: 0, valueBase64: Buffer.from(record.value).toString('base64') }]);
+  }
 });

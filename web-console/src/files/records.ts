@@ -1,5 +1,6 @@
 import type { Schema } from '../api/client';
-import { COLUMNS, fromCsvRow, fromJson } from './dump';
+import { jsonOrString, JsonText } from '../messages/outgoing';
+import { COLUMNS, fromCsvRow, fromJson, withBytes } from './dump';
 import { plain, rawMembers, valuesOf } from './rawJson';
 import { tableOf } from './table';
 
@@ -12,7 +13,14 @@ export interface Loaded {
   /** Columns or members that can be the key. */
   fields: string[];
   headerRow?: number;
+  /** Whether these are stored records, which keep their bytes and schemas. */
+  isDump?: boolean;
 }
+
+/** Whether the node encodes keys and values with a schema. */
+type Typed = Record<'key' | 'value', boolean>;
+
+const UNTYPED: Typed = { key: false, value: false };
 
 export function formatOf(name: string, text: string): Format {
   if (/\.[ct]sv(\.gz)?$/i.test(name)) {
@@ -27,7 +35,7 @@ export function formatOf(name: string, text: string): Format {
 function ofTable(text: string, keyField: string, given?: number): Loaded {
   const { names, rows, headerRow } = tableOf(text, given);
   if (names.join() === COLUMNS.join()) {
-    return { records: rows.map(fromCsvRow), fields: [], headerRow };
+    return { records: rows.map(fromCsvRow), fields: [], headerRow, isDump: true };
   }
   const records = rows.map((row) => {
     const key = row[names.indexOf(keyField)];
@@ -36,27 +44,35 @@ function ofTable(text: string, keyField: string, given?: number): Loaded {
   return { records, fields: names, headerRow };
 }
 
-function ofValues(text: string, keyField: string): Loaded {
+function ofValues(text: string, keyField: string, typed: Typed): Loaded {
   const values = valuesOf(text);
   const records = values.map((value, at) => {
     const key = keyField ? rawMembers(value).get(keyField) : 'null';
     if (key === undefined) {
       throw new Error(`Value ${at + 1} has no member "${keyField}" for the key.`);
     }
-    return { key: plain(key), value };
+    return { key: typed.key && key !== 'null' ? new JsonText(key) : plain(key), value };
   });
   return { records, fields: [...rawMembers(values[0] ?? '').keys()] };
 }
 
-/** Values are strings, which the node stores unchanged. Throws if anything in the text is invalid. */
-export function recordsOf(text: string, format: Format, keyField = '', headerRow?: number): Loaded {
+/** Without a schema, values are strings, which the node stores unchanged. Throws if anything in the text is invalid. */
+export function recordsOf(text: string, format: Format, keyField = '', headerRow?: number, typed = UNTYPED): Loaded {
+  const loaded = parse(text, format, keyField, headerRow, typed);
+  if (loaded.isDump) {
+    return { ...loaded, records: loaded.records.map((record) => withBytes(record, (part) => typed[part])) };
+  }
+  return typed.value ? { ...loaded, records: loaded.records.map((record) => ({ ...record, value: jsonOrString(String(record.value)) })) } : loaded;
+}
+
+function parse(text: string, format: Format, keyField: string, headerRow: number | undefined, typed: Typed): Loaded {
   switch (format) {
     case 'csv':
       return ofTable(text, keyField, headerRow);
     case 'values':
-      return ofValues(text, keyField);
+      return ofValues(text, keyField, typed);
     case 'json':
-      return { records: valuesOf(text).flatMap(fromJson), fields: [] };
+      return { records: valuesOf(text).flatMap(fromJson), fields: [], isDump: true };
     default:
       return { records: (text ? text.replace(/\r?\n$/, '').split(/\r?\n/) : []).map((value) => ({ value })), fields: [] };
   }

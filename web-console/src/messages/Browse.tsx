@@ -1,94 +1,70 @@
+import { IconPlayerStop } from '@tabler/icons-react';
 import { useMemo } from 'react';
+import { Action } from '../ui/Action';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
-import { clock, grouped } from '../ui/numbers';
+import { ShowRequest } from '../ui/Curl';
+import { clock, grouped, plural } from '../ui/numbers';
+import { Pill } from '../ui/Pill';
+import { ProblemNotice } from '../ui/Problem';
 import { Table } from '../ui/Table';
-import type { LogRecord } from './newest';
+import { FailedNotice } from './FailedNotice';
+import type { LogRecord } from './incoming';
 import { filtered } from './place';
 import { recordColumns, recordKey } from './recordColumns';
-import type { Unreadable } from './unreadable';
+import { type Found, pageCall, type Search } from './search';
 import { UnreadableNotices } from './UnreadableNotices';
-import { useForward, useNewest } from './useRecords';
+import { useSearch } from './useSearch';
 
 interface BrowseProps {
-  wanted: Parameters<typeof useNewest>[0];
+  search: Search;
   open: (record: LogRecord) => void;
   produce: () => void;
 }
 
-export function Browse({ wanted, open, produce }: BrowseProps) {
-  const newest = useNewest(wanted);
-  const forward = useForward(wanted);
+export function Browse({ search, open, produce }: BrowseProps) {
+  const { query, running, error, stop, resume } = useSearch(search);
   const columns = useMemo(() => recordColumns(open), [open]);
-  const searched = filtered(wanted.filters);
-  const table = (records: LogRecord[], unreadable: Unreadable[] = []) => (
-    <Table
-      label="Records"
-      rows={records}
-      columns={columns}
-      rowKey={recordKey}
-      open={open}
-      empty={
-        unreadable.length > 0 ? (
-          <EmptyState title="No readable records here" />
-        ) : searched ? (
-          <EmptyState title="No matching records">None of the records searched so far match.</EmptyState>
-        ) : (
-          <EmptyState
-            title="No records"
-            action={
-              <button type="button" className="button" onClick={produce}>
-                Produce a record
-              </button>
-            }
-          />
-        )
-      }
-    />
-  );
-  if (wanted.place.kind === 'newest') {
-    return (
-      <section className="panel fill" aria-label="Newest records">
-        <AsyncContent of={newest.query}>
-          {({ records, complete, scanned, unreadable }) => (
-            <>
-              <UnreadableNotices topic={wanted.topic} of={unreadable} />
-              {table(records, unreadable)}
-              <footer className="bar foot-bar">
-                <span className="quiet" role="status">
-                  {searched ? `${grouped(records.length)} of the newest ${grouped(scanned)} match` : `${grouped(records.length)} newest`}
-                  {complete && ', no older records'}, updated {clock(newest.query.dataUpdatedAt).slice(0, 8)} UTC
-                </span>
-                <button type="button" className="button push" onClick={() => void newest.query.refetch()} disabled={newest.query.isFetching}>
-                  Refresh
-                </button>
-                {!complete && (
-                  <button type="button" className="button" onClick={newest.further} disabled={newest.query.isFetching}>
-                    {newest.query.isFetching ? 'Searching…' : 'Search older records'}
-                  </button>
-                )}
-              </footer>
-            </>
-          )}
-        </AsyncContent>
-      </section>
+  const newest = search.place.kind === 'newest';
+  const bounded = Boolean(search.since || search.until);
+  const searched = filtered(search.filters) || bounded;
+  const end = bounded ? 'end of time range' : newest ? 'no older records' : 'end of log';
+  const empty = ({ unreadable, atEnd }: Found) => {
+    if (unreadable.length > 0) {
+      return <EmptyState title="No readable records here" />;
+    }
+    if (searched) {
+      return <EmptyState title={atEnd ? 'No matching records' : 'No matching records so far'} />;
+    }
+    const action = (
+      <Action needs={['write', 'topic', search.topic]} onClick={produce}>
+        Produce a record
+      </Action>
     );
-  }
-  const unreadable = forward.data?.pages.at(-1)?.unreadable ?? [];
+    return <EmptyState title="No records" action={action} />;
+  };
   return (
-    <section className="panel fill" aria-label="Records in log order">
-      <AsyncContent of={forward}>
-        {({ pages }) => (
+    <section className="panel fill" aria-label={newest ? 'Newest records' : 'Records in log order'}>
+      <AsyncContent of={query}>
+        {({ found }) => (
           <>
-            <UnreadableNotices topic={wanted.topic} of={unreadable} />
-            {table(pages.flatMap(({ records }) => records), unreadable)}
+            {searched && <Progress found={found} running={running} toggle={running ? stop : resume} />}
+            <ProblemNotice error={error} />
+            <FailedNotice of={found.progress} />
+            <UnreadableNotices topic={search.topic} of={found.unreadable} />
+            {found.records.length === 0 ? empty(found) : <Table label="Records" rows={found.records} columns={columns} rowKey={recordKey} open={open} />}
             <footer className="bar foot-bar">
               <span className="quiet" role="status">
-                {grouped(pages.reduce((sum, { records }) => sum + records.length, 0))} records
-                {!forward.hasNextPage && unreadable.length === 0 && ', end of log'}
+                {plural(found.records.length, 'record')}
+                {isComplete(found) && `, ${end}`}, updated {clock(query.dataUpdatedAt).slice(0, 8)} UTC
               </span>
-              {forward.hasNextPage && (
-                <button type="button" className="button push" onClick={() => void forward.fetchNextPage()} disabled={forward.isFetching}>
-                  {forward.isFetching ? 'Loading…' : 'Load more'}
+              <span className="push" />
+              <ShowRequest of={[pageCall(search)]} />
+              <button type="button" className="button" onClick={() => void query.refetch()} disabled={query.isFetching}>
+                Refresh
+              </button>
+              {!searched && !found.atEnd && (
+                <button type="button" className="button" onClick={resume} disabled={running}>
+                  {running ? 'Loading…' : 'Load more'}
                 </button>
               )}
             </footer>
@@ -96,5 +72,26 @@ export function Browse({ wanted, open, produce }: BrowseProps) {
         )}
       </AsyncContent>
     </section>
+  );
+}
+
+const isComplete = ({ atEnd, unreadable }: Found) => atEnd && unreadable.length === 0;
+
+function Progress({ found, running, toggle }: { found: Found; running: boolean; toggle: () => void }) {
+  const { scanned, remaining } = found.progress;
+  return (
+    <header>
+      {running ? <Pill tone="candidate">Searching</Pill> : isComplete(found) ? <Pill tone="ok">Search complete</Pill> : <Pill tone="neutral">Search incomplete</Pill>}
+      {remaining > 0 && <progress aria-label="Search progress" value={scanned} max={scanned + remaining} />}
+      <span className="quiet">
+        {grouped(scanned)} scanned{remaining > 0 && `, ${grouped(remaining)} remaining`}
+      </span>
+      {!found.atEnd && (
+        <button type="button" className="button push" onClick={toggle}>
+          {running && <IconPlayerStop size={15} aria-hidden />}
+          {running ? 'Stop' : 'Continue'}
+        </button>
+      )}
+    </header>
   );
 }

@@ -1,11 +1,15 @@
 import { IconPlayerPause, IconPlayerPlay } from '@tabler/icons-react';
 import { useMemo, useState } from 'react';
+import { api } from '../api/client';
+import { useApiQuery } from '../api/query';
 import { EmptyState } from '../ui/AsyncContent';
 import { grouped } from '../ui/numbers';
 import { Pill } from '../ui/Pill';
+import { ProblemNotice } from '../ui/Problem';
 import { Table } from '../ui/Table';
-import type { LogRecord } from './newest';
-import type { Filters } from './place';
+import { FailedNotice } from './FailedNotice';
+import type { LogRecord } from './incoming';
+import { type Filters, filterQuery } from './place';
 import { recordColumns, recordKey } from './recordColumns';
 import { UnreadableNotices } from './UnreadableNotices';
 import { useTail } from './useTail';
@@ -20,6 +24,11 @@ interface LiveTailProps {
 export function LiveTail({ topic, partition, filters, open }: LiveTailProps) {
   const [paused, setPaused] = useState(false);
   const tail = useTail(topic, partition, filters, paused);
+  // An EventSource does not say why it was rejected, so an ordinary request finds out.
+  const query = { ...filterQuery(filters), from: 'latest', maxRecords: 1 };
+  const probe = useApiQuery(['tail', topic, query], (fetch) => api.GET('/api/v1/topics/{topic}/records', { params: { path: { topic }, query }, fetch }), {
+    enabled: tail.state === 'ended',
+  });
   const columns = useMemo(() => recordColumns(open), [open]);
   return (
     <section className="panel fill" aria-label="Live records">
@@ -40,6 +49,8 @@ export function LiveTail({ topic, partition, filters, open }: LiveTailProps) {
         </button>
       </header>
       {tail.note && <div className="notice leader">{tail.note}</div>}
+      {tail.state !== 'open' && <ProblemNotice error={probe.error} />}
+      <FailedNotice of={tail.progress} />
       <UnreadableNotices topic={topic} of={tail.unreadable} />
       <Table
         label="Live records"

@@ -1,9 +1,9 @@
-import { IconDownload, IconFilter, IconUpload } from '@tabler/icons-react';
+import { IconDownload, IconFilter, IconKey, IconUpload } from '@tabler/icons-react';
 import { useState } from 'react';
 import { Choice, Field, Input, Select } from '../ui/Field';
 import { type Filters, placeOf } from './place';
 
-type MessageSearch = Filters & { from?: string; partition?: string; file?: string };
+type MessageSearch = Filters & { from?: string; partition?: string; since?: string; until?: string; file?: string; latest?: string };
 
 interface MessageBarProps {
   search: MessageSearch;
@@ -21,10 +21,11 @@ const places = [
 
 export function MessageBar({ search, change, partitions }: MessageBarProps) {
   const place = placeOf(search.from);
-  const [more, setMore] = useState(Boolean(search.key || search.header || search.pointer));
+  const [more, setMore] = useState(Boolean(search.key || search.header || search.pointer || search.since || search.until));
   const choose = (kind: (typeof places)[number][0]) =>
     change({
       from: { newest: undefined, live: 'live', earliest: 'earliest', time: hourAgo(), offset: '0' }[kind],
+      ...(kind !== 'newest' && { since: undefined }),
       ...(kind === 'offset' && { partition: search.partition ?? '0' }),
     });
   return (
@@ -38,7 +39,7 @@ export function MessageBar({ search, change, partitions }: MessageBarProps) {
           aria-label="Start time (UTC)"
           title="UTC"
           value={place.at.slice(0, 19)}
-          change={(time) => time && change({ from: `${time.padEnd(19, ':00')}Z` })}
+          change={(time) => time && change({ from: utc(time) })}
         />
       )}
       {place.kind === 'offset' && (
@@ -57,11 +58,9 @@ export function MessageBar({ search, change, partitions }: MessageBarProps) {
           change={(partition) => change({ partition: partition || undefined })}
         />
       </div>
-      <div style={{ flex: '1 1 200px', maxWidth: 360 }}>
-        <DeferredInput data-filter type="search" label="Value contains" value={search.text} change={(text) => change({ text })} />
-      </div>
-      <button type="button" className="button" aria-expanded={more} onClick={() => setMore(!more)}>
-        <IconFilter size={15} aria-hidden /> More filters
+      <span className="push" />
+      <button type="button" className="button" onClick={() => change({ latest: 'yes' })}>
+        <IconKey size={15} aria-hidden /> Look up key
       </button>
       <button type="button" className="button" onClick={() => change({ file: 'load' })}>
         <IconUpload size={15} aria-hidden /> Load file
@@ -69,8 +68,19 @@ export function MessageBar({ search, change, partitions }: MessageBarProps) {
       <button type="button" className="button" onClick={() => change({ file: 'save' })}>
         <IconDownload size={15} aria-hidden /> Save file
       </button>
+      <div className="bar" style={{ flex: '1 0 100%' }}>
+        <div style={{ flex: '3 1 320px' }}>
+          <DeferredInput type="search" label="Where" placeholder='Where (CEL), such as value.total > 100 && key == "a"' value={search.where} change={(where) => change({ where })} />
+        </div>
+        <div style={{ flex: '1 1 180px' }}>
+          <DeferredInput data-filter type="search" label="Value contains" value={search.text} change={(text) => change({ text })} />
+        </div>
+        <button type="button" className="button" aria-expanded={more} onClick={() => setMore(!more)}>
+          <IconFilter size={15} aria-hidden /> More filters
+        </button>
+      </div>
       {more && (
-        <div className="pair" style={{ flex: '1 0 100%' }}>
+        <div className="pair filters">
           <Field label="Key equals">
             <DeferredInput value={search.key} change={(key) => change({ key })} />
           </Field>
@@ -83,9 +93,21 @@ export function MessageBar({ search, change, partitions }: MessageBarProps) {
           <Field label="JSON value equals">
             <DeferredInput value={search.equals} change={(equals) => change({ equals })} />
           </Field>
+          {place.kind === 'newest' && <TimeBound label="Since (UTC)" value={search.since} change={(since) => change({ since })} />}
+          {place.kind !== 'live' && <TimeBound label="Until (UTC)" value={search.until} change={(until) => change({ until })} />}
         </div>
       )}
     </div>
+  );
+}
+
+const utc = (time: string) => `${time.padEnd(19, ':00')}Z`;
+
+function TimeBound({ label, value, change }: DeferredInputProps & { label: string }) {
+  return (
+    <Field label={label}>
+      <DeferredInput type="datetime-local" step="1" value={value?.slice(0, 19)} change={(time) => change(time && utc(time))} />
+    </Field>
   );
 }
 
@@ -97,6 +119,7 @@ interface DeferredInputProps {
   label?: string;
   placeholder?: string;
   type?: string;
+  step?: string;
   'data-filter'?: boolean;
 }
 

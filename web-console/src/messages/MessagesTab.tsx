@@ -3,6 +3,7 @@ import { lazy, Suspense } from 'react';
 import { useApiQuery } from '../api/query';
 import { api } from '../api/client';
 import { Browse } from './Browse';
+import { LatestDialog } from './LatestDialog';
 import { LiveTail } from './LiveTail';
 import { MessageBar } from './MessageBar';
 import { placeOf } from './place';
@@ -25,16 +26,17 @@ export function MessagesTab() {
   );
   const place = placeOf(search.from);
   const partition = search.partition === undefined ? undefined : Number(search.partition);
-  const wanted = { topic, place, partition, filters: search, partitions: range(described.data?.partitions ?? 0) };
+  const { where, key, text, header, pointer, equals, since, until } = search;
+  const filters = { where, key, text, header, pointer, equals };
   const open = (record: { partition: number; offset: number }) =>
     change({ record: `${record.partition}:${record.offset}` }, false);
   return (
     <>
-      <MessageBar search={search} change={change} partitions={wanted.partitions.length} />
+      <MessageBar search={search} change={change} partitions={described.data?.partitions ?? 0} />
       {place.kind === 'live' ? (
-        <LiveTail topic={topic} partition={partition} filters={search} open={open} />
+        <LiveTail topic={topic} partition={partition} filters={filters} open={open} />
       ) : (
-        <Browse wanted={wanted} open={open} produce={() => change({ produce: 'yes' })} />
+        <Browse search={{ topic, place, partition, filters, since, until }} open={open} produce={() => change({ produce: 'yes' })} />
       )}
       {search.record && (
         <RecordDialog
@@ -44,6 +46,7 @@ export function MessagesTab() {
           go={(record) => change({ record })}
         />
       )}
+      {search.latest && <LatestDialog topic={topic} initialKey={key} close={() => change({ latest: undefined })} />}
       <Suspense>
         {search.file === 'load' && described.data && <LoadDialog topic={topic} partitions={described.data.partitions} close={() => change({ file: undefined })} />}
         {search.file === 'save' && <SaveDialog topic={topic} close={() => change({ file: undefined })} />}
@@ -58,5 +61,3 @@ export function MessagesTab() {
     </>
   );
 }
-
-const range = (length: number) => Array.from({ length }, (_, at) => at);

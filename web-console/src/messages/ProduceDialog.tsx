@@ -1,12 +1,16 @@
 import { useState } from 'react';
-import { api, type Call, type Schema } from '../api/client';
+import { Failure, type Schema } from '../api/client';
 import { useApiMutation } from '../api/mutation';
+import { problemOf, rawItems } from '../files/rawJson';
+import { useEncoding, useTopicSchemas } from '../schemas/encoding';
 import { Curl } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
 import { Area, Check, Field, Input } from '../ui/Field';
 import { grouped } from '../ui/numbers';
 import { ProblemNotice } from '../ui/Problem';
 import { parseHeaders } from './headers';
+import { pretty } from './json';
+import { fieldErrors, JsonText, produce } from './outgoing';
 
 interface ProduceDialogProps {
   topic: string;
@@ -15,35 +19,47 @@ interface ProduceDialogProps {
   open: (record: string) => void;
 }
 
+/** Text without a schema is sent as a string, which the node stores unchanged, including all digits and spaces. */
+function dataOf(text: string, typed: boolean): { data: string | JsonText; error?: string } {
+  const problem = typed && problemOf(text);
+  return problem ? { data: text, error: `Not valid JSON: ${problem}` } : { data: typed ? new JsonText(rawItems(`[${text}]`).join()) : text };
+}
+
 export function ProduceDialog({ topic, close, open }: ProduceDialogProps) {
-  const [key, setKey] = useState('');
-  const [value, setValue] = useState('{"hello":"world"}');
+  const schemas = useTopicSchemas(topic);
+  const keys = useEncoding('key', schemas.data?.key);
+  const values = useEncoding('value', schemas.data?.value);
+  const example = schemas.data?.value.exampleJson;
+  const [key = schemas.data?.key.exampleJson ?? '', setKey] = useState<string>();
+  const [value = example ? pretty(example) : schemas.isPending ? '' : '{"hello":"world"}', setValue] = useState<string>();
   const [tombstone, setTombstone] = useState(false);
   const [headers, setHeaders] = useState('');
   const mutation = useApiMutation<Schema['ProduceResult']>();
-  // Sent as a string, which the node stores unchanged, including all digits and spaces.
-  const record = {
-    ...(key && { key }),
-    value: tombstone ? null : value,
-    ...(headers.trim() && { headers: parseHeaders(headers) }),
-  };
-  const call: Call<Schema['ProduceResult']> = (fetch) =>
-    api.POST('/api/v1/topics/{topic}/records', { params: { path: { topic } }, body: { records: [record] }, fetch });
+  const parts = { key: key ? dataOf(key, keys.typed) : undefined, value: tombstone ? undefined : dataOf(value, values.typed) };
+  const call = produce(topic, [
+    {
+      ...(parts.key && { key: parts.key.data, ...keys.members }),
+      ...(parts.value ? { value: parts.value.data, ...values.members } : { value: null }),
+      ...(headers.trim() && { headers: parseHeaders(headers) }),
+    },
+  ]);
+  const rejected = fieldErrors(mutation.error instanceof Failure ? mutation.error.problem?.errors : []);
+  const errorOf = (name: 'key' | 'value') =>
+    parts[name]?.error ?? rejected.flatMap(({ part, field, detail }) => (part === name ? [field ? `${field}: ${detail}` : detail] : [])).join('\n');
+  const isReady = !schemas.isPending && !mutation.isPending && !parts.key?.error && !parts.value?.error;
+  const submit = () => isReady && mutation.mutate(call);
   const stored = mutation.data?.results[0];
   return (
-    <Dialog title={`Produce to ${topic}`} close={close} submit={() => mutation.mutate(call)}>
-      <Field label="Key" hint="Records with the same key go to the same partition">
+    <Dialog title={`Produce to ${topic}`} close={close} submit={submit}>
+      <ProblemNotice error={schemas.error} />
+      <Field label="Key" hint="Records with the same key go to the same partition" error={errorOf('key')}>
         <Input value={key} change={setKey} />
       </Field>
-      <Field label="Value">
-        <Area
-          rows={6}
-          disabled={tombstone}
-          value={value}
-          change={setValue}
-          onKeyDown={(event) => event.ctrlKey && event.key === 'Enter' && mutation.mutate(call)}
-        />
+      {keys.fields}
+      <Field label="Value" error={errorOf('value')}>
+        <Area rows={example ? 8 : 6} disabled={tombstone || schemas.isPending} value={value} change={setValue} onKeyDown={(event) => event.ctrlKey && event.key === 'Enter' && submit()} />
       </Field>
+      {values.fields}
       <Check checked={tombstone} change={setTombstone}>
         Tombstone: no value, deletes the key in a compacted topic
       </Check>
@@ -51,23 +67,25 @@ export function ProduceDialog({ topic, close, open }: ProduceDialogProps) {
         <Area rows={2} value={headers} change={setHeaders} />
       </Field>
       <Curl of={call} />
-      <ProblemNotice error={mutation.error} />
-      {stored?.offset !== undefined && (
-        <div className="notice ok" role="status">
-          <strong>Acknowledged</strong>
-          <button type="button" className="text" onClick={() => open(`${stored.partition}:${stored.offset}`)}>
-            partition {stored.partition}, offset {grouped(stored.offset)}
+      <div className="pinned">
+        {rejected.length === 0 && <ProblemNotice error={mutation.error} />}
+        {stored?.offset !== undefined && (
+          <div className="notice ok" role="status">
+            <strong>Acknowledged</strong>
+            <button type="button" className="text" onClick={() => open(`${stored.partition}:${stored.offset}`)}>
+              partition {stored.partition}, offset {grouped(stored.offset)}
+            </button>
+          </div>
+        )}
+        <footer>
+          <button type="button" className="button" onClick={close}>
+            Close
           </button>
-        </div>
-      )}
-      <footer>
-        <button type="button" className="button" onClick={close}>
-          Close
-        </button>
-        <button type="submit" className="button primary" disabled={mutation.isPending}>
-          Produce
-        </button>
-      </footer>
+          <button type="submit" className="button primary" disabled={!isReady}>
+            Produce
+          </button>
+        </footer>
+      </div>
     </Dialog>
   );
 }

@@ -1,17 +1,22 @@
 import { IconChevronLeft, IconChevronRight } from '@tabler/icons-react';
+import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api, type Call, run, type Schema } from '../api/client';
 import { useApiQuery } from '../api/query';
+import { Action } from '../ui/Action';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { Code, ShowRequest } from '../ui/Curl';
 import { Dialog } from '../ui/Dialog';
 import { bytes, grouped } from '../ui/numbers';
+import { ProblemNotice } from '../ui/Problem';
+import { asText, type LogRecord } from './incoming';
 import { pretty } from './json';
-import type { LogRecord } from './newest';
-import { shown, sizeOf } from './recordColumns';
+import { produce } from './outgoing';
+import { isDecoded, recordKey, shown, sizeOf } from './recordColumns';
 
 /** Larger values slow down the browser, so they are truncated. The complete value can be downloaded. */
-const SHOWN_BYTES = 200_000;
+export const SHOWN_BYTES = 200_000;
 
 interface RecordDialogProps {
   topic: string;
@@ -23,8 +28,8 @@ interface RecordDialogProps {
 
 export function RecordDialog({ topic, at, close, go }: RecordDialogProps) {
   const [partition = 0, offset = 0] = at.split(':').map(Number);
-  const call = readOne(topic, partition, offset, SHOWN_BYTES);
-  const query = useApiQuery(['record', topic, at], call, { everyMs: false, keep: true });
+  const call = readOne(topic, partition, offset, { maxValueBytes: SHOWN_BYTES });
+  const query = useApiQuery(['record', topic, at], asText(call), { everyMs: false, keep: true });
   return (
     <Dialog title={`Partition ${partition}, offset ${grouped(offset)}`} close={close} wide>
       <div className="bar">
@@ -40,7 +45,11 @@ export function RecordDialog({ topic, at, close, go }: RecordDialogProps) {
       <AsyncContent of={query}>
         {({ records: [record], highWatermark, logStartOffset }) =>
           record ? (
-            <Whole record={record} save={() => save(topic, record)} moved={record.offset !== offset} />
+            <>
+              {record.offset !== offset && <p className="quiet">There is no record at this offset. Showing the next one, {grouped(record.offset)}.</p>}
+              <RecordDetails topic={topic} record={record} />
+              {!record.unreadable && <Resend key={recordKey(record)} topic={topic} record={record} go={go} />}
+            </>
           ) : (
             <EmptyState title="No record at this offset">
               The partition contains the offsets from {grouped(logStartOffset)} up to, but not including, {grouped(highWatermark)}.
@@ -52,13 +61,12 @@ export function RecordDialog({ topic, at, close, go }: RecordDialogProps) {
   );
 }
 
-function Whole({ record, save, moved }: { record: LogRecord; save: () => Promise<void>; moved: boolean }) {
+export function RecordDetails({ topic, record }: { topic: string; record: LogRecord }) {
   const [saving, setSaving] = useState(false);
   const key = shown(record.key, record.keyBase64);
-  const value = shown(record.value, record.valueBase64);
+  const value = shown(record.value, record.valueBase64) ?? (isDecoded(record) ? 'null' : undefined);
   return (
     <>
-      {moved && <p className="quiet">There is no record at this offset. Showing the next one, {grouped(record.offset)}.</p>}
       <dl className="facts">
         <dt>Time</dt>
         <dd>{record.timestampMs !== undefined && new Date(record.timestampMs).toISOString()}</dd>
@@ -71,7 +79,9 @@ function Whole({ record, save, moved }: { record: LogRecord; save: () => Promise
             <dd className="mono">{header.value ?? (header.valueBase64 ? `base64 ${header.valueBase64}` : 'null')}</dd>
           </div>
         ))}
-        <dt>Size</dt>
+        <SchemaFact name="Key schema" id={record.keySchemaId} message={record.keyMessage} error={record.keyError} />
+        <SchemaFact name="Value schema" id={record.valueSchemaId} message={record.valueMessage} error={record.valueError} />
+        <dt>{isDecoded(record) ? 'Size as JSON' : 'Size'}</dt>
         <dd>{bytes(sizeOf(record))}</dd>
       </dl>
       {record.unreadable && <p>Unreadable: {record.unreadable}</p>}
@@ -85,7 +95,7 @@ function Whole({ record, save, moved }: { record: LogRecord; save: () => Promise
             disabled={saving}
             onClick={() => {
               setSaving(true);
-              void save().finally(() => setSaving(false));
+              void save(topic, record).finally(() => setSaving(false));
             }}
           >
             {saving ? 'Downloading…' : `Download all ${bytes(sizeOf(record))}`}
@@ -96,21 +106,73 @@ function Whole({ record, save, moved }: { record: LogRecord; save: () => Promise
   );
 }
 
-function readOne(topic: string, partition: number, offset: number, maxValueBytes?: number): Call<Schema['RecordPage']> {
+function SchemaFact({ name, id, message, error }: { name: string; id?: number; message?: string; error?: string }) {
+  return (
+    (id !== undefined || error) && (
+      <>
+        <dt>{name}</dt>
+        <dd className="bar">
+          {id !== undefined && (
+            <Link to="/schemas" search={{ id: String(id) }}>
+              id {id}
+            </Link>
+          )}
+          {message && <code>{message}</code>}
+          {error && <span className="invalid">Not decoded: {error}</span>}
+        </dd>
+      </>
+    )
+  );
+}
+
+/** Appends the stored bytes again, so that the copy keeps the schema of the original. */
+function Resend({ topic, record: { partition, offset }, go }: { topic: string; record: LogRecord; go: (at: string) => void }) {
+  const queries = useQueryClient();
+  const [asking, setAsking] = useState(false);
+  const resend = useMutation({
+    mutationFn: async () => {
+      const [stored] = (await run(readOne(topic, partition, offset, { format: 'base64' }))).records;
+      if (stored?.offset !== offset || stored.unreadable) {
+        throw new Error('The record can no longer be read.');
+      }
+      const { keyBase64, value, valueBase64, headers } = stored;
+      const [result] = (await run(produce(topic, [{ partition, keyBase64, value, valueBase64, headers }]))).results;
+      if (result?.offset === undefined) {
+        throw new Error(result?.problem?.detail);
+      }
+      void queries.invalidateQueries();
+      go(`${partition}:${result.offset}`);
+    },
+  });
+  return (
+    <>
+      <ProblemNotice error={resend.error} />
+      <footer className="bar">
+        {asking && <span role="status">Append a copy with the same key, value and headers to partition {partition}?</span>}
+        <Action needs={['write', 'topic', topic]} primary={asking} disabled={resend.isPending || resend.isSuccess} onClick={() => (asking ? resend.mutate() : setAsking(true))}>
+          {asking ? 'Resend' : 'Resend…'}
+        </Action>
+      </footer>
+    </>
+  );
+}
+
+function readOne(topic: string, partition: number, offset: number, options: { format?: 'base64'; maxValueBytes?: number }): Call<Schema['RecordPage']> {
   return (fetch) =>
     api.GET('/api/v1/topics/{topic}/partitions/{partition}/records', {
       params: {
         path: { topic, partition },
-        query: { offset: String(offset), maxRecords: 1, format: maxValueBytes ? 'text' : 'base64', maxValueBytes },
+        query: { offset: String(offset), maxRecords: 1, ...options },
       },
       fetch,
     });
 }
 
-/** Downloads the exact bytes of the value, which are therefore requested as base64. */
-async function save(topic: string, { partition, offset }: LogRecord) {
-  const page = await run(readOne(topic, partition, offset));
-  const value = Uint8Array.from(atob(page.records[0]?.valueBase64 ?? ''), (char) => char.charCodeAt(0));
+/** Downloads the JSON of a decoded value, and the exact bytes of any other. */
+async function save(topic: string, record: LogRecord) {
+  const { partition, offset } = record;
+  const [whole] = (await run(asText(readOne(topic, partition, offset, isDecoded(record) ? {} : { format: 'base64' })))).records;
+  const value = typeof whole?.value === 'string' ? whole.value : Uint8Array.from(atob(whole?.valueBase64 ?? ''), (char) => char.charCodeAt(0));
   const link = document.createElement('a');
   link.href = URL.createObjectURL(new Blob([value]));
   link.download = `${topic}-${partition}-${offset}`;

@@ -1,11 +1,11 @@
+import { problemOf, TOKEN } from '../files/rawJson';
+
 /** Formats JSON token by token, because numbers would lose digits in JSON.parse. */
 export function pretty(text: string): string {
-  try {
-    JSON.parse(text);
-  } catch {
+  if (problemOf(text)) {
     return text;
   }
-  const tokens = text.match(/"(?:[^"\\]|\\.)*"|[{}[\],:]|[^\s{}[\],:"]+/g) ?? [];
+  const tokens = text.match(TOKEN) ?? [];
   let out = '';
   let depth = 0;
   const line = () => `\n${'  '.repeat(depth)}`;

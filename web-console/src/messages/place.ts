@@ -17,6 +17,7 @@ export function placeOf(from?: string): Place {
 }
 
 export interface Filters {
+  where?: string;
   key?: string;
   text?: string;
   header?: string;
@@ -25,8 +26,9 @@ export interface Filters {
 }
 
 /** Query parameters of the REST API for the filters. */
-export function filterQuery({ key, text, header, pointer, equals }: Filters) {
+export function filterQuery({ where, key, text, header, pointer, equals }: Filters) {
   return {
+    ...(where && { where }),
     ...(key && { keyEquals: key }),
     ...(text && { valueContains: text }),
     ...(header && { headerEquals: header }),

@@ -1,6 +1,7 @@
 import { bytes, clock, grouped } from '../ui/numbers';
 import type { Column } from '../ui/columns';
-import type { LogRecord } from './newest';
+import { Pill } from '../ui/Pill';
+import type { LogRecord } from './incoming';
 
 export const recordKey = ({ partition, offset }: LogRecord) => `${partition}:${offset}`;
 
@@ -31,7 +32,12 @@ export function recordColumns(open: (record: LogRecord) => void): Column<LogReco
       id: 'key',
       title: 'Key',
       width: 'minmax(60px, 1fr)',
-      cell: (record) => <span className="mono">{shown(record.key, record.keyBase64) ?? <i className="quiet">none</i>}</span>,
+      cell: (record) => (
+        <>
+          <Decoding error={record.keyError} />
+          <span className="mono">{shown(record.key, record.keyBase64) ?? <i className="quiet">none</i>}</span>
+        </>
+      ),
     },
     {
       id: 'value',
@@ -41,7 +47,10 @@ export function recordColumns(open: (record: LogRecord) => void): Column<LogReco
         record.unreadable ? (
           <span style={{ color: 'var(--down)' }}>Unreadable: {record.unreadable}</span>
         ) : (
-          <span className="mono">{shown(record.value, record.valueBase64)?.slice(0, 400) ?? <i className="quiet">null</i>}</span>
+          <>
+            <Decoding id={record.valueSchemaId} error={record.valueError} />
+            <span className="mono">{shown(record.value, record.valueBase64)?.slice(0, 400) ?? <i className="quiet">null</i>}</span>
+          </>
         ),
     },
     {
@@ -50,12 +59,37 @@ export function recordColumns(open: (record: LogRecord) => void): Column<LogReco
       width: '62px',
       number: true,
       wideOnly: true,
-      cell: (record) => <span className="quiet">{bytes(sizeOf(record))}</span>,
+      cell: (record) => (
+        <span className="quiet" title={isDecoded(record) ? 'Size as JSON' : undefined}>
+          {bytes(sizeOf(record))}
+        </span>
+      ),
     },
   ];
 }
 
-/** Keys and values are requested as text. Binary data is returned as base64. */
+function Decoding({ id, error }: { id?: number; error?: string }) {
+  if (error) {
+    return (
+      <span className="decoding">
+        <Pill tone="warning" title={error}>
+          Not decoded
+        </Pill>
+      </span>
+    );
+  }
+  return (
+    id !== undefined && (
+      <span className="decoding pill neutral" title={`Decoded with schema ${id}`}>
+        id {id}
+      </span>
+    )
+  );
+}
+
+export const isDecoded = (record: LogRecord) => record.valueSchemaId !== undefined && !record.valueError;
+
+/** Keys and values are read as text. Binary data is returned as base64. */
 export function shown(text: unknown, base64?: string): string | undefined {
   if (text !== undefined && text !== null) {
     return typeof text === 'string' ? text : JSON.stringify(text);

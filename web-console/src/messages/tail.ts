@@ -1,4 +1,4 @@
-import type { LogRecord } from './newest';
+import type { LogRecord } from './incoming';
 
 /** Keeps the newest records of a stream and counts all of them, at any rate. */
 export class Tail {

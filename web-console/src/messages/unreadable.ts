@@ -5,9 +5,9 @@ export type Unreadable = Schema['UnavailablePartition'];
 export const isDamage = ({ code }: Schema['Problem']) => code === 'RECORDS_DAMAGED' || code === 'RECORDS_LOST';
 
 /** Turns damaged records into a result, so that the page still shows the others. Throws all other errors. */
-export function damageOf(partition: number, error: unknown): Unreadable[] {
+export function damageOf(partition: number | undefined, error: unknown): Unreadable[] {
   const problem = error instanceof Failure ? error.problem : undefined;
-  if (problem && isDamage(problem)) {
+  if (partition !== undefined && problem && isDamage(problem)) {
     return [{ partition, problem }];
   }
   throw error;

@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'react';
-import type { Problem } from '../api/client';
+import type { Problem, Schema } from '../api/client';
 import { root } from '../api/root';
 import { followRecords } from './follow';
-import { type LogRecord, PREVIEW } from './newest';
-import { type Filters, filterQuery } from './place';
+import { type LogRecord, PREVIEW, quoteData } from './incoming';
+import { type Filters, filtered, filterQuery } from './place';
 import { Tail } from './tail';
 import { isDamage, type Unreadable } from './unreadable';
 
@@ -17,6 +17,7 @@ interface TailState {
   waiting: number;
   state: 'connecting' | 'open' | 'ended';
   note?: string;
+  progress?: Schema['SearchProgress'];
   unreadable: Unreadable[];
 }
 
@@ -27,16 +28,17 @@ export function useTail(topic: string, partition: number | undefined, filters: F
   still.current = paused;
   const address = `${root}/api/v1/topics/${topic}/records?${new URLSearchParams({
     ...filterQuery(filters),
-    format: PREVIEW.format,
+    ...(filtered(filters) && { progress: 'true' }),
     maxValueBytes: String(PREVIEW.maxValueBytes),
   })}`;
   useEffect(() => {
     const tail = new Tail();
     let note: string | undefined;
+    let progress: TailState['progress'];
     let unreadable: Unreadable[] = [];
     const source = followRecords(address, (opened) => {
       opened.addEventListener('record', ({ data }: MessageEvent<string>) => {
-        const record = JSON.parse(data) as LogRecord;
+        const record = JSON.parse(quoteData(data)) as LogRecord;
         if (partition === undefined || record.partition === partition) {
           tail.add(record);
         }
@@ -49,6 +51,9 @@ export function useTail(topic: string, partition: number | undefined, filters: F
         if (isDamage(found.problem) && (partition === undefined || found.partition === partition)) {
           unreadable = [...unreadable.filter((each) => each.partition !== found.partition), found];
         }
+      });
+      opened.addEventListener('progress', ({ data }: MessageEvent<string>) => {
+        progress = (JSON.parse(data) as Schema['ProgressEvent']).progress;
       });
       opened.addEventListener('lagged', () => {
         note = 'Some records were skipped, because they were deleted or arrived too fast for this page.';
@@ -64,7 +69,7 @@ export function useTail(topic: string, partition: number | undefined, filters: F
         const records = still.current ? before.records : tail.newest();
         const waiting = still.current ? before.waiting + tail.seen - before.seen : 0;
         const same = before.seen === tail.seen && before.records === records && before.state === state && before.waiting === waiting;
-        return same && before.note === note && before.unreadable === unreadable ? before : { records, seen: tail.seen, waiting, state, note, unreadable };
+        return same && before.note === note && before.progress === progress && before.unreadable === unreadable ? before : { records, seen: tail.seen, waiting, state, note, progress, unreadable };
       });
     }, SHOW_MS);
     return () => {

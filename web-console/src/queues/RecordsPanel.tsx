@@ -2,6 +2,7 @@ import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { api, type Schema } from '../api/client';
 import { useApiQuery } from '../api/query';
+import { asText } from '../messages/incoming';
 import { Action } from '../ui/Action';
 import { AsyncContent, EmptyState } from '../ui/AsyncContent';
 import { Choice } from '../ui/Field';
@@ -34,7 +35,7 @@ export function RecordsPanel({ of: queue, state, setState }: RecordsPanelProps) 
   const path = { queue: queue.name };
   const query = useApiQuery(
     ['queue records', queue.name, state],
-    (fetch) => api.GET('/api/v1/queues/{queue}/records', { params: { path, query: { state, limit: SHOWN, maxValueBytes: 80, format: 'text' } }, fetch }),
+    asText((fetch) => api.GET('/api/v1/queues/{queue}/records', { params: { path, query: { state, limit: SHOWN, maxValueBytes: 80 } }, fetch })),
     { everyMs: 2_000 },
   );
   const needs = ['read', 'group', queue.name] as const;
@@ -88,7 +89,7 @@ function Rows({ records, state, action }: { records: QueueRecord[]; state: State
                   {record.topic}:{record.partition}:{record.offset}
                 </Link>
               </td>
-              <td>{record.unreadable ?? (record.valueBase64 ? 'binary' : `${record.value}${record.valueTruncated ? '…' : ''}`)}</td>
+              <td>{record.unreadable ?? record.valueError ?? (record.valueBase64 ? 'binary' : `${record.value}${record.valueTruncated ? '…' : ''}`)}</td>
               <td className="number">{record.deliveryCount}</td>
               <td>{record.reason}</td>
               <td>{clock(record.lockedUntil ?? record.deliverAt ?? record.since ?? 0)}</td>

@@ -16,6 +16,7 @@ const tabs = [
   ['/topics/$topic/messages', 'Messages'],
   ['/topics/$topic/partitions', 'Partitions'],
   ['/topics/$topic/groups', 'Groups'],
+  ['/topics/$topic/schemas', 'Schemas'],
   ['/topics/$topic/configuration', 'Configuration'],
   ['/topics/$topic/settings', 'Settings'],
 ] as const;

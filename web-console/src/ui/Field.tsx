@@ -1,22 +1,30 @@
 import { createContext, type InputHTMLAttributes, type ReactNode, type TextareaHTMLAttributes, useContext, useId } from 'react';
 
 /** Connects an input to its label and hint. */
-const Ids = createContext<{ id?: string; 'aria-describedby'?: string }>({});
+const Ids = createContext<{ id?: string; 'aria-describedby'?: string; 'aria-invalid'?: boolean }>({});
 
 interface FieldProps {
   label: string;
   hint?: ReactNode;
+  /** Why the input is invalid. Replaces the hint. */
+  error?: string;
   children: ReactNode;
 }
 
-export function Field({ label, hint, children }: FieldProps) {
+export function Field({ label, hint, error, children }: FieldProps) {
   const id = useId();
   const hintId = `${id}hint`;
   return (
     <div className="field">
       <label htmlFor={id}>{label}</label>
-      <Ids value={{ id, 'aria-describedby': hint ? hintId : undefined }}>{children}</Ids>
-      {hint && <small id={hintId}>{hint}</small>}
+      <Ids value={{ id, 'aria-describedby': hint || error ? hintId : undefined, 'aria-invalid': error ? true : undefined }}>{children}</Ids>
+      {error ? (
+        <p id={hintId} className="invalid" role="alert">
+          {error}
+        </p>
+      ) : (
+        hint && <small id={hintId}>{hint}</small>
+      )}
     </div>
   );
 }

@@ -1,0 +1,42 @@
+import { api, type Call, type Schema } from '../api/client';
+import { problemOf } from '../files/rawJson';
+
+type Input = Schema['RecordInput'];
+
+/** A key or value that is sent as JSON for the node to encode. It stays text here, so that its numbers keep all digits. */
+export class JsonText {
+  constructor(readonly text: string) {}
+
+  toString() {
+    return this.text;
+  }
+}
+
+/** Text that is not JSON is sent as a string. */
+export const jsonOrString = (text: string) => (problemOf(text) ? text : new JsonText(text));
+
+export function bodyOf({ records }: { records: Input[] }): string {
+  const members = (record: Input) =>
+    Object.entries(record)
+      .filter(([, value]) => value !== undefined)
+      .map(([name, value]) => `"${name}":${value instanceof JsonText ? value.text : JSON.stringify(value)}`);
+  return `{"records":[${records.map((record) => `{${members(record).join()}}`).join()}]}`;
+}
+
+export function produce(topic: string, records: Input[], coerce = false): Call<Schema['ProduceResult']> {
+  return (fetch) =>
+    api.POST('/api/v1/topics/{topic}/records', {
+      params: { path: { topic }, query: { coerce: coerce || undefined } },
+      body: { records },
+      bodySerializer: () => bodyOf({ records }),
+      fetch,
+    });
+}
+
+/** The errors of a rejected request that concern keys or values. `field` is empty for a whole key or value. */
+export function fieldErrors(errors: Schema['ProblemPointer'][] = []) {
+  return errors.flatMap(({ pointer, detail }) => {
+    const found = /^\/records\/(\d+)\/(key|value)\w*(.*)$/s.exec(pointer);
+    return found ? [{ record: Number(found[1]), part: found[2], field: found[3], detail }] : [];
+  });
+}
