@@ -56,7 +56,7 @@ const confluentClient: Client = {
   },
 };
 
-const kafkajsRegistry = () => new SchemaRegistry({ host: url }, { [SchemaType.PROTOBUF]: { messageName: 'Order' } });
+const kafkajsRegistry = () => new SchemaRegistry({ host: url });
 
 const kafkajsClient: Client = {
   async write(type, topic) {
