@@ -37,7 +37,7 @@ public final class SchemaParsing {
     private static final int MAX_TOTAL_BYTES = 4 << 20;
     private static final int SMALL_BYTES = 32 << 10;
     /** Estimates of the memory that a parsed schema takes. */
-    private static final int WEIGHT_PER_BYTE = 20;
+    private static final int WEIGHT_PER_BYTE = 35;
 
     private static final int WEIGHT_PER_SCHEMA = 2_048;
 
