@@ -36,6 +36,8 @@ class PagesIT {
             "rest-consume.md",
             "rest-transactions.md",
             "queues.md",
+            "schemas.md",
+            "search.md",
             "sdk.md",
             "streams.md");
 

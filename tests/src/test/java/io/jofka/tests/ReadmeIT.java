@@ -48,7 +48,9 @@ class ReadmeIT {
                 "docs/use/rest-produce.md",
                 "docs/use/rest-consume.md",
                 "docs/use/rest-transactions.md",
-                "docs/use/queues.md"
+                "docs/use/queues.md",
+                "docs/use/schemas.md",
+                "docs/use/search.md"
             })
     void everyCommandDoesWhatThePageSays(String page) throws IOException {
         assumeTrue(

@@ -14,15 +14,15 @@ import java.util.concurrent.Executors;
 import java.util.function.ToIntFunction;
 
 /** A webhook on loopback. */
-final class Receiver implements AutoCloseable {
+public final class Receiver implements AutoCloseable {
     /** @param headers by their names in lower case */
-    record Post(Map<String, String> headers, String body) {}
+    public record Post(Map<String, String> headers, String body) {}
 
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     /** @param status answers a request; 302, 409 and 503 get the headers that belong to them */
-    Receiver(ToIntFunction<Post> status) throws IOException {
+    public Receiver(ToIntFunction<Post> status) throws IOException {
         server.setExecutor(threads);
         server.createContext("/", exchange -> {
             try (exchange) {
@@ -43,12 +43,12 @@ final class Receiver implements AutoCloseable {
     }
 
     /** Lets a node push to receivers. */
-    static NodeOptions allowed(NodeOptions options) {
+    public static NodeOptions allowed(NodeOptions options) {
         return options.withProperty("jofka.push.allow", "http://127.0.0.1:*/hooks")
                 .withProperty("jofka.push.networks", "127.0.0.1/32");
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort() + "/hooks/jobs";
     }
 

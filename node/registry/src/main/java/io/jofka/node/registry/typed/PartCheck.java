@@ -17,7 +17,10 @@ final class PartCheck {
     private static final byte[] VALUE_HEADER = RecordPart.VALUE.idHeader().getBytes(StandardCharsets.UTF_8);
 
     final TopicRule rule;
-    private final SchemaLookup lookup;
+    /** Whether a schema was not found in the registry or in the subject. */
+boolean hasMissed;
+
+private final SchemaLookup lookup;
     private final BooleanSupplier catchUp;
     private final boolean isKey;
     private final boolean isFull;
@@ -81,6 +84,7 @@ final class PartCheck {
     }
 
     private TopicSchema current() {
+hasMissed = true;
         if (!catchUp.getAsBoolean()) {
             throw SchemaLookup.behind("schema " + wire.idText());
         }

@@ -107,6 +107,7 @@ final class PlainJsonEncoder implements RecordEncoder {
     }
 
     private InvalidValue reported(InvalidValue invalid) {
+if (check.hasMissed) { stableSince = lookup.changedIndex(); }
         rejections.report(rule.topic(), 1, invalid.describe(rule.part()));
         return invalid;
     }
@@ -151,7 +152,7 @@ final class PlainJsonEncoder implements RecordEncoder {
         boolean isCurrent = choices.catchUp(lookup::catchUp);
         String subject = rule.subject(recordName);
         Optional<Version> newest = lookup.catalog.latest(subject);
-        stableSince = lookup.subjects(rule).stableSince;
+        stableSince = Math.max(stableSince, lookup.subjects(rule).stableSince);
         if (newest.isEmpty()) {
             String shown = "'" + rule.subject(Parameters.shown(recordName)) + "'";
             throw isCurrent

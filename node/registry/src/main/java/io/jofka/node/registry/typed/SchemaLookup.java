@@ -58,7 +58,13 @@ final class SchemaLookup {
         });
     }
 
-    TopicRule rule(String topic, RecordPart part) {
+    /** A metadata index since which the registry is certainly the same. */
+long changedIndex() {
+ Change change = lastChange;
+ return change.revision() == catalog.revision() ? change.index() : images.current().index();
+}
+
+TopicRule rule(String topic, RecordPart part) {
         return TopicRule.of(
                 topic, images.current().topic(topic).map(TopicImage::configs).orElse(Map.of()), part);
     }
@@ -107,6 +113,8 @@ final class SchemaLookup {
         final Optional<Version> newest;
         /** A metadata index since which the newest versions are certainly the same. */
         final long stableSince;
+/** Whether neither a setting nor a version suggests that the topic has schemas. */
+final boolean isUnused;
 
         private final int hash;
         /** Apart from the shared cache, which bytes that merely look like ids would flush. */
@@ -119,14 +127,8 @@ final class SchemaLookup {
             hash = rule.hashCode() * 0x9E3779B1;
             newest = rule.hasOneSubject() ? catalog.latest(rule.subject()) : Optional.empty();
             nextSearchNanos = before == null ? clock.nanos() : before.nextSearchNanos;
-            Change change = lastChange;
-            if (before != null && rule.hasOneSubject() && before.newest.equals(newest)) {
-                stableSince = before.stableSince;
-            } else {
-                stableSince = change.revision() == catalog.revision()
-                        ? change.index()
-                        : images.current().index();
-            }
+            stableSince = before != null && rule.hasOneSubject() && before.newest.equals(newest) ? before.stableSince : changedIndex();
+isUnused = !rule.isTyped() && rule.hasOneSubject() && newest.isEmpty() && catalog.versions(rule.subject()).isEmpty();
         }
 
         /** Null if the registry has no such schema. */
@@ -162,10 +164,8 @@ final class SchemaLookup {
 
         /** For readers: catches up for a schema that these subjects lack, unless that was in vain a moment ago. */
         @Nullable
-        TopicSchema search(WireFormat id) {
-            if (clock.nanos() - nextSearchNanos < 0) {
-                return find(id);
-            }
+        TopicSchema search(WireFormat id, @Nullable TopicSchema known) {
+            if (clock.nanos() - nextSearchNanos < 0) { return known; }
             Subjects now = catchUp() ? subjects(rule) : this;
             TopicSchema schema = now.find(id);
             if (schema == null || !schema.isOwn) {

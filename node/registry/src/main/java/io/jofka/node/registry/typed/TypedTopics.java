@@ -77,9 +77,7 @@ public final class TypedTopics implements TopicSchemas, RecordCheck.Source {
     @Override
     public List<byte[]> keyEncodings(String topic, String key, Predicate<String> mayDescribe) {
         TopicRule rule = lookup.rule(topic, RecordPart.KEY);
-        if (!rule.isTyped()
-                && rule.hasOneSubject()
-                && lookup.catalog.versions(rule.subject()).isEmpty()) {
+        if (lookup.subjects(rule).isUnused) {
             return List.of();
         }
         // without a controller, no version can be added either

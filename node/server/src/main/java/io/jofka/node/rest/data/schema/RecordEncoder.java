@@ -36,7 +36,7 @@ public interface RecordEncoder {
     /** Checks bytes as the leader will. */
     default void check(ByteBuffer data, @Nullable ByteBuffer idHeader) {}
 
-    /** Whether the newest versions that were used so far may have been others at this metadata index. */
+    /** Whether the results so far may have been different with the registry as of this metadata index. */
     default boolean hasChangedSince(long index) {
         return false;
     }

@@ -1,0 +1,193 @@
+package io.jofka.tests.schemas;
+
+import static io.jofka.tests.schemas.TypedTopic.DEADLINE;
+import static io.jofka.tests.schemas.TypedTopic.base64;
+import static io.jofka.tests.schemas.TypedTopic.order;
+import static io.jofka.tests.schemas.TypedTopic.text;
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.allOf;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.not;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.NodeOptions;
+import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.queues.Receiver;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Groups, queues, webhooks and live tails on typed topics, and the rights to their schemas. */
+@Tag("slow")
+class TypedReadersIT {
+    @SuppressWarnings("NullAway.Init")
+    private static NodeProcess node;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws IOException {
+        Path users = Files.writeString(folder.resolve("users"), "admin:admin-secret\nann:ann-secret\n");
+        node = NodeProcess.start(Receiver.allowed(NodeOptions.fresh("typed-readers"))
+                .withProperty("jofka.groups.partitions", "1")
+                .withProperty("jofka.security.mode", "enforce")
+                .withProperty("jofka.security.super-users", "User:admin")
+                .withProperty("jofka.security.bootstrap-file", users.toString()));
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    private static String login(String user) {
+        return "Basic " + base64((user + ":" + user + "-secret").getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static TypedTopic as(String user, String topic) {
+        return new TypedTopic(node.api(), topic, Map.of("Authorization", login(user)));
+    }
+
+    private static TypedTopic withOneOrder(String name) {
+        TypedTopic topic = as("admin", name).created(1, "'schema.value':'full'");
+        topic.register("-value", order(""));
+        topic.produce("{'value':{'n':1}}").orFail();
+        return topic;
+    }
+
+    @Test
+    void aGroupMemberPollsPlainJson() {
+        TypedTopic topic = withOneOrder("polled");
+        JsonNode[] last = {
+            topic.send("PUT", "/groups/g/members/m", "{'topics':['polled'],'autoOffsetReset':'earliest'}")
+                    .orFail()
+                    .json()
+        };
+        Await.until(DEADLINE, "a record", () -> {
+            last[0] = topic.send(
+                            "POST",
+                            "/groups/g/members/m/poll",
+                            "{'waitMs':5000,'cursor':" + last[0].path("cursor") + "}")
+                    .orFail()
+                    .json();
+            return last[0].findValue("value") != null;
+        });
+        assertThat(text(last[0].findValue("value")), is("{'n':1}"));
+    }
+
+    @Test
+    void aWebhookGetsPlainJsonAlsoOfALaterVersion() throws IOException {
+        TypedTopic topic = withOneOrder("pushed");
+        List<String> posts = new CopyOnWriteArrayList<>();
+        try (Receiver receiver =
+                new Receiver(post -> posts.add(post.headers().get("content-type") + " " + post.body()) ? 200 : 500)) {
+            topic.send(
+                            "PUT",
+                            "/queues/pushed",
+                            "{'topics':['pushed'],'configs':{'share.auto.offset.reset':'earliest'}}")
+                    .orFail();
+            topic.send("PUT", "/queues/pushed/push", "{'url':'" + receiver.url() + "'}")
+                    .orFail();
+            Await.until(DEADLINE, "a request", () -> posts.size() == 1);
+            topic.register("-value", order(",{'name':'m','type':'int','default':5}"));
+            topic.produce("{'value':{'n':2}}").orFail();
+            Await.until(DEADLINE, "another request", () -> posts.size() == 2);
+        }
+        assertThat(posts, contains("application/json {\"n\":1}", "application/json {\"n\":2,\"m\":5}"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"off", "full"})
+    void aDeadLetterStaysReadableAndWaitsForTheSchemaOfATypedTopic(String validation) {
+        TypedTopic jobs = withOneOrder("jobs-" + validation);
+        TypedTopic letters = as("admin", "letters-" + validation)
+                .created(1, "'errors.deadletterqueue.group.enable':true,'schema.value':'" + validation + "'");
+        String queue = "/queues/" + jobs.name();
+        jobs.send(
+                        "PUT",
+                        queue,
+                        "{'topics':['" + jobs.name()
+                                + "'],'configs':{'share.auto.offset.reset':'earliest','errors.deadletterqueue.topic.name':'"
+                                + letters.name() + "'}}")
+                .orFail();
+        JsonNode job = jobs.send("POST", queue + "/receive", "{'waitMs':20000}")
+                .orFail()
+                .json()
+                .at("/records/0");
+        assertThat(text(job.path("value")), is("{'n':1}"));
+        jobs.send(
+                        "POST",
+                        queue + "/acknowledge",
+                        "{'acks':[{'action':'reject','receipt':" + job.path("receipt") + "}]}")
+                .orFail();
+        if (validation.equals("full")) {
+            Await.until(
+                    DEADLINE,
+                    "the reason",
+                    () -> jobs.get(queue).path("blocked").asText().contains("subject 'letters-full-value'"));
+            letters.register("-value", order(""));
+        }
+        Await.until(DEADLINE, "the copy", () -> !letters.read("").isEmpty());
+        assertThat(letters.column("value"), contains("{'n':1}"));
+    }
+
+    private static void acl(String permission, String topic) {
+        as("admin", topic)
+                .send(
+                        "POST",
+                        "/acls",
+                        "{'items':[{'principal':'User:ann','operation':'all','resourceType':'topic','permission':'"
+                                + permission + "','resourceName':'" + topic + "'}]}")
+                .orFail();
+    }
+
+    @Test
+    @Timeout(120)
+    void aSchemaOfAnotherTopicNeedsItsRightAlsoWhileATailIsOpen() throws IOException, InterruptedException {
+        TypedTopic admin = as("admin", "open").created(1, "");
+        TypedTopic ann = as("ann", "open");
+        int id = as("admin", "closed").register("-value", order(",{'name':'salary','type':'int','default':9}"));
+        String record = "{'value':{'n':1},'valueSchemaId':" + id + "}";
+        acl("allow", "open");
+        assertThat(ann.produce(record).status(), is(403));
+        assertThat(
+                ann.with("Content-Type", "application/x-ndjson")
+                        .post("/records", record)
+                        .text(),
+                containsString("\"stored\":0,\"failed\":1"));
+        acl("allow", "closed");
+        ann.produce(record).orFail();
+        HttpRequest tail = HttpRequest.newBuilder(node.api().uri("/topics/open/records?from=earliest&format=schema"))
+                .headers("Accept", "text/event-stream", "Authorization", login("ann"))
+                .build();
+        try (HttpClient client = HttpClient.newBuilder()
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .build();
+                Stream<String> lines = client.send(tail, BodyHandlers.ofLines()).body()) {
+            Iterator<String> records =
+                    lines.filter(line -> line.contains("\"offset\"")).iterator();
+            assertThat(records.next(), containsString("salary"));
+            acl("deny", "closed");
+            admin.produce(record).orFail();
+            assertThat(records.next(), allOf(containsString("valueError"), not(containsString("salary"))));
+        }
+    }
+}
