@@ -111,7 +111,7 @@ class TypedGateIT {
     void batchesInFlightBehindARejectedOneAreStoredOnceAndInOrder() {
         TypedTopic topic = topic("pipelined", "'schema.value':'id'");
         int id = topic.register("-value", "'int'");
-        try (var producer = producer(node.kafka(), Map.of("batch.size", 0))) {
+        try (var producer = producer(node.kafka(), Map.of("batch.size", 0, "delivery.timeout.ms", 40_000))) {
             for (int i = 0; i < 20; i++) {
                 var _ = producer.send(topic.record(framed(i % 10 == 0 ? 9999 : id, "%02x".formatted(2 * i))));
             }
@@ -229,8 +229,17 @@ class TypedGateIT {
     @Test
     void trustedBatchesAreCheckedTooAndTheReasonsAreLimited() {
         TypedTopic topic = topic("trusted", "'schema.value':'id'");
-        long producer = node.api().post("/producers", "").orFail().json().required("producerId").asLong();
-Rest.Answer answer = topic.postBatch("?gaps=true", new BatchBuilder(Compression.NONE, -1).producer(producer, (short) 0, 0), hex("31"), 5_000);
+        long producer = node.api()
+                .post("/producers", "")
+                .orFail()
+                .json()
+                .required("producerId")
+                .asLong();
+        Rest.Answer answer = topic.postBatch(
+                "?gaps=true",
+                new BatchBuilder(Compression.NONE, -1).producer(producer, (short) 0, 0),
+                hex("31"),
+                5_000);
         assertThat(answer.problem(), is("invalid-record"));
         assertThat(answer.json().path("errors").size(), is(100));
     }

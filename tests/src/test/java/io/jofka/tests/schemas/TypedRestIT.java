@@ -270,16 +270,22 @@ class TypedRestIT {
     }
 
     @Test
-void aRepeatedRequestOfATransactionIsNotCalledInvalidAfterItsVersionWasDeleted() {
- TypedTopic topic = orders("withdrawn");
- String record = "{'value':{'n':1},'valueSchemaId':" + topic.register("-value", order("")) + "}";
- TypedTopic open = topic.with("Jofka-Transaction", topic.send("PUT", "/transactions/withdrawn", "{}").orFail().json().path("cursor").asText());
- open.produce(record).orFail();
- topic.deleteSubject("-value");
- assertThat(open.produce(record).problem(), is("transaction-abortable"));
-}
+    void aRepeatedRequestOfATransactionIsNotCalledInvalidAfterItsVersionWasDeleted() {
+        TypedTopic topic = orders("withdrawn");
+        String record = "{'value':{'n':1},'valueSchemaId':" + topic.register("-value", order("")) + "}";
+        TypedTopic open = topic.with(
+                "Jofka-Transaction",
+                topic.send("PUT", "/transactions/withdrawn", "{}")
+                        .orFail()
+                        .json()
+                        .path("cursor")
+                        .asText());
+        open.produce(record).orFail();
+        topic.deleteSubject("-value");
+        assertThat(open.produce(record).problem(), is("transaction-abortable"));
+    }
 
-@Test
+    @Test
     void theLatestValueOfATypedKeyIsFoundWithEveryVersion() {
         TypedTopic topic = TypedTopic.create(node.api(), "keys", 8, "'schema.key':'full'");
         topic.register("-key", "'int'");

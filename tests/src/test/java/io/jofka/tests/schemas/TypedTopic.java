@@ -115,11 +115,11 @@ record TypedTopic(Rest api, String name, Map<String, String> headers) {
     }
 
     /** Large enough to get a batch of its own with {@code batch.size=0}. */
-ProducerRecord<byte[], byte[]> record(byte[] value) {
- ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(name, value);
- record.headers().add("padding", new byte[50]);
- return record;
-}
+    ProducerRecord<byte[], byte[]> record(byte[] value) {
+        ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(name, value);
+        record.headers().add("padding", new byte[50]);
+        return record;
+    }
 
     static KafkaProducer<byte[], byte[]> producer(String bootstrap, Map<String, Object> more) {
         Map<String, Object> configs = new HashMap<>(more);

@@ -122,6 +122,14 @@ public final class BatchOrder {
         add(failures, new Failure(anywhere, ANY_CONNECTION), events);
         add(failures, new Failure(anywhere, connection), events);
         add(failures, new Failure(here, connection), events);
+        add(failures, anyFailure(partition, batch), events);
+    }
+
+    /** Stands for all batches of the producer to the partition. */
+    private static Failure anyFailure(TopicPartition partition, BatchHeader batch) {
+        return new Failure(
+                new End(partition.topicId(), partition.partition(), batch.producerId(), (short) -1, -1),
+                ANY_CONNECTION);
     }
 
     private static <K, V> void add(SequencedMap<K, V> entries, K key, V value) {
@@ -143,6 +151,10 @@ public final class BatchOrder {
         } else if (hold != null) {
             // on a newer connection, a producer starts again with its oldest batch
             oldest = connection - hold.connection() > 0;
+        } else if (batch.producerEpoch() > 0 && failures.containsKey(anyFailure(partition, batch))) {
+            // after a rejected batch, a producer numbers those in flight again under a new epoch, and sends new ones
+            // first
+            oldest = false;
         } else {
             oldest =
                     !severalBrokers.getAsBoolean() && previousFailure(ANY_TOPIC, partition, batch, ANY_CONNECTION) == 0;

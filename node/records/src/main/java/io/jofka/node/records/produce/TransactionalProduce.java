@@ -84,8 +84,12 @@ record TransactionalProduce(
         } catch (ProblemException e) {
             // the first attempt may have stored the records with another version
             boolean mayBeStored = call.encoding().hasRejected() || e.problem().fault() == Fault.DUPLICATE_SEQUENCE;
-            boolean mayBeNewlyTyped = call.encoding().hasRejected() && call.target().topic().changedIndex() > cursor.index();
-if (mayBeNewlyTyped || (mayBeStored && Stream.of(RecordPart.values()).anyMatch(part -> encoding.hasChangedSince(part, cursor.index())))) {
+            boolean mayBeNewlyTyped =
+                    call.encoding().hasRejected() && call.target().topic().changedIndex() > cursor.index();
+            if (mayBeNewlyTyped
+                    || (mayBeStored
+                            && Stream.of(RecordPart.values())
+                                    .anyMatch(part -> encoding.hasChangedSince(part, cursor.index())))) {
                 throw schemaChanged(call, " " + e.problem().detail());
             }
             throw e;

@@ -18,9 +18,9 @@ final class PartCheck {
 
     final TopicRule rule;
     /** Whether a schema was not found in the registry or in the subject. */
-boolean hasMissed;
+    boolean hasMissed;
 
-private final SchemaLookup lookup;
+    private final SchemaLookup lookup;
     private final BooleanSupplier catchUp;
     private final boolean isKey;
     private final boolean isFull;
@@ -84,7 +84,7 @@ private final SchemaLookup lookup;
     }
 
     private TopicSchema current() {
-hasMissed = true;
+        hasMissed = true;
         if (!catchUp.getAsBoolean()) {
             throw SchemaLookup.behind("schema " + wire.idText());
         }

@@ -50,7 +50,8 @@ final class PlainJsonDecoder implements RecordDecoder {
         try {
             SchemaLookup.Subjects subjects = subjects(topic, part);
             boolean isExpected = (anyId || subjects.rule.isTyped()) && !mayBeNumber;
-            TopicSchema schema = subjects.revision == 0 && !isExpected ? null : find(subjects, record, anyId, mayBeNumber);
+            TopicSchema schema =
+                    subjects.revision == 0 && !isExpected ? null : find(subjects, record, anyId, mayBeNumber);
             if (schema == null || !(schema.isOwn || anyId)) {
                 if (isExpected) {
                     throw new InvalidValue("Schema " + wire.idText()
@@ -89,8 +90,9 @@ final class PlainJsonDecoder implements RecordDecoder {
         return known;
     }
 
-    private @Nullable TopicSchema find(SchemaLookup.Subjects subjects, LogRecord record, boolean anyId, boolean mayBeNumber) {
-TopicSchema schema = subjects.isUnused && !anyId ? null : subjects.find(wire);
+    private @Nullable TopicSchema find(
+            SchemaLookup.Subjects subjects, LogRecord record, boolean anyId, boolean mayBeNumber) {
+        TopicSchema schema = subjects.isUnused && !anyId ? null : subjects.find(wire);
         if (schema != null && (schema.isOwn || anyId)) {
             return schema;
         }

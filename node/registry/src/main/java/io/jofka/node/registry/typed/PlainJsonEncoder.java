@@ -107,7 +107,9 @@ final class PlainJsonEncoder implements RecordEncoder {
     }
 
     private InvalidValue reported(InvalidValue invalid) {
-if (check.hasMissed) { stableSince = lookup.changedIndex(); }
+        if (check.hasMissed) {
+            stableSince = lookup.changedIndex();
+        }
         rejections.report(rule.topic(), 1, invalid.describe(rule.part()));
         return invalid;
     }

@@ -59,12 +59,14 @@ final class SchemaLookup {
     }
 
     /** A metadata index since which the registry is certainly the same. */
-long changedIndex() {
- Change change = lastChange;
- return change.revision() == catalog.revision() ? change.index() : images.current().index();
-}
+    long changedIndex() {
+        Change change = lastChange;
+        return change.revision() == catalog.revision()
+                ? change.index()
+                : images.current().index();
+    }
 
-TopicRule rule(String topic, RecordPart part) {
+    TopicRule rule(String topic, RecordPart part) {
         return TopicRule.of(
                 topic, images.current().topic(topic).map(TopicImage::configs).orElse(Map.of()), part);
     }
@@ -113,8 +115,8 @@ TopicRule rule(String topic, RecordPart part) {
         final Optional<Version> newest;
         /** A metadata index since which the newest versions are certainly the same. */
         final long stableSince;
-/** Whether neither a setting nor a version suggests that the topic has schemas. */
-final boolean isUnused;
+        /** Whether neither a setting nor a version suggests that the topic has schemas. */
+        final boolean isUnused;
 
         private final int hash;
         /** Apart from the shared cache, which bytes that merely look like ids would flush. */
@@ -127,8 +129,13 @@ final boolean isUnused;
             hash = rule.hashCode() * 0x9E3779B1;
             newest = rule.hasOneSubject() ? catalog.latest(rule.subject()) : Optional.empty();
             nextSearchNanos = before == null ? clock.nanos() : before.nextSearchNanos;
-            stableSince = before != null && rule.hasOneSubject() && before.newest.equals(newest) ? before.stableSince : changedIndex();
-isUnused = !rule.isTyped() && rule.hasOneSubject() && newest.isEmpty() && catalog.versions(rule.subject()).isEmpty();
+            stableSince = before != null && rule.hasOneSubject() && before.newest.equals(newest)
+                    ? before.stableSince
+                    : changedIndex();
+            isUnused = !rule.isTyped()
+                    && rule.hasOneSubject()
+                    && newest.isEmpty()
+                    && catalog.versions(rule.subject()).isEmpty();
         }
 
         /** Null if the registry has no such schema. */
@@ -165,7 +172,9 @@ isUnused = !rule.isTyped() && rule.hasOneSubject() && newest.isEmpty() && catalo
         /** For readers: catches up for a schema that these subjects lack, unless that was in vain a moment ago. */
         @Nullable
         TopicSchema search(WireFormat id, @Nullable TopicSchema known) {
-            if (clock.nanos() - nextSearchNanos < 0) { return known; }
+            if (clock.nanos() - nextSearchNanos < 0) {
+                return known;
+            }
             Subjects now = catchUp() ? subjects(rule) : this;
             TopicSchema schema = now.find(id);
             if (schema == null || !schema.isOwn) {
