@@ -22,12 +22,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Typed topics at nodes that learn of a schema later than their clients. */
 @Tag("cluster")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TypedClusterIT {
     @RegisterExtension
     static final SharedCluster SHARED = SharedCluster.ofClass(() -> TestCluster.startRelayed("typed", 3));
@@ -49,7 +53,6 @@ class TypedClusterIT {
     @AfterEach
     void heal() {
         cluster.links().heal();
-        cluster.awaitOnline();
     }
 
     @Test
@@ -72,6 +75,22 @@ class TypedClusterIT {
     }
 
     @Test
+    void aForwardedBatchIsRejectedWithItsReasonsAndAnIdempotentProducerGoesOn() {
+        TypedTopic topic = create("rejecting");
+        int id = topic.register("-value", "'int'");
+        assertRejected(
+                topic.postBatch("", new BatchBuilder(Compression.GZIP, -1), framed(id, "ff"), 2),
+                "/records/0",
+                "/records/1");
+        try (var producer = producer(cluster.bootstrap(), Map.of("batch.size", 0, "delivery.timeout.ms", 60_000))) {
+            for (String value : List.of("ff", "02", "04", "06", "08", "0a", "0c", "ff", "0e", "10")) {
+                var _ = producer.send(topic.record(framed(id, value)));
+            }
+        }
+        assertThat(topic.column("value"), contains("1", "2", "3", "4", "5", "6", "7", "8"));
+    }
+
+    @Test
     void aForwardedRetryWithSequenceNumbersIsADuplicateAfterItsVersionWasDeleted() {
         TypedTopic topic = create("forwarded");
         topic.register("-value", order(""));
@@ -91,6 +110,8 @@ class TypedClusterIT {
         assertThat(topic.column("value"), contains("{'n':1}"));
     }
 
+    /** Last, as the cluster takes a while to recover. */
+    @Order(Integer.MAX_VALUE)
     @Test
     void withoutAControllerKnownSchemasWorkAndAnUnknownIdCanBeRetried() {
         int id = create("isolated").register("-value", "'int'");

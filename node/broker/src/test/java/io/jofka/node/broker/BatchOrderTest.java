@@ -104,16 +104,18 @@ final class BatchOrderTest {
     }
 
     @Test
-void aNewBatchDoesNotOvertakeThoseThatANewEpochNumbersAgain() {
- assertThat(send(created, Batches.producer(7, 0, 0, kit.now(), "x".repeat(200))), is(Fault.RECORD_TOO_LARGE.name()));
- assertThat(send(created, batch(1)), is(HELD_BACK));
- assertThat(send(created, Batches.producer(7, 1, 1, kit.now(), "v2")), is(HELD_BACK));
- assertThat(send(created, Batches.producer(7, 1, 0, kit.now(), "v1")), is(STORED));
- assertThat(send(created, Batches.producer(7, 1, 1, kit.now(), "v2")), is(STORED));
- assertThat(kit.values(created, 0), contains("v1", "v2"));
-}
+    void aNewBatchDoesNotOvertakeThoseThatANewEpochNumbersAgain() {
+        assertThat(
+                send(created, Batches.producer(7, 0, 0, kit.now(), "x".repeat(200))),
+                is(Fault.RECORD_TOO_LARGE.name()));
+        assertThat(send(created, batch(1)), is(HELD_BACK));
+        assertThat(send(created, Batches.producer(7, 1, 1, kit.now(), "v2")), is(HELD_BACK));
+        assertThat(send(created, Batches.producer(7, 1, 0, kit.now(), "v1")), is(STORED));
+        assertThat(send(created, Batches.producer(7, 1, 1, kit.now(), "v2")), is(STORED));
+        assertThat(kit.values(created, 0), contains("v1", "v2"));
+    }
 
-@Test
+    @Test
     void batchWaitsForTheHalvesOfOneThatWasTooLarge() {
         String large = "x".repeat(100);
         assertThat(
