@@ -67,6 +67,8 @@ public final class MemoryLog implements ProduceService, FetchService, OffsetServ
         long readableEnd = Long.MAX_VALUE;
 
         int unanswered;
+        /** Last offset of a batch that is damaged and has no copy. */
+        long lost = -1;
     }
 
     private Partition of(TopicPartition partition) {
@@ -108,6 +110,16 @@ public final class MemoryLog implements ProduceService, FetchService, OffsetServ
     public synchronized void offline(TopicPartition partition, boolean offline) {
         of(partition).offline = offline;
         notifyAll();
+    }
+
+    /** Damages the batch that ends with this offset. */
+    public synchronized void lose(TopicPartition partition, long lastOffset) {
+        of(partition).lost = lastOffset;
+    }
+
+    /** Removes the batch that starts at this offset, as compaction does. */
+    public synchronized void compact(TopicPartition partition, long baseOffset) {
+        of(partition).batches.removeIf(batch -> batch.getLong(0) == baseOffset);
     }
 
     public synchronized void heal(TopicPartition partition) {
@@ -260,7 +272,10 @@ public final class MemoryLog implements ProduceService, FetchService, OffsetServ
             if (header.nextOffset() <= position.offset()) {
                 continue;
             }
-            if (header.nextOffset() > Math.min(log.shownEnd, log.readableEnd)) {
+            if (header.lastOffset() == log.lost && found.isEmpty()) {
+                return new FetchOutcome.Refused(Fault.RECORDS_LOST, "The log is damaged.", now);
+            }
+            if (header.lastOffset() == log.lost || header.nextOffset() > Math.min(log.shownEnd, log.readableEnd)) {
                 break;
             }
             int limit = Math.min(maxBytes, position.maxBytes());

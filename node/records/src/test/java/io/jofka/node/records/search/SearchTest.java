@@ -16,6 +16,7 @@ import io.jofka.api.batch.Compression;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.records.DataServer;
 import io.jofka.node.rest.data.exchange.Admission;
+import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.RecordDecoder;
 import io.jofka.node.rest.data.schema.RecordPart;
@@ -182,6 +183,46 @@ class SearchTest {
         assertThat(page.at("/lagged/0/toOffset").asInt(), is(8));
         assertThat(page.path("atEnd").asBoolean(), is(true));
         assertThat(server.get(next + "&to=5").body(), containsString("differs from that of the cursor"));
+    }
+
+    @Test
+    void everythingAfterLostRecordsIsFoundBackwards() {
+        put(0, "before", "v", 100);
+        put(0, "lost", "v", 100);
+        put(0, "after", "v", 1);
+        put(0, "k", "v", 100);
+        server.log.lose(server.partition("t", 0), 199);
+        JsonNode page = client.page(RECORDS + "order=newest");
+        assertThat(page.path("records").size(), is(101));
+        assertThat(page.path("atEnd").asBoolean(), is(false));
+        assertThat(page.at("/unavailable/0/problem/code").asText(), is("RECORDS_LOST"));
+        assertThat(client.latest("t", "key=after"), is("0@200"));
+        assertThat(client.latest("t", "key=before"), is("RECORDS_LOST"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"order=newest", "keyEquals=k", "to=latest"})
+    void aGapAtTheEndIsSkippedButNotTheBatchThatANewLeaderWithholds(String query) {
+        TopicPartition partition = server.partition("t", 0);
+        put(0, "k", "v", 1);
+        put(0, "k", "v", 50);
+        put(0, "k", "v", 1);
+        server.log.compact(partition, 1);
+        server.log.serveOnlyBelow(partition, 51);
+        assertThat(client.page(RECORDS + query).path("atEnd").asBoolean(), is(false));
+        server.log.serveOnlyBelow(partition, Long.MAX_VALUE);
+        server.log.compact(partition, 51);
+        assertThat(Searcher.places(client.all(RECORDS + query, "", true).records()), contains("0@0"));
+    }
+
+    @Test
+    void aSearchIsRejectedWhileOthersHoldAllMemory() {
+        put(0, "k", "v", 1);
+        AdmissionLimit memory = admission.searchBytes();
+        memory.enter(memory.limit());
+        int status = server.get(RECORDS + "order=newest").statusCode();
+        memory.leave(memory.limit());
+        assertThat(status, is(429));
     }
 
     @Test
