@@ -128,6 +128,11 @@ public final class BatchReader implements Iterable<LogRecord> {
             return cursor.data;
         }
 
+        /** Where the next record starts in {@link #data}. */
+        public int position() {
+            return cursor.position();
+        }
+
         /** Where the last record of the batch ends in {@link #data}. */
         public int end() {
             return cursor.position() + cursor.remaining();

@@ -101,6 +101,20 @@ class SearchIT {
     }
 
     @Test
+    void textIsFoundInAValueWhoseSchemaIdIsInAHeader() {
+        api.createTopic("counts", 1, Map.of());
+        String id = Base64.getEncoder()
+                .encodeToString(ByteBuffer.allocate(5)
+                        .putInt(1, register("counts-value", "'long'"))
+                        .array());
+        produce(
+                "counts",
+                "{'value':'2'},{'value':'2','headers':[{'name':'__value_schema_id','valueBase64':'%s'}]}"
+                        .formatted(id));
+        assertThat(get("counts/records?valueContains=", "25").findValuesAsText("offset"), contains("1"));
+    }
+
+    @Test
     void theNewestRecordWinsWhicheverVersionItsKeyHas() {
         api.createTopic("users", 12, Map.of("schema.key", "full", "retention.ms", "-1"));
         String schema = "{'type':'record','name':'K','fields':[{'name':'id','type':'long'}%s]}";

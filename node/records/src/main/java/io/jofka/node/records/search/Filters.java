@@ -25,12 +25,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The filters of a request. A record must match all of them. They see data that has a schema as JSON. */
-@SuppressWarnings("ByteBufferBackingArray") // adds the array offset
+@SuppressWarnings("ByteBufferBackingArray") // decoded JSON has no array offset
 final class Filters implements RecordFilter {
     private static final int MAX_TEXT = 4_096;
     private static final int MAX_KEPT_BYTES = 64 << 10;
-
-    private static final byte[] VALUE_SCHEMA = utf8("__value_schema_id");
 
     private final List<RecordFilter> all = new ArrayList<>();
     private final String topic;
@@ -38,8 +36,7 @@ final class Filters implements RecordFilter {
     private final RecordDecoder decoder;
     private final SearchBudget budget;
     private JsonOut json = new JsonOut(0);
-    /** Where the text of {@code valueContains} next occurs in the batch. One pass over it is quicker than one for each value. */
-    private int nextText;
+    private @Nullable StoredText storedText;
 
     Filters(DataContext context, Searches.Request request, SearchBudget budget) {
         this.topic = request.topic().name();
@@ -51,9 +48,10 @@ final class Filters implements RecordFilter {
             throw ProblemException.parameter(
                     params.has("equals") ? "jsonPointer" : "equals", "jsonPointer and equals must be used together.");
         }
+        params.text("valueContains", MAX_TEXT).ifPresent(text -> all.add(valueContains(utf8(text))));
         params.text("keyEquals").ifPresent(key -> all.add(keyEquals(context, key)));
         params.text("headerEquals").ifPresent(header -> all.add(headerEquals(header)));
-        params.text("valueContains", MAX_TEXT).ifPresent(text -> all.add(valueContains(utf8(text))));
+
         params.text("jsonPointer")
                 .ifPresent(pointer -> all.add(jsonEquals(
                         path(context, pointer), utf8(params.text("equals").orElseThrow()))));
@@ -61,8 +59,8 @@ final class Filters implements RecordFilter {
     }
 
     @Override
-    public void beginBatch() {
-        nextText = -1;
+    public boolean beginBatch(BatchReader.Records records) {
+        return storedText == null || storedText.beginBatch(records);
     }
 
     @Override
@@ -102,28 +100,21 @@ final class Filters implements RecordFilter {
     }
 
     private RecordFilter valueContains(byte[] text) {
-        return (_, record) -> {
+        StoredText stored = new StoredText(text);
+        storedText = stored;
+        return (partition, record) -> {
             try {
                 ByteBuffer decoded = decode(RecordPart.VALUE, record);
                 return decoded == null
-                        ? isStored(record, text)
+                        ? stored.accepts(partition, record)
                         : Swar.indexOf(decoded.array(), decoded.position(), decoded.limit(), text) >= 0;
             } catch (Failure undecodable) {
-                if (isStored(record, text)) {
+                if (stored.accepts(partition, record)) {
                     return true;
                 }
                 throw undecodable;
             }
         };
-    }
-
-    private boolean isStored(BatchReader.Records record, byte[] text) {
-        if (nextText < record.valueStart()) {
-            int base = record.data().arrayOffset();
-            int found = Swar.indexOf(record.data().array(), base + record.valueStart(), base + record.end(), text);
-            nextText = found < 0 ? Integer.MAX_VALUE : found - base;
-        }
-        return nextText <= record.valueStart() + record.valueLength() - text.length;
     }
 
     private RecordFilter jsonEquals(JsonPath path, byte[] wanted) {
@@ -200,7 +191,7 @@ final class Filters implements RecordFilter {
         boolean isKey = part == RecordPart.KEY;
         int length = isKey ? record.keyLength() : record.valueLength();
         return (length > 0 && (record.data().get(isKey ? record.keyStart() : record.valueStart()) & ~1) == 0)
-                || (length >= 0 && record.hasHeader(isKey ? StoredKey.SCHEMA_HEADER : VALUE_SCHEMA));
+                || (length >= 0 && record.hasHeader(isKey ? StoredKey.SCHEMA_HEADER : StoredText.SCHEMA_HEADER));
     }
 
     private static JsonPath path(DataContext context, String pointer) {

@@ -15,6 +15,8 @@ interface RecordFilter {
     /** @param record a heap buffer's records, at the one to test */
     boolean accepts(int partition, BatchReader.Records record);
 
-    /** Called before the first record of each batch. */
-    default void beginBatch() {}
+    /** Called before the first record of each batch. Returns false if it is certain to reject all of them. */
+    default boolean beginBatch(BatchReader.Records records) {
+        return true;
+    }
 }

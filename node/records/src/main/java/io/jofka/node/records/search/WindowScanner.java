@@ -188,11 +188,11 @@ final class WindowScanner {
         try {
             BatchReader.Records records = batch.iterator();
             if (header.compression() == Compression.NONE) {
-                return scanRecords(window, records, stop);
+                return scanRecords(window, header, records, stop);
             }
             budget.reserve(records.data().capacity());
             try {
-                return scanRecords(window, records, stop);
+                return scanRecords(window, header, records, stop);
             } finally {
                 budget.release(records.data().capacity());
             }
@@ -202,9 +202,12 @@ final class WindowScanner {
         }
     }
 
-    private boolean scanRecords(Window window, BatchReader.Records records, BooleanSupplier stop) {
+    private boolean scanRecords(Window window, BatchHeader header, BatchReader.Records records, BooleanSupplier stop) {
         int partition = window.position.partition().partition();
-        filter.beginBatch();
+        if (!filter.beginBatch(records) && window.next == header.baseOffset() && header.nextOffset() <= window.end) {
+            window.scanned += header.recordCount();
+            return true;
+        }
         while (records.hasNext()) {
             records.advance();
             long offset = records.offset();

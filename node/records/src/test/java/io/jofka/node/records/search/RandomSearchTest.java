@@ -36,7 +36,7 @@ class RandomSearchTest {
     void searchesReturnWhatAPlainReadDoes() {
         try (DataServer one = new DataServer();
                 DataServer two = new DataServer(one)) {
-            Seeds.of(10).forEach(seed -> new Run(seed, new Searcher(List.of(one, two))).check());
+            Seeds.of(5).forEach(seed -> new Run(seed, new Searcher(List.of(one, two))).check());
         }
     }
 

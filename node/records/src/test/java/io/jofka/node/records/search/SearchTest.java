@@ -244,6 +244,7 @@ class SearchTest {
                         .at("/records/0")
                         .has("unreadable"),
                 is(true));
+        assertThat(server.get(RECORDS + "valueContains=absent").body(), containsString("unreadable"));
     }
 
     @Test

@@ -50,9 +50,6 @@ public record DataLimits(
         Duration heartbeat,
         Duration slowReader,
         Duration stalledReader) {
-    public int maxScanRecords() {
-        return searches;
-    }
 
     public static DataLimits defaults() {
         return new DataLimits(
