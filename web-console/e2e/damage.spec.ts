@@ -81,8 +81,8 @@ test('records that are being repaired appear by themselves afterwards', async ({
   const topic = await filled(request, 'repairing');
   // A real repair is too quick to be seen reliably.
   const problem = { title: 'Records are being repaired', detail: 'The log is damaged at offset 0.', code: 'RECORDS_DAMAGED', retriable: true };
-  await page.route('**/records?*', (route) => route.fulfill({ status: 503, json: problem }));
-  await open(page, `/topics/${topic}/messages?partition=0`);
+  await page.route('**/records?*', (route) => route.fulfill({ json: { records: [], cursor: 'c', atEnd: false, unavailable: [{ partition: 0, problem }] } }));
+  await open(page, `/topics/${topic}/messages`);
   await expect(page.getByRole('alert')).toContainText('Partition 0: Records are being repaired');
   await page.unrouteAll();
   await expect(page.getByText('first a')).toBeVisible();

@@ -77,11 +77,11 @@ test('produce, resend, load, save and look up typed records without losing a dig
   await page.getByLabel('Key', { exact: true }).fill('o-1');
   await value.fill('{"id":1,"total":true}');
   await button(page, 'Produce').click();
-  await expect(value).toHaveAccessibleDescription(/^\/total: /);
+  await expect(value).toHaveAccessibleDescription(/\/total: /);
   await value.fill(exact);
   await button(page, 'Produce').click();
   await button(page, 'partition 0, offset 0').click();
-  await button(page, 'Resend…').click();
+  await button(page, 'Resend…').dblclick();
   await button(page, 'Resend').click();
   await expect(page.getByRole('heading', { name: 'Partition 0, offset 1' })).toBeVisible();
   await page.keyboard.press('Escape');

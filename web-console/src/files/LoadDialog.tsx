@@ -23,13 +23,15 @@ const encodings = [
   ['windows-1252', 'Windows-1252'],
 ] as const;
 
+class InvalidRecord extends Error {}
+
 async function store(topic: string, records: Schema['RecordInput'][], coerce: boolean, stored: (count: number) => void) {
   let count = 0;
   for (const part of requestsOf(records)) {
     const { results, failed } = await run(produce(topic, part, coerce)).catch((error) => {
       // The node counts from the start of the request, the user from the start of the file.
       const [invalid] = fieldErrors(error instanceof Failure ? error.problem?.errors : []);
-      throw invalid ? new Error(`Record ${grouped(count + invalid.record + 1)}, ${invalid.part}${invalid.field}: ${invalid.detail}`) : error;
+      throw invalid ? new InvalidRecord(`Record ${grouped(count + invalid.record + 1)} was rejected: ${invalid.detail}`) : error;
     });
     const first = results.findIndex(({ offset }) => offset === undefined);
     stored(count + part.length - failed);
@@ -84,7 +86,8 @@ export default function LoadDialog({ topic, partitions, close }: { topic: string
     load.reset();
   };
   const error = schemas.error ?? text.error ?? read.error;
-  const isReady = records.length > 0 && load.isIdle && schemas.isSuccess;
+  const isUntouched = load.isIdle || (stored === 0 && load.error instanceof InvalidRecord);
+  const isReady = records.length > 0 && isUntouched && schemas.isSuccess;
   return (
     <Dialog title={`Load a file into ${topic}`} close={close} submit={() => isReady && load.mutate()}>
       <Field label="File" hint="CSV, TSV, JSON or text, also compressed with gzip; up to 100 MiB">

@@ -43,7 +43,7 @@ export function Browse({ search, open, produce }: BrowseProps) {
     return <EmptyState title="No records" action={action} />;
   };
   return (
-    <section className="panel fill" aria-label={newest ? 'Newest records' : 'Records in log order'}>
+    <section className="panel fill records" aria-label={newest ? 'Newest records' : 'Records in log order'}>
       <AsyncContent of={query}>
         {({ found }) => (
           <>

@@ -31,7 +31,7 @@ export function LiveTail({ topic, partition, filters, open }: LiveTailProps) {
   });
   const columns = useMemo(() => recordColumns(open), [open]);
   return (
-    <section className="panel fill" aria-label="Live records">
+    <section className="panel fill records" aria-label="Live records">
       <header>
         {tail.state === 'open' ? (
           <Pill tone="ok">{paused ? 'Paused' : 'Following'}</Pill>

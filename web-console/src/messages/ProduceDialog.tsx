@@ -45,7 +45,7 @@ export function ProduceDialog({ topic, close, open }: ProduceDialogProps) {
   ]);
   const rejected = fieldErrors(mutation.error instanceof Failure ? mutation.error.problem?.errors : []);
   const errorOf = (name: 'key' | 'value') =>
-    parts[name]?.error ?? rejected.flatMap(({ part, field, detail }) => (part === name ? [field ? `${field}: ${detail}` : detail] : [])).join('\n');
+    parts[name]?.error ?? rejected.flatMap(({ part, detail }) => (part === name ? [detail] : [])).join('\n');
   const isReady = !schemas.isPending && !mutation.isPending && !parts.key?.error && !parts.value?.error;
   const submit = () => isReady && mutation.mutate(call);
   const stored = mutation.data?.results[0];

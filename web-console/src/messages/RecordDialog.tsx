@@ -149,7 +149,7 @@ function Resend({ topic, record: { partition, offset }, go }: { topic: string; r
       <ProblemNotice error={resend.error} />
       <footer className="bar">
         {asking && <span role="status">Append a copy with the same key, value and headers to partition {partition}?</span>}
-        <Action needs={['write', 'topic', topic]} primary={asking} disabled={resend.isPending || resend.isSuccess} onClick={() => (asking ? resend.mutate() : setAsking(true))}>
+        <Action needs={['write', 'topic', topic]} primary={asking} disabled={resend.isPending || resend.isSuccess} onClick={({ detail: clicks }) => (asking && clicks < 2 ? resend.mutate() : setAsking(true))}>
           {asking ? 'Resend' : 'Resend…'}
         </Action>
       </footer>

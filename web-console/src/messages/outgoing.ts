@@ -33,10 +33,10 @@ export function produce(topic: string, records: Input[], coerce = false): Call<S
     });
 }
 
-/** The errors of a rejected request that concern keys or values. `field` is empty for a whole key or value. */
+/** The errors of a rejected request that concern keys or values. Their details name the field. */
 export function fieldErrors(errors: Schema['ProblemPointer'][] = []) {
   return errors.flatMap(({ pointer, detail }) => {
-    const found = /^\/records\/(\d+)\/(key|value)\w*(.*)$/s.exec(pointer);
-    return found ? [{ record: Number(found[1]), part: found[2], field: found[3], detail }] : [];
+    const found = /^\/records\/(\d+)\/(key|value)/.exec(pointer);
+    return found ? [{ record: Number(found[1]), part: found[2], detail }] : [];
   });
 }

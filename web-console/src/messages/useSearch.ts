@@ -20,6 +20,8 @@ export function useSearch(search: Search) {
     queryFn: async () => ({ search, found: await readPage(search), goal: PAGE }),
     refetchInterval: ({ state }) => whileRepairing(latest(state.data)?.found.unreadable),
     refetchOnWindowFocus: false,
+    // Results outlast a new login.
+    refetchOnReconnect: ({ state }) => state.data === undefined,
     structuralSharing: false,
     gcTime: 0,
   });

@@ -89,7 +89,7 @@ function Rows({ records, state, action }: { records: QueueRecord[]; state: State
                   {record.topic}:{record.partition}:{record.offset}
                 </Link>
               </td>
-              <td>{record.unreadable ?? record.valueError ?? (record.valueBase64 ? 'binary' : `${record.value}${record.valueTruncated ? '…' : ''}`)}</td>
+              <td>{record.unreadable ?? (record.valueError && `Not decoded: ${record.valueError}`) ?? (record.valueBase64 ? 'binary' : `${record.value}${record.valueTruncated ? '…' : ''}`)}</td>
               <td className="number">{record.deliveryCount}</td>
               <td>{record.reason}</td>
               <td>{clock(record.lockedUntil ?? record.deliverAt ?? record.since ?? 0)}</td>

@@ -70,12 +70,8 @@ export function RegisterDialog({ subject: given, base, close, done }: RegisterDi
         <span className="push" />
         <Choice label="View" value={view} options={views.filter(([each]) => base || each !== 'changes')} change={setView} />
       </div>
-      {view === 'edit' && (
-        <>
-          <Area aria-label="Schema" required rows={16} value={schema} change={setSchema} />
-          <References of={references} change={setReferences} />
-        </>
-      )}
+      <Area aria-label="Schema" hidden={view !== 'edit'} rows={16} value={schema} change={setSchema} />
+      {view === 'edit' && <References of={references} change={setReferences} />}
       {view === 'changes' && base && <Diff older={base} newer={body} />}
       {view === 'command' && <Curl of={call} />}
       <div className="pinned">

@@ -11,7 +11,7 @@ export function ProblemNotice({ error, children }: { error: Error | null; childr
   return (
     <div className="notice down" role="alert">
       <strong>{problem?.title ?? 'Request failed'}</strong>
-      <span>{error.message}</span>
+      {!problem?.errors?.some(({ detail }) => detail === error.message) && <span>{error.message}</span>}
       {problem?.errors?.map((each) => (
         <span key={each.pointer}>
           <code>{each.pointer}</code> {each.detail}
