@@ -172,7 +172,14 @@ test('a new user may do what ACLs allow', async ({ page, browser }) => {
   await hers.getByRole('button', { name: 'Delete topic…' }).press('Enter');
   await expect(hers.getByRole('dialog')).toBeHidden();
   await expect(hers.getByText('has not responded')).toBeHidden();
-  await expect(await page.request.post(`${node.origin}/subjects/billing-value/versions`, { headers: asAdmin(), data: { schema: '"string"' } })).toBeOK();
+  await open(page, '/topics/billing/schemas');
+  const values = page.getByRole('region', { name: 'Values' });
+  await values.getByRole('button', { name: 'Register schema' }).click();
+  await values.getByRole('button', { name: 'Register', exact: true }).click();
+  await values.getByRole('button', { name: 'Validation: off' }).click();
+  await values.getByRole('radio', { name: /^full/ }).check();
+  await values.getByRole('button', { name: 'Save' }).click();
+  await expect(values.getByRole('button', { name: 'Validation: full' })).toBeVisible();
   await open(hers, '/topics/billing/schemas');
   await hers.getByRole('link', { name: 'billing-value, version 1' }).click();
   await expect(hers.getByRole('button', { name: 'New version' })).toHaveAttribute('title', 'Missing right: write on topic billing');
