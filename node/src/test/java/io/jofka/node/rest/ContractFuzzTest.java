@@ -29,8 +29,8 @@ class ContractFuzzTest {
     private static final int ROUNDS = Integer.getInteger("rounds", 40);
     private static final ContractCheck CONTRACT = ContractCheck.SHARED;
 
-    /** Served by the container around the node, not by its routing; and a stream that never ends, which has its own test. */
-    private static final Set<String> ELSEWHERE = Set.of("getDocument", "streamLive");
+    /** Served by the container around the node; a stream that never ends; and what needs a real broker. They have their own tests. */
+    private static final Set<String> ELSEWHERE = Set.of("getDocument", "streamLive", "getTopicSchemas");
 
     /** The tags whose operations {@link WholeRestNode} has. ContractFuzzIT covers all operations on a real node. */
     private static final Set<String> TAGS = Set.of(
@@ -61,6 +61,7 @@ class ContractFuzzTest {
             "healLink",
             "transferLeadership",
             "fetchRecords",
+            "readLatest",
             "pollRecords",
             "streamMemberRecords",
             "sendHeartbeat",

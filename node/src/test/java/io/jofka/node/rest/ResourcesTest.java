@@ -47,7 +47,7 @@ class ResourcesTest {
             "DELETE /api/v1/groups/{group}/members/{member}");
 
     private static final Set<String> DATA_ENDS =
-            Set.of("records", "latest", "raw", "batches", "truncate", "poll", "heartbeat", "commit", "seek");
+            Set.of("records", "latest", "schemas", "raw", "batches", "truncate", "poll", "heartbeat", "commit", "seek");
 
     @Test
     void everyResourceMethodIsInTheDocumentAndTheOtherWayRound() {

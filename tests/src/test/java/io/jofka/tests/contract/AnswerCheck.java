@@ -47,7 +47,10 @@ final class AnswerCheck {
         if (status < 300 && !call.wrong().isEmpty()) {
             return Optional.of("a wrong request is answered " + status);
         }
-        if (call.wrong().isEmpty() && NOT_UNDERSTOOD.contains(code)) {
+        // with a schema, a raw body must be JSON, which the document cannot express
+        boolean typedBytes =
+                call.operation().id().equals("produceBytes") && call.target().matches(".*(SchemaId|Message)=.*");
+        if (call.wrong().isEmpty() && !typedBytes && NOT_UNDERSTOOD.contains(code)) {
             return Optional.of("a right request is refused: " + code);
         }
         return content(call, answer);
