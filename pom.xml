@@ -67,6 +67,8 @@
     <version.picocli>4.7.7</version.picocli>
     <version.protobuf>4.36.2</version.protobuf>
     <version.micrometer>1.14.5</version.micrometer>
+    <!-- as in micrometer-registry-prometheus -->
+    <version.prometheus>1.3.6</version.prometheus>
     <version.lz4>1.10.1</version.lz4>
     <version.zstd>1.5.6-10</version.zstd>
     <version.snappy>1.1.10.7</version.snappy>
@@ -159,7 +161,14 @@
       <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId><version>${version.grpc}</version></dependency>
       <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId><version>${version.grpc}</version></dependency>
       <dependency><groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId><version>${version.grpc}</version></dependency>
-      <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>${version.micrometer}</version></dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>${version.micrometer}</version>
+        <exclusions>
+          <!-- 2 MB for the binary format; nodes serve only text -->
+          <exclusion><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-formats</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${version.prometheus}</version></dependency>
       <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>${version.lz4}</version></dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${version.zstd}</version></dependency>
       <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>${version.snappy}</version></dependency>
