@@ -23,6 +23,7 @@ import io.jofka.tests.harness.Rest;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -214,6 +215,31 @@ class TypedRestIT {
             assertThat(topic.post("/records", many).problem(), is("body-too-large"));
         }
         assertThat(topic.read("").size(), is(0));
+    }
+
+    @Test
+    void largeJsonValuesAtTheSameTimeDoNotExhaustTheHeap() {
+        TypedTopic topic = TypedTopic.create(node.api(), "trees", 1, "'schema.value':'full'");
+        topic.register("trees-value", "JSON", "{'items':{'$ref':'#'},'additionalProperties':{'$ref':'#'}}");
+        String value = Collections.nCopies(10_000, "{'a':".repeat(50) + "1" + "}".repeat(50))
+                .toString();
+        List<CompletableFuture<Rest.Answer>> answers = Stream.generate(() -> CompletableFuture.supplyAsync(
+                        () -> topic.post("/records/raw", value), Thread::startVirtualThread))
+                .limit(6)
+                .toList();
+        answers.forEach(answer -> assertThat(answer.join().problem(), is("record-too-large")));
+    }
+
+    @Test
+    void aSmallRecordCannotFillASmallHeapWithJson() {
+        TypedTopic topic = TypedTopic.create(node.api(), "zeros", 1, "'schema.value':'full'");
+        topic.register(
+                "zeros-value",
+                "PROTOBUF",
+                "syntax='proto3'; message M { repeated M m = 1; int32 " + "n".repeat(400) + " = 2; }");
+        topic.produce("{'value':{'m':" + Collections.nCopies(30_000, "{}") + "}}")
+                .orFail();
+        assertThat(topic.read("").path(0).path("valueError").asText(), containsString("too large"));
     }
 
     private static String keyed(String topic) {

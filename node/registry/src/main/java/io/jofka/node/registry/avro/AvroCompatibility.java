@@ -98,13 +98,13 @@ final class AvroCompatibility {
                     reader.name(),
                     writer.name(),
                     readerIsNewer ? "Add the old name to \"aliases\"." : "Keep the name.");
-        } else if (reader.logical != null && writer.logical != null && !reader.logical.reads(writer.logical)) {
+        } else if (changesMeaning(reader, writer)) {
             differ(
                     place,
                     "LOGICAL_TYPE_MISMATCH",
                     reader,
                     writer,
-                    "Values would change their meaning. Keep the scale or unit, or add a new field with a default.");
+                    "Values would change their meaning. Keep the type with its scale or unit, or add a new field with a default.");
         } else if (reader.kind == Schema.Type.FIXED && reader.schema.getFixedSize() != writer.schema.getFixedSize()) {
             differ(
                     place,
@@ -120,6 +120,15 @@ final class AvroCompatibility {
                 default -> {}
             }
         }
+    }
+
+    private static boolean changesMeaning(AvroType reader, AvroType writer) {
+        if (reader.logical != null && writer.logical != null) {
+            return !reader.logical.reads(writer.logical);
+        }
+        // Strings and bytes read each other, but the bytes of a decimal are not its text.
+        return reader.kind != writer.kind
+                && (reader.logical instanceof AvroDecimal || writer.logical instanceof AvroDecimal);
     }
 
     private static boolean promotes(AvroType reader, AvroType writer) {

@@ -9,6 +9,7 @@ import io.jofka.node.rest.data.json.JsonFault;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,14 +87,14 @@ public final class AvroSchema implements ParsedSchema {
 
     @Override
     public void check(byte[] data, int from, int to) {
-        AvroInput in = new AvroInput(data, from, to);
+        AvroInput in = input(data, from, to);
         in.check(root, 0);
         in.expectEnd();
     }
 
     @Override
     public void toJson(byte[] data, int from, int to, JsonView view, JsonOut out) {
-        AvroInput in = new AvroInput(data, from, to);
+        AvroInput in = input(data, from, to);
         new AvroToJson(in, out, maxOutput(to - from)).value(root, view.fields(), 0);
         in.expectEnd();
     }
@@ -106,20 +107,39 @@ public final class AvroSchema implements ParsedSchema {
         } catch (JsonFault fault) {
             throw new InvalidValue("Invalid JSON at byte " + fault.position() + ": " + fault.getMessage() + ".");
         }
-        byte[] data = out.cut(0);
+        byte[] data = stored(out.cut(0));
         check(data, 0, data.length);
         return data;
     }
 
+    /** Kafka's serializers omit the length of top-level bytes. */
+    private byte[] stored(byte[] avro) {
+        return root.kind == Schema.Type.BYTES
+                ? Arrays.copyOfRange(avro, new AvroInput(avro, 0, avro.length).bytes(root), avro.length)
+                : avro;
+    }
+
+    /** Reverses {@link #stored}. */
+    private AvroInput input(byte[] data, int from, int to) {
+        if (root.kind != Schema.Type.BYTES) {
+            return new AvroInput(data, from, to);
+        }
+        AvroOutput out = new AvroOutput(to - from, Long.MAX_VALUE);
+        out.number(to - from);
+        out.raw(data, from, to);
+        byte[] avro = out.cut(0);
+        return new AvroInput(avro, 0, avro.length);
+    }
+
     /** Names and defaults come from the schema, so a small input could otherwise produce any amount of output. */
     private static long maxOutput(int inputBytes) {
-        return Math.min((64 << 10) + 256L * inputBytes, (16 << 20) + 6L * inputBytes);
+        return Math.min((64 << 10) + 256L * inputBytes, MAX_EXPANSION + 6L * inputBytes);
     }
 
     @Override
     public String example(@Nullable String message) {
         try {
-            byte[] data = AvroExample.of(root);
+            byte[] data = stored(AvroExample.of(root));
             JsonOut out = new JsonOut(data.length);
             toJson(data, 0, data.length, JsonView.PLAIN, out);
             return new String(out.array(), 0, out.length(), UTF_8);

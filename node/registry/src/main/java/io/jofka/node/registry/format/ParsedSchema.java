@@ -16,6 +16,9 @@ public interface ParsedSchema {
     /** Maximum nesting of schemas and of values. */
     int MAX_DEPTH = 100;
 
+    /** What the JSON of a record may take beyond a small multiple of its bytes. Every reader can hold this much. */
+    long MAX_EXPANSION = Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 128);
+
     /** The text that the registry stores and returns. Parsing it gives an equal schema. */
     String text();
 

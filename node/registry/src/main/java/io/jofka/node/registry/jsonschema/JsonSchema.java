@@ -18,6 +18,7 @@ import io.jofka.node.rest.data.schema.JsonView;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,13 @@ public final class JsonSchema implements ParsedSchema {
     private static final long STEPS_PER_BYTE = 100;
     private static final long STEPS_PER_SCHEMA_PART = 4;
     private static final long STEPS_FOR_COLUMNS = 1_000_000;
+
+    /** A tree takes up to 50 times the bytes of its JSON, so large records take turns in a fifth of the heap. */
+    private static final int BYTES_AT_ONCE =
+            (int) Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 250);
+
+    private static final int LARGE_RECORD = 32 << 10;
+    private static final Semaphore TREES = new Semaphore(BYTES_AT_ONCE, true);
 
     private final String text;
     private final List<SchemaSource.Import> imports;
@@ -83,6 +91,20 @@ public final class JsonSchema implements ParsedSchema {
 
     @Override
     public void check(byte[] data, int from, int to) {
+        if (to - from < LARGE_RECORD) {
+            validate(data, from, to);
+            return;
+        }
+        int share = Math.min(to - from, BYTES_AT_ONCE);
+        TREES.acquireUninterruptibly(share);
+        try {
+            validate(data, from, to);
+        } finally {
+            TREES.release(share);
+        }
+    }
+
+    private void validate(byte[] data, int from, int to) {
         Steps steps = new Steps(STEPS_PER_RECORD + STEPS_PER_SCHEMA_PART * graph.size() + STEPS_PER_BYTE * (to - from));
         Error violation = Evaluation.violation(graph.validator(), JsonTree.read(data, from, to), steps);
         if (violation != null) {

@@ -19,6 +19,7 @@ import io.jofka.node.rest.data.json.JsonText;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Reads strict JSON into a tree whose numbers are exact and have one form: 1, 1.0 and 10e-1 are equal nodes. */
@@ -83,7 +84,7 @@ final class JsonTree {
     }
 
     private JsonNode object(int depth) {
-        ObjectNode object = JsonNodeFactory.instance.objectNode();
+        ObjectNode object = new ObjectNode(JsonNodeFactory.instance, LinkedHashMap.newLinkedHashMap(3));
         for (boolean more = !json.take('}'); more; more = json.more('}')) {
             json.name();
             String name = text(json);

@@ -3,6 +3,7 @@ package io.jofka.node.registry.protobuf;
 import static com.google.protobuf.WireFormat.WIRETYPE_LENGTH_DELIMITED;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.protobuf.MessageType.Field;
 import io.jofka.node.registry.protobuf.MessageType.Shape;
 import io.jofka.node.rest.data.json.JsonOut;
@@ -10,8 +11,10 @@ import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -20,6 +23,8 @@ import java.util.stream.IntStream;
  * for the occurrences of its fields, which are sorted on a stack. Parameters {@code from} and {@code to} are ranges of it.
  */
 final class WireToJson {
+    private static final Pattern WORD_START = Pattern.compile("_([a-z])");
+
     private final WireReader in;
     private final int end;
     private final MessageTypes types;
@@ -40,7 +45,7 @@ final class WireToJson {
         this.view = view;
         this.out = out;
         long size = (long) end - in.at;
-        limit = out.length() + Math.min((2 << 20) + 256 * size, (16 << 20) + 8 * size);
+        limit = out.length() + Math.min((2 << 20) + 256 * size, ParsedSchema.MAX_EXPANSION + 8 * size);
     }
 
     void write(MessageType type) {
@@ -158,7 +163,9 @@ final class WireToJson {
             }
             case FIELD_MASK ->
                 out.string(IntStream.range(base, top)
-                        .mapToObj(i -> Symbols.camelCase(in.string(lastBytes(i, i + 1))))
+                        .mapToObj(i -> WORD_START
+                                .matcher(in.string(lastBytes(i, i + 1)))
+                                .replaceAll(word -> word.group(1).toUpperCase(Locale.ROOT)))
                         .collect(Collectors.joining(",")));
         }
     }

@@ -76,8 +76,8 @@ class AvroLimitsTest {
             'string'                                      | 04c328               | UTF-8
             {'type':'map','values':'null'}                | 0202ff00             | UTF-8
             {'type':'fixed','name':'F','size':2000000000} | 00                   | ends before
-            'bytes'                                       | feffffff0f           | ends before
-            'bytes'                                       | 01                   | negative
+            ['bytes']                                     | 00feffffff0f         | ends before
+            ['bytes']                                     | 0001                 | negative
             'boolean'                                     | 02                   | 0 or 1
             'int'                                         | 8080808010           | 32 bits
             'long'                                        | ffffffffffffffffff02 | 64 bits
@@ -85,7 +85,7 @@ class AvroLimitsTest {
             {'type':'array','items':'null'}               | feffffff0f00         | too many values
             {'type':'array','items':'null'}           | ffffffffffffffffff010000 | too many values
             {'type':'array','items':'int'}                | 01040200             | declares 2 bytes
-            {'type':'bytes','logicalType':'decimal','precision':2} | 0264        | at most 2 digits
+            {'type':'bytes','logicalType':'decimal','precision':2} | 64          | at most 2 digits
             """)
     void invalidDataIsRejected(String type, String hex, String rule) {
         ParsedSchema schema = parse(type);
@@ -182,7 +182,7 @@ class AvroLimitsTest {
         assertThat(ResourceCap.run(() -> print(schema, encode(schema, "1e-1000000000", false))), is("1E-1000000000"));
         assertThat(invalidValue(() -> encode(schema, "1", false)), containsString("1000 digits"));
         assertThat(invalidValue(() -> encode(schema, "1".repeat(1 << 20), false)), containsString("1000 digits"));
-        invalidDataIsRejected(type, "80808001" + "11".repeat(1 << 20), "1000 digits");
+        invalidDataIsRejected(type, "11".repeat(1 << 20), "1000 digits");
     }
 
     @Test
@@ -195,6 +195,8 @@ class AvroLimitsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             'bytes','logicalType':'decimal','precision':9,'scale':2 | 'bytes','logicalType':'decimal','precision':9,'scale':4  | false
             'bytes','logicalType':'decimal','precision':9,'scale':2 | 'bytes','logicalType':'decimal','precision':12,'scale':2 | true
+            'bytes','logicalType':'decimal','precision':9 | 'string' | false
+            'string' | 'bytes','logicalType':'decimal','precision':9 | false
             'long','logicalType':'timestamp-millis' | 'long','logicalType':'timestamp-micros' | false
             'int','logicalType':'time-millis'       | 'long','logicalType':'time-micros'      | false
             'int','logicalType':'date'              | 'long','logicalType':'timestamp-millis' | false

@@ -18,6 +18,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PushbackInputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
@@ -42,6 +43,11 @@ class AvroOracleTest {
     private static final GenericData GENERIC = new GenericData().setFastReaderEnabled(false);
 
     private static byte[] write(Schema schema, @Nullable Object value, boolean blocks) {
+        if (schema.getType() == Schema.Type.BYTES && value instanceof ByteBuffer raw) { // as Kafka's serializers do
+            byte[] data = new byte[raw.remaining()];
+            raw.duplicate().get(data);
+            return data;
+        }
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         EncoderFactory factory = new EncoderFactory().configureBlockSize(64);
         Encoder encoder = blocks ? factory.blockingBinaryEncoder(out, null) : factory.binaryEncoder(out, null);
@@ -55,6 +61,9 @@ class AvroOracleTest {
     }
 
     private static Object read(Schema writer, Schema reader, byte[] data) {
+        if (writer.getType() == Schema.Type.BYTES) {
+            return ByteBuffer.wrap(data);
+        }
         try {
             // The other decoder measures collections by the reader's types, and rejects floats that are read as
             // doubles.
@@ -86,7 +95,7 @@ class AvroOracleTest {
                 byte[] data = write(schema, value, random.nextBoolean());
                 parsed.check(data, 0, data.length);
                 assertThat(schema + print(parsed, data), throughJson(parsed, data), is(write(schema, value, false)));
-                if (data.length > 0) {
+                if (data.length > 0 && schema.getType() != Schema.Type.BYTES) {
                     assertThrows(InvalidValue.class, () -> parsed.check(data, 0, random.nextInt(data.length)));
                     data[random.nextInt(data.length)] ^= (byte) (1 << random.nextInt(8));
                     isRejectedOrReadable(schema, parsed, data);
@@ -105,6 +114,14 @@ class AvroOracleTest {
         }
         read(schema, schema, data);
         assertThat(print(parsed, throughJson(parsed, data)), is(print(parsed, data)));
+    }
+
+    @Test
+    void topLevelBytesHaveNoLength() {
+        assertThat(encode(schema("'bytes'"), "'aGk='", false), is("hi".getBytes(UTF_8)));
+        assertThat(print(schema("'bytes'"), new byte[0]), is("\"\""));
+        assertThat(
+                print(schema("{'type':'bytes','logicalType':'decimal','precision':4}"), new byte[] {2, 1}), is("513"));
     }
 
     @Test

@@ -52,6 +52,11 @@ class ProtobufJsonTest {
     }
 
     @Test
+    void aFieldMaskKeepsUnderscoresThatCamelCaseCannotShow() {
+        assertThat(decode(SCHEMA, encode(SCHEMA, "{'mask':'addressLine_1'}")), containsString("'addressLine_1'"));
+    }
+
+    @Test
     void theBytesDependOnNeitherOrderNorSpellingOfMembers() {
         assertThat(encode(SCHEMA, "\uFEFF{'y':0,'x':null,'i':'1e1','userName':'a'}"), is(hex("00 0a0161 100a 5800")));
     }
