@@ -11,7 +11,7 @@ final class OutputOptions {
             names = {"-f", "--format"},
             paramLabel = "FORMAT",
             description =
-                    "value (default); json: one object per line, with the stored bytes; csv; or a template with %%t topic, %%p partition, %%o offset, "
+                    "value (default); json or csv: whole records, with the stored bytes; or a template with %%t topic, %%p partition, %%o offset, "
                             + "%%T timestamp in ms, %%d time, %%k key, %%s value, %%K key size, %%S value size, %%h headers, "
                             + "\\n and \\t.")
     private @Nullable String format;
@@ -31,7 +31,8 @@ final class OutputOptions {
                 main.out().json() && (columns != null || (format != null && !format.equals("json"))),
                 "--output json excludes other formats");
         Usage.reject(columns != null && format != null && !format.equals("csv"), "--columns is only for --format csv");
-        Usage.reject(isRaw && isDump(main), "--format json always has the stored bytes, so it excludes --raw");
+        Usage.reject(
+                isRaw && isDump(main), "--format json and csv always have the stored bytes, so they exclude --raw");
         return columns != null
                 ? new CsvDump(columns, main::note)
                 : RecordFormat.of(main.out().json() ? "json" : Objects.requireNonNullElse(format, "value"));
@@ -43,6 +44,6 @@ final class OutputOptions {
     }
 
     private boolean isDump(Main main) {
-        return main.out().json() || "json".equals(format);
+        return main.out().json() || "json".equals(format) || ("csv".equals(format) && columns == null);
     }
 }

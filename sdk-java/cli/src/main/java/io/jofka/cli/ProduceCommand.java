@@ -109,7 +109,8 @@ final class ProduceCommand implements Callable<Integer> {
     @Option(
             names = "--message",
             paramLabel = "NAME",
-            description = "Protobuf message of the values; default: the first.")
+            description =
+                    "Protobuf message of the values; default: the first. Selects the subject if subjects are named after records.")
     private @Nullable String message;
 
     @Override

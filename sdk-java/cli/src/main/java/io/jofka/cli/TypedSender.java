@@ -111,7 +111,9 @@ final class TypedSender implements AutoCloseable {
                 String advice = encoding.input() == JsonEncoding.Input.STORED
                         ? " A dump is stored byte for byte; --format values encodes plain JSON."
                         : "";
-                throw stopped(index, error.detail().replaceFirst("\\.?$", ".") + advice, ExitCode.REFUSED, refused);
+                String detail =
+                        error.detail().replace("valueSchemaId", "--schema-id").replace("valueMessage", "--message");
+                throw stopped(index, detail.replaceFirst("\\.?$", ".") + advice, ExitCode.REFUSED, refused);
             }
         }
     }

@@ -164,10 +164,10 @@ class MovingSchemasIT {
         String json = switch (request.method() + " " + request.target().substring("/sr".length())) {
             case "GET /subjects?deleted=true&offset=0" -> "[':.test:a','bad']";
             case "GET /subjects?deleted=true&offset=2", "GET /subjects?deleted=true&offset=3" -> "['names']";
-            case "GET /subjects/names/versions?deleted=true" -> "[3,5]";
-            case "GET /subjects/names/versions",
-                    "GET /subjects/bad/versions",
-                    "GET /subjects/bad/versions?deleted=true" -> "[5]";
+            case "GET /subjects/names/versions?deleted=true", "GET /subjects/bad/versions?deleted=true" -> "[3,5]";
+            case "GET /subjects/names/versions", "GET /subjects/bad/versions" -> "[5]";
+            case "GET /subjects/bad/versions/3?deleted=true" ->
+                "{'version':3,'id':69,'schema':'" + "x".repeat(1_100_000) + "'}";
             case "GET /subjects/names/versions/3?deleted=true" -> "{'version':3,'id':2,'schema':'\\'bytes\\''}";
             case "GET /subjects/names/versions/5?deleted=true" -> "{'version':5,'id':70,'schema':'\\'string\\''}";
             case "GET /subjects/bad/versions/5?deleted=true" -> "{'version':5,'id':71,'schema':'{'}";

@@ -152,6 +152,63 @@ class TypedCommandsIT {
             producer.send("bills", new byte[] {8, 1}).join();
         }
         assertThat(cli.run("consume bills -e").ok(), is(json("{'sum':{'cents':5}}\n{'b':true}\n")));
+
+        node.api().createTopic("copied", 1, Map.of());
+        cli.feed(cli.run("consume bills -e -f csv").ok(), "produce copied -f csv")
+                .ok();
+        assertThat(
+                cli.run("consume copied -e --raw").ok(),
+                is(cli.run("consume bills -e --raw").ok()));
+
+        cli.run("schema delete bills-value").ok();
+        assertThat(cli.run("consume bills -e").ok(), containsString("cents"));
+    }
+
+    @Test
+    void cellsOfSpreadsheetsAreReadAsMeantOrRejected() {
+        Map.of(
+                        "avro",
+                        "{'type':'record','name':'R','fields':[{'name':'n','type':'long'},{'name':'ok','type':'boolean'},"
+                                + "{'name':'at','type':{'type':'long','logicalType':'timestamp-millis'},'default':0}]}",
+                        "protobuf",
+                        "syntax = 'proto3'; message R { int64 n = 1; bool ok = 2; }",
+                        "json",
+                        "{'type':'object','properties':{'n':{'type':'integer'},'ok':{'type':'boolean'}}}")
+                .forEach((type, schema) -> {
+                    String topic = "cells-" + type;
+                    node.api().createTopic(topic, 1, Map.of("schema.value", "full"));
+                    cli.feed(json(schema), "schema register " + topic + "-value -")
+                            .ok();
+                    String produce = "produce " + topic + " -f csv --columns n,ok";
+                    for (String cell : List.of("12.000", "1.23457E+11")) {
+                        assertThat(
+                                cli.feed(cell + ",true", produce).failed(1),
+                                allOf(containsString("/n"), containsString(cell)));
+                    }
+                    cli.feed("7.0,TRUE", produce).ok();
+                    assertThat(cli.run("consume " + topic + " -e").ok(), containsString(json("'ok':true")));
+                });
+        String produce = "produce cells-avro -f csv --columns n,ok,at";
+        assertThat(cli.feed("1,true,46053", produce).failed(1), containsString("/at"));
+        cli.feed("1,true,1769860800000", produce).ok();
+    }
+
+    @Test
+    void deadLettersAreDecodedAndSavedWithTheSubjectOfTheirOrigin() throws IOException {
+        typed("alike", 1);
+        int id = typed("origin", 1);
+        node.api().createTopic("dead", 1, Map.of());
+        cli.feed(orders(0, 1), "produce dead -H __dlq.errors.topic=origin --schema-id " + id)
+                .ok();
+        assertThat(cli.run("consume dead -e").ok(), is(orders(0, 1)));
+        cli.run("backup DIR/dead --topic dead").ok();
+        assertThat(Files.readString(cli.folder().resolve("dead/schemas.json")), containsString("origin-value"));
+    }
+
+    @Test
+    void anErrorNamesTheOptionThatSelectsTheSubject() {
+        node.api().createTopic("named", 1, Map.of("schema.value", "full", "schema.subjects", "record"));
+        assertThat(cli.feed("{}", "produce named").failed(1), containsString("--message"));
     }
 
     @Test

@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
  * import can stop anywhere and be repeated. Call {@link #check}, then {@link #run}. Not thread-safe.
  */
 public final class RegistryImport {
-    /** An invalid schema, and an invalid subject. */
-    private static final Set<String> NOT_ACCEPTED = Set.of("REGISTRY_42201", "REGISTRY_42208");
+    /** An invalid schema, an invalid subject, and a schema over a limit. */
+    private static final Set<String> NOT_ACCEPTED = Set.of("REGISTRY_42201", "REGISTRY_42208", "REGISTRY_42209");
 
     private final Nodes nodes;
     private final SavedRegistry source;

@@ -1,11 +1,13 @@
 package io.jofka.cli.backup;
 
 import io.jofka.api.batch.LogRecord;
+import io.jofka.api.batch.RecordHeader;
 import io.jofka.api.model.RegisteredSchema;
 import io.jofka.api.model.SchemaReference;
 import io.jofka.cli.backup.Manifest.SavedTopic;
 import io.jofka.cli.backup.SavedRegistry.Settings;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -56,10 +58,12 @@ final class SchemaSelection {
         for (String subject : own) {
             add(strategy.equals("record") ? subject : prefix + subject, subject);
         }
-        for (String id : holders.isEmpty() ? Set.<String>of() : usedIds(topic, files)) {
-            Set<String> subjects = holders.getOrDefault(id, Set.of());
+        for (Use use : holders.isEmpty() ? Set.<Use>of() : uses(topic, files)) {
+            Set<String> subjects = holders.getOrDefault(use.id(), Set.of());
             if (Collections.disjoint(subjects, own)) {
-                String first = subjects.iterator().next();
+                String first = subjects.contains(use.origin())
+                        ? use.origin()
+                        : subjects.iterator().next();
                 add(first, first);
             }
         }
@@ -74,21 +78,34 @@ final class SchemaSelection {
         };
     }
 
-    private Set<String> usedIds(SavedTopic topic, BackupFolder files) throws IOException {
-        Set<String> ids = new HashSet<>();
+    /** @param origin the subject with which a dead letter is decoded; empty for other records */
+    private record Use(String id, String origin) {}
+
+    private static String origin(LogRecord record, String part) {
+        String subject = "";
+        for (RecordHeader header : record.headers()) {
+            if (header.value() != null && header.name().equals("__dlq.errors.topic")) {
+                subject = StandardCharsets.UTF_8.decode(header.value().duplicate()) + "-" + part;
+            }
+        }
+        return subject;
+    }
+
+    private Set<Use> uses(SavedTopic topic, BackupFolder files) throws IOException {
+        Set<Use> uses = new HashSet<>();
         for (int partition = 0; partition < topic.partitions().size(); partition++) {
             try (SavedLog log = files.readLog(topic.name(), partition)) {
                 for (LogRecord record = log.nextRecord(0); record != null; record = log.nextRecord(0)) {
                     for (String part : SchemaIds.PARTS) {
                         String id = SchemaIds.of(record, part);
                         if (id != null && holders.containsKey(id)) {
-                            ids.add(id);
+                            uses.add(new Use(id, origin(record, part)));
                         }
                     }
                 }
             }
         }
-        return ids;
+        return uses;
     }
 
     private void add(String name, String subject) throws IOException {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jofka.node.registry.avro.AvroUnion.Shape;
+import io.jofka.node.registry.format.CsvCell;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.rest.data.json.JsonScanner;
 import io.jofka.node.rest.data.json.JsonText;
@@ -11,13 +12,14 @@ import io.jofka.node.rest.data.schema.InvalidValue;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes plain JSON in one pass. The caller checks the result, which covers defaults and the range of times. */
 final class JsonToAvro {
+    private static final Pattern DAY = Pattern.compile("[1-9]\\d{4,7}(\\.\\d+)?");
     /** Each level can have the wrapper of a union. */
     static final int MAX_JSON_DEPTH = 2 * ParsedSchema.MAX_DEPTH + 1;
 
@@ -67,21 +69,32 @@ final class JsonToAvro {
         if (cell.isEmpty() && !has(type, Schema.Type.NULL)) {
             throw missing();
         }
-        boolean flag = cell.equalsIgnoreCase("true") || cell.equalsIgnoreCase("false");
-        byte[] content = (cell.isEmpty() ? "null" : flag ? cell.toLowerCase(Locale.ROOT) : cell).getBytes(UTF_8);
+        if (type.branches().stream()
+                .anyMatch(branch -> branch.kind == Schema.Type.INT || branch.kind == Schema.Type.LONG)) {
+            CsvCell.checkInteger(cell);
+        }
+        byte[] content = (cell.isEmpty() ? "null" : CsvCell.asJson(cell)).getBytes(UTF_8);
         boolean isText = (!cell.isEmpty() && has(type, Schema.Type.FIXED))
                 || type.branches().stream()
                         .anyMatch(branch -> branch.kind == Schema.Type.ENUM && branch.indexOf(cell) >= 0);
-        // Spreadsheets count days from another year than Avro does.
+
         boolean isDate = !cell.isEmpty()
                 && type.branches().stream()
-                        .anyMatch(
-                                branch -> branch.logical instanceof AvroTime time && time.form() == AvroTime.Form.DATE);
+                        .anyMatch(branch -> branch.logical instanceof AvroTime time && needsText(time, cell));
         if (!isText && !isDate && JsonText.isJson(content, 0, content.length, MAX_JSON_DEPTH)) {
             new JsonToAvro(content, 0, content.length, out, false).document(type, depth);
         } else {
             new JsonToAvro(bytes, json.tokenStart() - 1, json.position(), out, false).document(type, depth);
         }
+    }
+
+    /** Spreadsheets write a day as 46053 or 20260131, which would be another date, or a timestamp in January 1970. */
+    private static boolean needsText(AvroTime time, String cell) {
+        return switch (time.form()) {
+            case DATE -> true;
+            case TIME -> false;
+            case TIMESTAMP, LOCAL_TIMESTAMP -> DAY.matcher(cell.strip()).matches();
+        };
     }
 
     private static boolean has(AvroType type, Schema.Type kind) {

@@ -2,10 +2,12 @@ package io.jofka.node.registry.jsonschema;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.jofka.node.registry.format.CsvCell;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.json.JsonScanner;
 import io.jofka.node.rest.data.json.JsonText;
+import io.jofka.node.rest.data.schema.InvalidValue;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -19,12 +21,12 @@ final class Cells {
     private static final int MAX_NAME = 100;
 
     /** @param nullIfEmpty whether an empty cell is null; otherwise it is left out */
-    private record Column(boolean text, boolean nullIfEmpty) {}
+    private record Column(boolean text, boolean integer, boolean nullIfEmpty) {}
 
     private final Map<String, Column> columns = new ConcurrentHashMap<>();
     private final List<Shape> objects;
     private final Set<String> required = new HashSet<>();
-    private final boolean text;
+    private final Column whole;
 
     Cells(Subschema schema, Steps steps) {
         List<Shape> shapes = Shape.of(List.of(schema), steps);
@@ -32,7 +34,7 @@ final class Cells {
                 .filter(shape -> shape.kind() == Shape.Kind.OBJECT)
                 .toList();
         objects.forEach(object -> required.addAll(object.required(steps)));
-        text = allow(shapes, Shape.Kind.STRING);
+        whole = new Column(allow(shapes, Shape.Kind.STRING), isInteger(shapes), true);
     }
 
     /** @param row valid, compact JSON */
@@ -46,13 +48,18 @@ final class Cells {
                 int start = json.position();
                 json.name();
                 out.ascii(before > 1 ? "," : "").raw(row, start, json.position());
-                if (!copy(row, json, column(JsonTree.text(json), steps), out)) {
-                    out.length(before);
+                String name = JsonTree.text(json);
+                try {
+                    if (!copy(row, json, column(name, steps), out)) {
+                        out.length(before);
+                    }
+                } catch (InvalidValue e) {
+                    throw e.within(name);
                 }
             }
             out.raw('}');
         } else {
-            copy(row, json, new Column(text, true), out);
+            copy(row, json, whole, out);
         }
         return Arrays.copyOf(out.array(), out.length());
     }
@@ -64,7 +71,11 @@ final class Cells {
             json.value();
         } else {
             json.string();
-            byte[] cell = JsonTree.text(json).getBytes(UTF_8);
+            String text = JsonTree.text(json);
+            if (column.integer) {
+                CsvCell.checkInteger(text);
+            }
+            byte[] cell = CsvCell.asJson(text).getBytes(UTF_8);
             if (cell.length == 0) {
                 out.ascii("null");
                 return column.nullIfEmpty;
@@ -89,12 +100,17 @@ final class Cells {
                     .toList();
             column = new Column(
                     shapes.isEmpty() || allow(shapes, Shape.Kind.STRING),
+                    isInteger(shapes),
                     allow(shapes, Shape.Kind.NULL) && required.contains(name));
             if (columns.size() < MAX_COLUMNS && name.length() <= MAX_NAME) {
                 columns.put(name, column);
             }
         }
         return column;
+    }
+
+    private static boolean isInteger(List<Shape> shapes) {
+        return allow(shapes, Shape.Kind.INTEGER) && !allow(shapes, Shape.Kind.NUMBER);
     }
 
     private static boolean allow(List<Shape> shapes, Shape.Kind kind) {

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.jofka.node.registry.format.CsvCell;
 import io.jofka.node.registry.protobuf.MessageType.Field;
 import io.jofka.node.registry.protobuf.MessageType.Shape;
 import io.jofka.node.registry.protobuf.WireWriter.Span;
@@ -212,10 +213,16 @@ final class JsonToWire {
         if (text.isEmpty() && (!takesEmptyString(field) || field.oneof >= 0)) {
             return;
         }
+        Field scalar =
+                field.message != null && field.message.shape == Shape.ONLY_FIELD ? field.message.fields[0] : field;
+        if (scalar.type.getJavaType() == FieldDescriptor.JavaType.INT
+                || scalar.type.getJavaType() == FieldDescriptor.JavaType.LONG) {
+            CsvCell.checkInteger(text);
+        }
         if (takesString(field)) {
             field(field, 1);
         } else {
-            parse(text, types, out, encoder -> encoder.member(field, 1));
+            parse(CsvCell.asJson(text), types, out, encoder -> encoder.member(field, 1));
         }
     }
 

@@ -1,0 +1,29 @@
+package io.jofka.node.registry.format;
+
+import io.jofka.node.rest.data.schema.InvalidValue;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** The rules for cells of spreadsheets that all schema languages share. */
+public final class CsvCell {
+    private static final Pattern GROUPED = Pattern.compile("-?[1-9]\\d{0,2}\\.000");
+    private static final Pattern ROUNDED = Pattern.compile("-?\\d(\\.\\d{1,20})?[eE]\\+\\d{1,3}");
+
+    private CsvCell() {}
+
+    /** Spreadsheets write booleans in capitals. */
+    public static String asJson(String cell) {
+        return cell.equalsIgnoreCase("true") || cell.equalsIgnoreCase("false") ? cell.toLowerCase(Locale.ROOT) : cell;
+    }
+
+    /** Rejects text that JSON reads as an integer, but probably not as the one that was meant. */
+    public static void checkInteger(String cell) {
+        String text = cell.strip();
+        if (GROUPED.matcher(text).matches()) {
+            throw new InvalidValue("The point in " + text + " may separate thousands. Write the integer without it.");
+        }
+        if (ROUNDED.matcher(text).matches()) {
+            throw new InvalidValue("A spreadsheet may have rounded " + text + ". Write all digits of the integer.");
+        }
+    }
+}
