@@ -1917,7 +1917,7 @@ paths:
       x-right: describe subject
       tags: [Schemas]
       summary: List the schemas that reference a version
-      parameters: [{$ref: '#/components/parameters/ListOffset'}, {$ref: '#/components/parameters/ListLimit'}]
+      parameters: [{$ref: '#/components/parameters/Deleted'}, {$ref: '#/components/parameters/ListOffset'}, {$ref: '#/components/parameters/ListLimit'}]
       responses:
         '200': {description: "Their ids", content: {application/json: {schema: {type: array, items: {type: integer, format: int32}}}}}
         default: {$ref: '#/components/responses/RegistryError'}
@@ -1938,7 +1938,7 @@ paths:
       x-right: inside
       tags: [Schemas]
       summary: List the versions of all subjects with their schemas
-      parameters: [{$ref: '#/components/parameters/SubjectPrefix'}, {$ref: '#/components/parameters/Deleted'}, {name: latestOnly, in: query, description: "Return only the newest version of each subject", schema: {type: boolean, default: false}}, {$ref: '#/components/parameters/AllSubjects'}, {$ref: '#/components/parameters/ListOffset'}, {$ref: '#/components/parameters/ListLimit'}]
+      parameters: [{$ref: '#/components/parameters/SubjectPrefix'}, {$ref: '#/components/parameters/Deleted'}, {name: ruleType, in: query, description: "Return only versions with a rule of this type", schema: {type: string}}, {name: latestOnly, in: query, description: "Return only the newest version of each subject", schema: {type: boolean, default: false}}, {$ref: '#/components/parameters/AllSubjects'}, {$ref: '#/components/parameters/ListOffset'}, {$ref: '#/components/parameters/ListLimit'}]
       responses:
         '200': {description: "The versions, sorted by subject and version", content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/RegisteredSchema'}}}}}
         default: {$ref: '#/components/responses/RegistryError'}

@@ -182,6 +182,8 @@ class RegistryApiIT {
         assertThat(registry.register("user", generated), is(id));
         expect("42206", "DELETE /subjects/lib");
         expect("[1]", "DELETE /subjects/user");
+        expect("[]", "GET /subjects/lib/versions/1/referencedby");
+        expect("[" + id + "]", "GET /subjects/lib/versions/1/referencedby?deleted=true");
         expect("[1]", "DELETE /subjects/lib");
         expect("42201", "POST /subjects/user/versions", referencing("lib"));
         expect("42206", "DELETE /subjects/lib?permanent=true");
@@ -276,6 +278,63 @@ class RegistryApiIT {
         assertThat(version(versions, symbols("V", "'metadata':{'properties':{'major':'2'}}")), is(4));
         assertThat(version("GET /subjects/contract/metadata?key=major&value=1&key=a&value=b"), is(3));
         assertThat(version("GET /subjects/contract/metadata?key=owner&value=o"), is(4));
+    }
+
+    @Test
+    void theGuidOfADeletedSchemaGetsNoOtherMeaning() {
+        registry.register("answers", symbols("YN"));
+        String guid = registry.ok("POST /subjects/poll/versions", referencing("answers"))
+                .path("guid")
+                .asText();
+        for (String subject : List.of("poll", "answers")) {
+            registry.ok("DELETE /subjects/" + subject);
+            registry.ok("DELETE /subjects/" + subject + "?permanent=true");
+        }
+        registry.register("answers", symbols("NY"));
+        registry.register("poll", referencing("answers"));
+        expect("40403", "GET /schemas/guids/" + guid);
+    }
+
+    @Test
+    void theVersionInTheMetadataIsKeptCurrentAndHidesNoSchema() {
+        String versions = "POST /subjects/numbered/versions";
+        String numbered = "'metadata':{'properties':{'confluent:version':'#'}}";
+        registry.ok(versions, symbols("A", numbered.replace('#', '1')));
+        assertThat(registry.ask(versions, symbols("AB")), containsString(numbered.replace('#', '2')));
+        assertThat(version(versions, symbols("A")), is(1));
+        assertThat(version("POST /subjects/numbered", symbols("AB", numbered.replace('#', '0'))), is(2));
+        assertThat(version(versions, symbols("AB", numbered.replace('#', '3'))), is(3));
+    }
+
+    @Test
+    void rulesAreCheckedAndFoundByType() {
+        for (String rules : List.of(
+                "{}",
+                "{'name':'r','mode':'write'}",
+                "{'name':'r','mode':'UPGRADE'}",
+                "{'name':'r','kind':'X'}",
+                "{'name':'r','params':3}",
+                "{'name':'r','tags':'PII'}",
+                "{'name':'r'},{'name':'r'}")) {
+            String ruleSet = "{'domainRules':[" + rules + "]}";
+            expect("42210", "POST /subjects/ruled/versions", symbols("A", "'ruleSet':" + ruleSet));
+            expect("42210", "PUT /config/ruled", "{'defaultRuleSet':" + ruleSet + "}");
+        }
+        registry.register(
+                "ruled", symbols("A", "'ruleSet':{'migrationRules':[{'name':'r','mode':'UPGRADE','type':'JSONATA'}]}"));
+        assertThat(registry.ok("GET /schemas?ruleType=JSONATA").findValuesAsText("subject"), is(List.of("ruled")));
+        expect("[]", "GET /schemas?ruleType=OTHER");
+    }
+
+    @Test
+    void optionsTakeEffectOrAreRefused() {
+        registry.ok("PUT /config/options", "{'compatibility':'FULL','compatibilityGroup':'g','validateFields':false}");
+        registry.ok("PUT /config/options", "{'compatibilityGroup':null}");
+        expect("{'compatibilityLevel':'FULL'}", "GET /config/options");
+        expect("42205", "PUT /config/options", "{'validateFields':true}");
+        expect("42205", "PUT /config/options", "{'validateNewSchemas':false}");
+        expect("42205", "DELETE /mode?recursive=true");
+        expect("42205", "POST /subjects/options/versions", symbols("A", "'schemaTagsToAdd':[{'tags':['PII']}]"));
     }
 
     @Test

@@ -16,6 +16,9 @@ import java.util.stream.Collectors;
 
 /** The metadata and rule sets of schemas, as JSON with sorted members. The empty text stands for none. */
 public final class Attachments {
+    /** The metadata property that, if present, has the number of its version. */
+    static final String VERSION = "confluent:version";
+
     private static final int MAX_BYTES = 128 << 10;
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
@@ -40,6 +43,27 @@ public final class Attachments {
 
     public static Optional<String> property(String metadata, String name) {
         return Optional.ofNullable(tree(metadata).path("properties").get(name)).map(JsonNode::asText);
+    }
+
+    static String numbered(String metadata, int version) {
+        return property(metadata, VERSION).isEmpty()
+                ? metadata
+                : merge(metadata, "{\"properties\":{\"" + VERSION + "\":\"" + version + "\"}}");
+    }
+
+    static String unnumbered(String metadata) {
+        if (tree(metadata) instanceof ObjectNode root && root.get("properties") instanceof ObjectNode properties) {
+            properties.remove(VERSION);
+            return text(root);
+        }
+        return metadata;
+    }
+
+    public static boolean hasRuleOfType(String ruleSet, String type) {
+        return tree(ruleSet)
+                .valueStream()
+                .flatMap(JsonNode::valueStream)
+                .anyMatch(rule -> rule.path("type").asText().equals(type));
     }
 
     /** Later layers replace the properties, tags and rules of the same name. */

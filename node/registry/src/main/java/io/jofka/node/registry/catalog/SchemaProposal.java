@@ -142,6 +142,7 @@ public final class SchemaProposal {
                 || !configured("RuleSet", "").isEmpty();
         return state.find(subject, merged, false)
                 .or(() -> configured ? Optional.empty() : state.find(subject, sent, false))
+                .or(() -> findRenumbered(false))
                 .filter(found -> given.getNumber() == 0 || given.getNumber() == found.getNumber())
                 .filter(found -> given.getId() == 0 || given.getId() == found.getId())
                 .map(found -> RegistryReply.newBuilder()
@@ -150,10 +151,25 @@ public final class SchemaProposal {
                         .build());
     }
 
+    /** Ignores the version number in the metadata, unless the client asks for the next one. */
+    private Optional<StoredVersion> findRenumbered(boolean withDeleted) {
+        Optional<String> next = Optional.of(Integer.toString(state.highestVersion(subject) + 1));
+        return Attachments.property(sent.getMetadata(), Attachments.VERSION).equals(next)
+                ? Optional.empty()
+                : state.find(subject, merged, withDeleted, this::differsOnlyInNumber);
+    }
+
+    private boolean differsOnlyInNumber(StoredSchema stored) {
+        return Attachments.unnumbered(stored.getMetadata()).equals(Attachments.unnumbered(merged.getMetadata()))
+                && SchemaIdentity.finds(
+                        merged.toBuilder().setMetadata(stored.getMetadata()).build(), stored);
+    }
+
     /** The version with this schema or, failing that, one that differs only in what serializers add or do not know. */
     public StoredVersion lookUp(boolean withDeleted) {
         return state.find(subject, sent, withDeleted)
                 .or(() -> state.find(subject, sent, withDeleted, this::resembles))
+                .or(() -> findRenumbered(withDeleted))
                 .orElseThrow(() -> flaw == null ? RegistryError.noSchema() : flaw);
     }
 
@@ -177,8 +193,9 @@ public final class SchemaProposal {
                     "Schema being registered is incompatible with an earlier schema for subject \"" + subject + "\". "
                             + String.join(" ", reasons));
         }
+        String metadata = Attachments.numbered(merged.getMetadata(), state.highestVersion(subject) + 1);
         return AddVersion.newBuilder()
-                .setSchema(withinLimit(merged))
+                .setSchema(withinLimit(merged.toBuilder().setMetadata(metadata).build()))
                 .setVersion(request.version())
                 .setBasis(basis)
                 .build();

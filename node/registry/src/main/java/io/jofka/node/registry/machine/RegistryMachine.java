@@ -90,6 +90,7 @@ public final class RegistryMachine {
     private static RegistryReply configure(RowDraft draft, String subject, SetConfig change) {
         StoredSubject before = draft.state().settings(subject);
         StoredSubject.Builder after = before.toBuilder().putAllConfig(change.getValuesMap());
+        change.getRemovedList().forEach(after::removeConfig);
         if (change.getReset()) {
             requireOwnSetting(subject, before.getConfigCount() > 0);
             after.clearConfig();

@@ -6,6 +6,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.registry.proto.CheckBasis;
+import io.jofka.node.registry.proto.RetiredGuids;
 import io.jofka.node.registry.proto.RetiredIds;
 import io.jofka.node.registry.proto.StoredSchema;
 import io.jofka.node.registry.proto.StoredSubject;
@@ -75,6 +76,10 @@ public record RegistryState(FeatureTable table) {
         return row(RowKeys.retired(id), RetiredIds.parser()).orElse(RetiredIds.getDefaultInstance());
     }
 
+    RetiredGuids retiredGuidsNear(int guidHash) {
+        return row(RowKeys.retiredGuid(guidHash), RetiredGuids.parser()).orElse(RetiredGuids.getDefaultInstance());
+    }
+
     /** Sorted; also those that have only settings or soft-deleted versions. */
     public Stream<String> subjects(String prefix) {
         String first = RowKeys.SUBJECTS + prefix;
@@ -89,6 +94,11 @@ public record RegistryState(FeatureTable table) {
     /** Includes soft-deleted versions. */
     public int versionCount(String subject) {
         return numbered(RowKeys.versions(subject)).size();
+    }
+
+    /** Includes soft-deleted versions; 0 if there are none. */
+    public int highestVersion(String subject) {
+        return version(subject, LATEST, true).map(StoredVersion::getNumber).orElse(0);
     }
 
     /** Oldest first. */

@@ -3,6 +3,7 @@ package io.jofka.node.registry.machine;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.jofka.node.metadata.FeatureTable;
+import io.jofka.node.registry.proto.RetiredId;
 import io.jofka.node.registry.proto.StoredReference;
 import io.jofka.node.registry.proto.StoredSchema;
 import io.jofka.node.registry.proto.StoredSubject;
@@ -66,15 +67,23 @@ final class RowDraft {
             StoredSchema schema = state.requireSchema(id);
             set(RowKeys.key(RowKeys.SCHEMAS, id), Optional.empty());
             index(id, schema, Optional.empty());
-            put(
-                    RowKeys.retired(id),
-                    state.retiredNear(id).toBuilder()
-                            .putIds(id, SchemaIdentity.retired(schema))
-                            .build());
+            retire(id, SchemaIdentity.retired(schema));
         }
         if (state.versionCount(subject) == 0) {
             set(RowKeys.SUBJECTS + subject, Optional.empty());
         }
+    }
+
+    private void retire(int id, RetiredId meaning) {
+        int guidHash = meaning.getGuidHash();
+        put(
+                RowKeys.retired(id),
+                state.retiredNear(id).toBuilder().putIds(id, meaning).build());
+        put(
+                RowKeys.retiredGuid(guidHash),
+                state.retiredGuidsNear(guidHash).toBuilder()
+                        .putIdentities(guidHash, meaning.getIdentityHash())
+                        .build());
     }
 
     void putSettings(String subject, StoredSubject settings) {

@@ -12,6 +12,7 @@ final class RowKeys {
     static final String SUBJECTS = "n";
 
     private static final int RETIRED_PER_ROW = 64;
+    private static final int RETIRED_GUID_ROWS = 1_024;
     private static final int DIGITS = 8;
 
     private RowKeys() {}
@@ -56,6 +57,11 @@ final class RowKeys {
     /** Has {@code RetiredIds}. */
     static String retired(int id) {
         return key("t", id / RETIRED_PER_ROW);
+    }
+
+    /** Has {@code RetiredGuids}. */
+    static String retiredGuid(int guidHash) {
+        return key("d", Math.floorMod(guidHash, RETIRED_GUID_ROWS));
     }
 
     /** Long names are hashed, so that one change can hold all versions of any subject. No subject contains a tab. */

@@ -28,7 +28,7 @@ public final class SchemaIdentity {
     }
 
     /** Also true for an Avro schema that spells out the types that the stored one references, as generated classes do. */
-    static boolean finds(StoredSchema asked, StoredSchema stored) {
+    public static boolean finds(StoredSchema asked, StoredSchema stored) {
         boolean inlined = asked.getReferencesCount() == 0
                 && stored.getReferencesCount() > 0
                 && asked.getType().equals("AVRO")

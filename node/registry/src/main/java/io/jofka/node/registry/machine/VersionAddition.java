@@ -99,12 +99,11 @@ record VersionAddition(RowDraft draft, String subject, AddVersion command) {
     private RegistryReply store(StoredVersion version) {
         if (!draft.state().hasSchema(version.getId())) {
             String guid = command.getSchema().getGuid();
-            for (int collisions = 0; guid.isEmpty() || isTaken(guid); collisions++) {
-                guid = SchemaIdentity.guid(command.getSchema(), collisions);
-            }
             draft.addSchema(
                     version.getId(),
-                    command.getSchema().toBuilder().setGuid(guid).build());
+                    command.getSchema().toBuilder()
+                            .setGuid(guid.isEmpty() ? unusedGuid() : guid)
+                            .build());
         }
         draft.putVersion(subject, version);
         if (draft.state().versionCount(subject) > MAX_VERSIONS) {
@@ -117,6 +116,19 @@ record VersionAddition(RowDraft draft, String subject, AddVersion command) {
                 .build();
     }
 
+    /** Records may still name the GUID of a deleted schema that had this text, but referenced other types. */
+    private String unusedGuid() {
+        long identity = SchemaIdentity.retired(command.getSchema()).getIdentityHash();
+        for (int collisions = 0; ; collisions++) {
+            String guid = SchemaIdentity.guid(command.getSchema(), collisions);
+            long before =
+                    draft.state().retiredGuidsNear(guid.hashCode()).getIdentitiesOrDefault(guid.hashCode(), identity);
+            if (before == identity && !isTaken(guid)) {
+                return guid;
+            }
+        }
+    }
+
     private boolean isTaken(String guid) {
         return !draft.state().idsOfGuid(guid).limit(1).allMatch(this::hasThisSchema);
     }
@@ -126,12 +138,7 @@ record VersionAddition(RowDraft draft, String subject, AddVersion command) {
     }
 
     private int nextVersion() {
-        return next(
-                draft.state()
-                        .version(subject, RegistryState.LATEST, true)
-                        .map(StoredVersion::getNumber)
-                        .orElse(0),
-                "version number");
+        return next(draft.state().highestVersion(subject), "version number");
     }
 
     private static int next(int last, String what) {

@@ -24,12 +24,15 @@ import java.util.stream.Stream;
 
 /** Reads the members of request bodies. Null counts as absent. */
 final class RegistryBodies {
-    private static final Set<String> RULE_LISTS = Set.of("domainRules", "migrationRules", "encodingRules");
-
     private RegistryBodies() {}
 
     static SchemaRequest schema(RegistryCall call) {
         JsonNode body = call.body();
+        if (!body.path("schemaTagsToAdd").isEmpty()
+                || !body.path("schemaTagsToRemove").isEmpty()) {
+            throw RegistryError.notPermitted(
+                    "'schemaTagsToAdd' and 'schemaTagsToRemove' are not supported. Write the tags in the schema or in 'metadata'.");
+        }
         String type = text(body, "schemaType").filter(given -> !given.isEmpty()).orElse("AVRO");
         if (Stream.of(SchemaType.values()).noneMatch(known -> known.name().equals(type))) {
             throw RegistryError.invalidSchema(
@@ -93,34 +96,34 @@ final class RegistryBodies {
     /** Checks the members that clients decode, since one bad version would break all of them. */
     static Optional<String> attachment(JsonNode body, String name) {
         return member(body, name, JsonNode::isObject, "an object").map(value -> {
-            member(
-                    value,
-                    "properties",
-                    node -> node.isObject() && node.valueStream().allMatch(JsonNode::isValueNode),
-                    "an object of strings");
+            stringMap(value, "properties");
             member(
                     value,
                     "tags",
                     node -> node.isObject() && node.valueStream().allMatch(RegistryBodies::isStrings),
                     "an object of string arrays");
             member(value, "sensitive", RegistryBodies::isStrings, "an array of strings");
-            RULE_LISTS.forEach(list -> member(
-                    value,
-                    list,
-                    node -> node.isArray() && node.valueStream().allMatch(JsonNode::isObject),
-                    "an array of rules"));
-            if (value.get("properties") instanceof ObjectNode properties) {
-                properties
-                        .removeNulls()
-                        .properties()
-                        .forEach(property -> property.setValue(
-                                properties.textNode(property.getValue().asText())));
-            }
+            RuleSetValidation.check(value);
             return Attachments.text((ObjectNode) value);
         });
     }
 
-    private static boolean isStrings(JsonNode node) {
+    /** Checks that a member is an object of scalars, and turns these into strings. */
+    static void stringMap(JsonNode body, String name) {
+        member(
+                body,
+                name,
+                node -> node.isObject() && node.valueStream().allMatch(JsonNode::isValueNode),
+                "an object of strings");
+        if (body.get(name) instanceof ObjectNode map) {
+            map.removeNulls()
+                    .properties()
+                    .forEach(entry ->
+                            entry.setValue(map.textNode(entry.getValue().asText())));
+        }
+    }
+
+    static boolean isStrings(JsonNode node) {
         return node.isArray() && node.valueStream().allMatch(JsonNode::isTextual);
     }
 
@@ -144,7 +147,7 @@ final class RegistryBodies {
                 .map(JsonNode::asBoolean);
     }
 
-    private static Optional<JsonNode> member(JsonNode body, String name, Predicate<JsonNode> valid, String expected) {
+    static Optional<JsonNode> member(JsonNode body, String name, Predicate<JsonNode> valid, String expected) {
         Optional<JsonNode> member = Optional.ofNullable(body.get(name)).filter(node -> !node.isNull());
         if (member.isPresent() && !valid.test(member.get())) {
             throw wrong(name, expected);

@@ -1,5 +1,6 @@
 package io.jofka.node.registry.rest;
 
+import io.jofka.node.registry.catalog.Attachments;
 import io.jofka.node.registry.catalog.RegistryChanges;
 import io.jofka.node.registry.catalog.RegistryReads;
 import io.jofka.node.registry.catalog.SchemaParsing;
@@ -50,7 +51,7 @@ record SchemaRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges 
                 "/schemas/types",
                 "listSchemaTypes",
                 _ -> List.of(SchemaType.values()).reversed());
-        service.add("GET", "/contexts", "listSchemaContexts", _ -> List.of("."));
+        service.add("GET", "/contexts", "listSchemaContexts", call -> call.page(Stream.of(".")));
         service.add("GET", "/associations/resources/{resource}", "listAssociationsById", _ -> List.of());
         service.add("GET", "/associations/resources/{resource}/{name}", "listAssociationsByName", _ -> List.of());
     }
@@ -100,10 +101,14 @@ record SchemaRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges 
         RegistryState state = call.flag("complete") ? reads.confirmed() : reads.recent(Function.identity());
         boolean deleted = call.flag("deleted");
         boolean latestOnly = call.flag("latestOnly");
+        String ruleType = call.text("ruleType");
         List<RegistryState.Usage> page = call.page(SchemaRights.subjects(state, call)
                 .flatMap(subject -> (latestOnly
                                 ? state.newestFirst(subject, deleted).limit(1)
                                 : state.versions(subject, deleted))
+                        .filter(version -> ruleType.isEmpty()
+                                || Attachments.hasRuleOfType(
+                                        state.requireSchema(version.getId()).getRuleSet(), ruleType))
                         .map(version -> new RegistryState.Usage(subject, version))));
         SchemaViews views = new SchemaViews(state, parsing, call);
         return page.stream()

@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The operations below {@code /config} and {@code /mode}. */
 record SettingRoutes(RegistryReads reads, RegistryChanges changes) {
@@ -23,8 +24,10 @@ record SettingRoutes(RegistryReads reads, RegistryChanges changes) {
     private static final List<String> MODES = List.of("READWRITE", "READONLY", "READONLY_OVERRIDE", "IMPORT");
     private static final List<String> ATTACHMENTS =
             List.of("defaultMetadata", "overrideMetadata", "defaultRuleSet", "overrideRuleSet");
-    private static final List<String> IGNORED =
-            List.of("alias", "validateFields", "validateRules", "validateNewSchemas");
+    /** Settings of other registries that have one value here. */
+    private static final Map<String, String> FIXED =
+            Map.of("alias", "", "validateFields", "false", "validateNewSchemas", "true");
+
     private static final String NORMALIZE = "normalize";
     private static final String SHOWN_LEVEL = "compatibilityLevel";
 
@@ -59,9 +62,11 @@ record SettingRoutes(RegistryReads reads, RegistryChanges changes) {
 
     private Map<String, Object> updateConfig(RegistryCall call) {
         JsonNode body = call.body();
-        if (!RegistryBodies.text(body, "alias").orElse("").isEmpty()) {
-            throw RegistryError.notPermitted("Subject aliases are not supported.");
-        }
+        FIXED.forEach((name, value) -> {
+            if (body.hasNonNull(name) && !body.path(name).asText().equals(value)) {
+                throw RegistryError.notPermitted("Changing '" + name + "' is not supported.");
+            }
+        });
         Map<String, String> values = new TreeMap<>();
         RegistryBodies.text(body, RegistryState.LEVEL)
                 .or(() -> RegistryBodies.text(body, SHOWN_LEVEL))
@@ -80,7 +85,15 @@ record SettingRoutes(RegistryReads reads, RegistryChanges changes) {
         });
         RegistryBodies.flag(body, NORMALIZE).ifPresent(flag -> values.put(NORMALIZE, flag.toString()));
         ATTACHMENTS.forEach(name -> RegistryBodies.attachment(body, name).ifPresent(text -> values.put(name, text)));
-        if (values.isEmpty() && IGNORED.stream().noneMatch(body::has)) {
+        List<String> removed = Stream.concat(
+                        Stream.of(RegistryState.LEVEL, RegistryState.POLICY, RegistryState.GROUP, NORMALIZE),
+                        ATTACHMENTS.stream())
+                .filter(name -> body.path(name).isNull() && !values.containsKey(name))
+                .toList();
+        if (values.isEmpty()
+                && removed.isEmpty()
+                && !body.has("validateRules")
+                && FIXED.keySet().stream().noneMatch(body::has)) {
             throw new RegistryError(
                     42203, "Invalid compatibility level. The body has neither 'compatibility' nor another setting.");
         }
@@ -90,9 +103,9 @@ record SettingRoutes(RegistryReads reads, RegistryChanges changes) {
                 .collect(Collectors.joining(" "));
         changes.change(
                 "alterSchemaConfig",
-                details,
+                removed.isEmpty() ? details : (details + " removed=" + String.join(",", removed)).strip(),
                 command(call)
-                        .setConfig(SetConfig.newBuilder().putAllValues(values))
+                        .setConfig(SetConfig.newBuilder().putAllValues(values).addAllRemoved(removed))
                         .build());
         return view(values, RegistryState.LEVEL);
     }
@@ -146,6 +159,10 @@ record SettingRoutes(RegistryReads reads, RegistryChanges changes) {
     }
 
     private Map<String, String> resetMode(RegistryCall call) {
+        if (call.flag("recursive") && call.subject().equals(RegistryState.GLOBAL)) {
+            throw RegistryError.notPermitted(
+                    "'recursive' is not supported. Reset the mode of each subject in /subjects?configured=true.");
+        }
         String previous = changes.change(
                         "resetSchemaMode",
                         "",

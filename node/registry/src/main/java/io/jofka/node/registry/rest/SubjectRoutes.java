@@ -93,12 +93,13 @@ record SubjectRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges
     private List<Integer> referrers(RegistryCall call) {
         String subject = call.subject();
         int number = call.version();
+        boolean deleted = call.flag("deleted");
         return reads.recent(state -> call.page(state.referrers(
                         subject,
                         state.requireVersion(subject, number, number != RegistryState.LATEST)
                                 .getNumber())
-                .filter(id ->
-                        state.usages(id).anyMatch(usage -> !usage.version().getDeleted()))));
+                .filter(id -> state.usages(id)
+                        .anyMatch(usage -> deleted || !usage.version().getDeleted()))));
     }
 
     private Map<String, Object> byMetadata(RegistryCall call) {

@@ -277,7 +277,8 @@ class RegistrySim {
             List<Character> kinds = state().table().with(0, machine.rows()).rows().keySet().stream()
                     .map(key -> key.charAt(0))
                     .toList();
-            assertThat("only the highest id and the retired ids remain", kinds, everyItem(oneOf('h', 't')));
+            assertThat(
+                    "only the highest id and the retired ids and GUIDs remain", kinds, everyItem(oneOf('h', 't', 'd')));
         }
 
         private RegistryState state() {

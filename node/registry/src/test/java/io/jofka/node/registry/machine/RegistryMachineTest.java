@@ -65,7 +65,7 @@ class RegistryMachineTest {
         } while (part.getStatus() == RegistryReply.Status.PARTIAL);
 
         assertThat(removed, is(VersionAddition.MAX_VERSIONS));
-        assertThat(state.table().bytes(), lessThan(25L * VersionAddition.MAX_VERSIONS));
+        assertThat(state.table().bytes(), lessThan(55L * VersionAddition.MAX_VERSIONS));
         assertThat(run(add(subject, "schema 1")).getVersions(0).getId(), is(VersionAddition.MAX_VERSIONS + 1));
     }
 
