@@ -16,7 +16,11 @@ import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
+import java.util.zip.CRC32;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -132,6 +136,54 @@ class SearchIT {
                     is(day));
         }
         assertThat(get("users/records?keyEquals=", "{'id':7}").path("records").size(), is(4));
+    }
+
+    @Test
+    void theNewestVersionOfAKeyIsFoundWhereLibrdkafkaPutsIt() {
+        api.createTopic("devices", 12, Map.of("retention.ms", "-1"));
+        for (int day = 1; day <= 2; day++) {
+            int id = register("devices-key", day == 1 ? "'int'" : "'long'");
+            StringJoiner records = new StringJoiner(",");
+            for (int key = 0; key < 20; key++) {
+                CRC32 crc = new CRC32();
+                crc.update(TypedTopic.framed(id, "%02x".formatted(2 * key)));
+                records.add(
+                        "{'partition':%d,'key':%d,'keySchemaId':%d,'value':'%d','timestamp':'2026-01-0%dT00:00:00Z'}"
+                                .formatted(crc.getValue() % 12, key, id, day, day));
+            }
+            produce("devices", records.toString());
+        }
+        for (int key = 0; key < 20; key++) {
+            assertThat(
+                    get("devices/records/latest?key=", "" + key).path("value").asInt(), is(2));
+        }
+    }
+
+    @Test
+    void aJsonKeyIsTheSameWithOtherSpacingOrderAndEscapes() {
+        TypedTopic topic = TypedTopic.create(api, "sites", 12, "'retention.ms':-1");
+        int id = topic.register("sites-key", "JSON", "{'type':'object'}")
+                .path("id")
+                .asInt();
+        List<String> keys = List.of(
+                "{'a':12,'b':['x']}", "{'b': ['x'], 'a': 12}", "{'a':12,'b':['\\u0078']}", "{'a':21,'b':['x']}");
+        for (int day = 1; day <= keys.size(); day++) {
+            byte[] json = keys.get(day - 1).replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+            produce(
+                    "sites",
+                    "{'keyBase64':'%s','value':'%d','timestamp':'2026-01-0%dT00:00:00Z'}"
+                            .formatted(
+                                    TypedTopic.base64(
+                                            TypedTopic.framed(id, HexFormat.of().formatHex(json))),
+                                    day,
+                                    day));
+            assertThat(
+                    get("sites/records/latest?key=", keys.getFirst())
+                            .path("value")
+                            .asInt(),
+                    is(Math.min(day, 3)));
+        }
+        assertThat(get("sites/records?keyEquals=", keys.get(1)).path("records").size(), is(3));
     }
 
     @Test

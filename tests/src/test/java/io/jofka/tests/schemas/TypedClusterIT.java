@@ -115,6 +115,12 @@ class TypedClusterIT {
     @Test
     void withoutAControllerKnownSchemasWorkAndAnUnknownIdCanBeRetried() {
         int id = create("isolated").register("-value", "'int'");
+        cluster.createTopicOn("unread", List.of(leader), Map.of());
+        TypedTopic unread = at(leader, "unread");
+        unread.register("-value", "'int'");
+        unread.register("-key", "'int'");
+        unread.postBatch("", new BatchBuilder(Compression.NONE, -1), framed(9999, "02"), 1)
+                .orFail();
         cluster.awaitSameMetadata();
         cluster.links().isolate(leader);
         TypedTopic topic = at(leader, "isolated");
@@ -123,5 +129,12 @@ class TypedClusterIT {
         Rest.Answer answer = topic.postBatch(
                 "?acks=1&timeoutMs=1000", new BatchBuilder(Compression.NONE, -1), framed(id + 1, "02"), 1);
         assertThat(answer.status() + answer.text(), allOf(startsWith("503"), containsString("cannot look up schema")));
+        for (String query : List.of("", "?jsonPointer=&equals=1", "?order=newest", "/latest?key=1")) {
+            assertThat(
+                    query,
+                    unread.api().get("/topics/unread/records" + query).text(),
+                    containsString("METADATA_BEHIND"));
+        }
+        assertThat(unread.read("&format=base64").size(), is(1));
     }
 }

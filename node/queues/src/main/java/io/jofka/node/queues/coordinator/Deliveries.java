@@ -32,7 +32,7 @@ public record Deliveries(Platform platform, QueueCoordination queues) {
 
     /** Takes the records of one request. */
     public interface Receiver {
-        /** Returns false if it has no room for this record. It has room for the first one. */
+        /** Returns false if it has no room for this record. It has room for the first one. After a problem, the record is given back. */
         boolean take(Delivery delivery);
 
         /** Whether it still wants records. Expensive checks are worthwhile only after a long wait. */
@@ -117,12 +117,19 @@ public record Deliveries(Platform platform, QueueCoordination queues) {
                 if (!(found instanceof QueueReader.Found.Present(LogRecord record, int sizeBytes))) {
                     unavailable = found instanceof QueueReader.Found.Unavailable why ? why : unavailable;
                     offset = undelivered.absent(range, offset, found);
-                } else if (receiver.take(new Delivery(topic, partition, record, sizeBytes, range, lockId))) {
-                    offset++;
-                    records++;
-                    bytes += sizeBytes;
-                } else {
-                    isFull = true;
+                    continue;
+                }
+                try {
+                    isFull = !receiver.take(new Delivery(topic, partition, record, sizeBytes, range, lockId));
+                    if (!isFull) {
+                        offset++;
+                        records++;
+                        bytes += sizeBytes;
+                    }
+                } catch (ProblemException behind) {
+                    unavailable = new QueueReader.Found.Unavailable(
+                            behind.problem().fault(), behind.problem().detail());
+                    offset = undelivered.absent(range, offset, unavailable);
                 }
             }
             if (offset <= Undelivered.last(range)) {

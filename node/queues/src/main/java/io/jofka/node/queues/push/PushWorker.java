@@ -235,6 +235,8 @@ final class PushWorker {
                     node.requests().release(held);
                 }
             }
+        } catch (ProblemException behind) {
+            ack.setDurationMs(WAIT_MS);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         } finally {

@@ -5,6 +5,7 @@ import io.jofka.node.access.QuotaKey;
 import io.jofka.node.records.read.RecordFormat;
 import io.jofka.node.records.read.RecordWriter;
 import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.json.JsonOut;
@@ -29,6 +30,7 @@ final class RecordArray implements AutoCloseable {
 
     /** Writes a record and leaves its object open. Returns false instead if there is no room; the first one always fits. */
     boolean begin(String topic, int partition, LogRecord record, int sizeBytes) {
+        int length = out.length();
         if (records == 0) {
             memory.force(sizeBytes);
         } else if (Math.max(bytes, out.length()) + sizeBytes > maxBytes || !memory.tryEnter(sizeBytes)) {
@@ -36,11 +38,17 @@ final class RecordArray implements AutoCloseable {
         } else {
             out.raw(',');
         }
-        records++;
         bytes += sizeBytes;
         long decoded = writer.decodedBytes();
-        var _ = writer.begin(topic, partition, record);
-        memory.force(writer.decodedBytes() - decoded);
+        try {
+            var _ = writer.begin(topic, partition, record);
+        } catch (ProblemException behind) {
+            out.length(length);
+            throw behind;
+        } finally {
+            memory.force(writer.decodedBytes() - decoded);
+        }
+        records++;
         return true;
     }
 

@@ -155,6 +155,6 @@ final class PartReader {
                 return UnsignedLong.valueOf(whole);
             }
         }
-        return Double.parseDouble(text);
+        return Double.parseDouble(text) + 0.0; // CEL takes -0.0 for less than the int 0
     }
 }

@@ -53,8 +53,9 @@ public final class EventWriter implements RecordSink {
 
     @Override
     public void record(Position position, LogRecord record) {
+        int length = out.length();
         begin(position, record.offset() + 1);
-        writer.write(position.topic(), position.partition().partition(), record);
+        writer.writeOrUndo(length, position, record);
         end();
     }
 
@@ -72,8 +73,10 @@ public final class EventWriter implements RecordSink {
 
     private void begin(Position position, long next) {
         if (cursorEach) {
+            long before = position.next();
             position.moveTo(next);
             events.id(cursor.get());
+            position.moveTo(before);
         }
         events.event("record").data();
     }

@@ -42,8 +42,8 @@ public final class JsonPageResponse implements RecordSink {
 
     @Override
     public void record(Position position, LogRecord record) {
-        separate();
-        writer.write(position.topic(), position.partition().partition(), record);
+        writer.writeOrUndo(separate(), position, record);
+        first = false;
     }
 
     @Override
@@ -53,18 +53,21 @@ public final class JsonPageResponse implements RecordSink {
 
     @Override
     public void unreadable(Position position, long offset, long lastOffset, String why) {
-        separate();
+        int _ = separate();
+        first = false;
         writer.unreadable(position.topic(), position.partition().partition(), offset, lastOffset, why);
     }
 
-    private void separate() {
+    /** Returns the length of the output before the comma. */
+    private int separate() {
         if (out.length() >= CHUNK_BYTES) {
             flush();
         }
+        int length = out.length();
         if (!first) {
             out.raw(',');
         }
-        first = false;
+        return length;
     }
 
     private void flush() {

@@ -12,11 +12,11 @@ import io.jofka.node.broker.FetchService.FetchRequest;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.Clock;
 import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.exchange.DataMetrics;
 import io.jofka.node.storage.LogSlice;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -166,15 +166,20 @@ final class PageReader {
             return 0;
         }
         budget.enter(size);
+        long from = position.next();
         try {
-            ByteBuffer bytes = slice.toBuffer();
-            long from = position.next();
-            scanner.scan(position, bytes, data.aborted(), slice.nextOffset());
-            count(position, from, slice, group);
+            scanner.scan(position, slice.toBuffer(), data.aborted(), slice.nextOffset());
+        } catch (ProblemException stopped) {
+            if (stopped.problem().fault() != Fault.METADATA_BEHIND) {
+                throw stopped;
+            }
+            position.refused(new FetchOutcome.Refused(
+                    Fault.METADATA_BEHIND, stopped.problem().detail(), data.offsets()));
         } finally {
             budget.leave(size);
         }
-        return size;
+        count(position, from, slice, group);
+        return position.refused() != null && position.next() == from ? 0 : size;
     }
 
     /** If the page ends inside a batch, only its share of the bytes counts. */

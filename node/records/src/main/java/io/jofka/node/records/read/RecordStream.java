@@ -98,7 +98,7 @@ record RecordStream(DataContext context) {
 
         @Override
         public void record(Position position, LogRecord record) {
-            writer.write(position.topic(), position.partition().partition(), record);
+            writer.writeOrUndo(out.length(), position, record);
             end();
         }
 

@@ -6,6 +6,7 @@ import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.records.read.RecordFormat.Style;
 import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.json.JsonText;
@@ -55,6 +56,16 @@ public final class RecordWriter {
     /** Writes one object. A null key is omitted; a null value is written as {@code null}. */
     public void write(String topic, int partition, LogRecord record) {
         begin(topic, partition, record).raw('}');
+    }
+
+    /** Like {@link #write}, but a problem cuts the output back to this length. */
+    void writeOrUndo(int length, Position position, LogRecord record) {
+        try {
+            write(position.topic(), position.partition().partition(), record);
+        } catch (ProblemException behind) {
+            out.length(length);
+            throw behind;
+        }
     }
 
     /** Like {@link #write}, but leaves the object open for more members. */

@@ -32,8 +32,8 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the newest committed record of a key. It tries groups of partitions until one has the key: where Kafka's Java client
- * and REST put it, where librdkafka puts it, and the rest. Within a group, the newest timestamp wins.
+ * Finds the newest committed record of a key. It tries groups of partitions until one has the key: where Kafka's Java client,
+ * REST and librdkafka put it, and the rest. Within a group, the newest timestamp wins.
  *
  * <p>Each group takes two passes. The second covers what was appended during the first, because compaction may meanwhile have
  * removed the record that the first pass would have found. Serves one request; not thread-safe.
@@ -44,6 +44,8 @@ final class KeyLookup {
             .collect(Collectors.toUnmodifiableSet());
     private static final int TIMEOUT_MS = 15_000;
     private static final int MAX_KEY = 4_096;
+    /** How far the first group reads a partition that the second group reads in full. */
+    private static final int RECENT_OFFSETS = 1_000_000;
 
     private final SearchContext node;
     private final TopicImage topic;
@@ -62,7 +64,7 @@ final class KeyLookup {
         this.topic = topic;
         StoredKey key = key(node.data(), topic, params);
         this.scanner = new WindowScanner(node, budget, key, Isolation.READ_COMMITTED, TimeRange.ALL);
-        this.groups = groups(key.encodings, topic.partitions().size(), params);
+        this.groups = groups(key, topic.partitions().size(), params);
         this.fingerprint = crc((Arrays.deepToString(key.encodings) + groups).getBytes(StandardCharsets.UTF_8));
         this.deadlineNanos = node.data().clock().nanos()
                 + TimeUnit.MILLISECONDS.toNanos(params.whole("timeoutMs", 1, Search.MAX_TIMEOUT_MS, TIMEOUT_MS));
@@ -85,20 +87,22 @@ final class KeyLookup {
         }
     }
 
-    private static List<List<Integer>> groups(byte[][] keys, int partitions, Parameters params) {
-        Stream<Integer> java = Stream.of(keys).map(key -> Partitioner.forKey(key, partitions));
-        Stream<Integer> librdkafka = Stream.of(keys).map(key -> (int) (crc(key) % partitions));
-        Stream<Integer> all = IntStream.range(0, partitions).boxed();
-        if (params.has("partition")) {
-            return List.of(
-                    params.text("partition").orElseThrow().equals("all")
-                            ? all.toList()
-                            : List.of(params.whole("partition", 0, partitions - 1, 0)));
+    private static List<List<Integer>> groups(StoredKey key, int partitions, Parameters params) {
+        List<Integer> all = IntStream.range(0, partitions).boxed().toList();
+        if (!params.text("partition").orElse("all").equals("all")) {
+            return List.of(List.of(params.whole("partition", 0, partitions - 1, 0)));
+        } else if (params.has("partition") || key.hasOtherSpellings()) {
+            return List.of(all);
         }
-        Set<Integer> seen = new HashSet<>();
-        return Stream.of(java, librdkafka, all)
-                .map(group -> group.filter(seen::add).toList())
+        List<Integer> hashed = Stream.of(key.encodings)
+                .flatMap(bytes -> Stream.of(Partitioner.forKey(bytes, partitions), (int) (crc(bytes) % partitions)))
+                .distinct()
                 .toList();
+        // Reading all of librdkafka's partition at once would double the time for an old key without a schema.
+        return List.of(
+                hashed,
+                key.encodings.length == 1 ? hashed.subList(1, hashed.size()) : List.of(),
+                all.stream().filter(partition -> !hashed.contains(partition)).toList());
     }
 
     private static long crc(byte[] bytes) {
@@ -170,7 +174,11 @@ final class KeyLookup {
         List<BackwardScan> scans = new ArrayList<>();
         for (Position saved : positions) {
             Position position = new Position(saved.topic(), saved.partition(), saved.next());
-            position.bound(isFirstPass() ? 0 : saved.bound());
+            boolean onlyRecent = pass == 0
+                    && groups.size() > 1
+                    && groups.get(1).contains(saved.partition().partition());
+            long oldest = onlyRecent ? Math.max(0, saved.bound() - RECENT_OFFSETS) : 0;
+            position.bound(isFirstPass() ? oldest : saved.bound());
             scans.add(new BackwardScan(scanner, position, Long.MAX_VALUE));
         }
         try {

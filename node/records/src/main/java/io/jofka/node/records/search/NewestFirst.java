@@ -35,7 +35,8 @@ final class NewestFirst implements ScanOrder {
             if (!scan.isOpen()) {
                 continue;
             } else if (scan.hasMatch()) {
-                page.send(scan.position, scan.take());
+                page.send(scan.position, scan.match());
+                var _ = scan.take();
             } else {
                 untimedWindows = Math.max(0, untimedWindows - 1);
                 scan.scan(page.room(), page.lags::add);

@@ -128,12 +128,16 @@ final class OldestFirst implements ScanOrder {
                 MATCH_BYTES);
         try {
             scanner.scan(window, WindowScanner.FETCH_BYTES, page::isLate);
+            Window.Mark reached = window.start;
             while (!window.matches.isEmpty() && !page.isFull()) {
-                page.send(position, window.take(false));
+                Window.Match match = window.take(false);
+                page.send(position, match);
+                scanner.move(position, reached, match.after());
+                reached = match.after();
             }
             scanner.move(
                     position,
-                    window.start,
+                    reached,
                     window.matches.isEmpty()
                             ? window.mark()
                             : window.matches.getFirst().before());

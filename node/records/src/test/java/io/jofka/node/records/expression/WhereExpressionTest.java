@@ -70,6 +70,11 @@ class WhereExpressionTest {
         return problem.detail();
     }
 
+    @Test
+    void negativeZeroIsZero() {
+        assertThat(matches("value.z == 0 && value.z >= 0 && !(value.z < 0)", bytes("{\"z\":-0.0}")), is(true));
+    }
+
     private static String zeros(int count) {
         return "[" + "0,".repeat(count - 1) + "0]";
     }

@@ -13,8 +13,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.api.batch.BatchBuilder;
 import io.jofka.api.batch.BatchFields;
 import io.jofka.api.batch.Compression;
+import io.jofka.api.batch.Partitioner;
+import io.jofka.api.fault.Fault;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.records.DataServer;
+import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.Admission;
 import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.data.schema.InvalidValue;
@@ -28,6 +31,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -258,6 +262,65 @@ class SearchTest {
         var _ = server.log.deleteRecords(partition, 1);
         server.log.offline(partition, false);
         assertThat(client.latest("t", "key=k&partition=0&" + cursor(problem)), is("0@1"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"format=auto", "keyEquals=k", "order=newest", "valueContains=x&to=latest"})
+    void aRecordWhoseSchemaCannotBeLookedUpIsNeitherSkippedNorRepeated(String query) {
+        server.topic("t", 1);
+        put(0, "k", "\0", 5);
+        for (String type : List.of("application/json", "application/x-ndjson")) {
+            failOnceAtDecoding(query.contains("Contains") ? 8 : 3);
+            List<JsonNode> lines = server.get(RECORDS + query, "Accept", type)
+                    .body()
+                    .lines()
+                    .map(Searcher::json)
+                    .toList();
+            List<String> offsets = new ArrayList<>();
+            lines.forEach(line -> offsets.addAll(line.findValuesAsText("offset")));
+            offsets.addAll(
+                    client.page(RECORDS + query + "&" + cursor(lines.getLast())).findValuesAsText("offset"));
+            assertThat(type, offsets.stream().sorted().toList(), is(List.of("0", "1", "2", "3", "4")));
+        }
+    }
+
+    @Test
+    void aTailRetriesARecordWhoseSchemaCannotBeLookedUp() {
+        put(0, "k", "\0", 3);
+        failOnceAtDecoding(2);
+        List<String> events = server.get(RECORDS + "to=latest", "Accept", "text/event-stream")
+                .body()
+                .lines()
+                .filter(line -> line.startsWith("data: ") && line.contains("timestampMs"))
+                .map(line -> Searcher.json(line.substring("data: ".length()))
+                        .path("offset")
+                        .asText())
+                .toList();
+        assertThat(events, is(List.of("0", "1", "2")));
+    }
+
+    private void failOnceAtDecoding(int number) {
+        AtomicInteger decoded = new AtomicInteger();
+        decodeWith(() -> {
+            if (decoded.incrementAndGet() == number) {
+                throw new ProblemException(Fault.METADATA_BEHIND, "No controller answers.");
+            }
+            return "{\"x\":1}";
+        });
+    }
+
+    @Test
+    void theNewestRecordWinsWhicheverPartitionerItsProducerHas() {
+        server.topic("t", 12);
+        // librdkafka chooses partition 2.
+        int java = Partitioner.forKey("123456789".getBytes(StandardCharsets.UTF_8), 12);
+        for (int i = 0; i < 4; i++) {
+            int partition = i % 2 == 0 ? java : 2;
+            BatchBuilder batch = new BatchBuilder(Compression.NONE, -1);
+            batch.appendBytes(1_000 + i, "123456789".getBytes(StandardCharsets.UTF_8), new byte[] {'v'}, List.of());
+            server.log.appendRaw(server.partition("t", partition), batch.build(0, -1));
+            assertThat(client.latest("t", "key=123456789"), is(partition + "@" + i / 2));
+        }
     }
 
     @Test

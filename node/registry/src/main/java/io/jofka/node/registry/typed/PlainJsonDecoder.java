@@ -107,7 +107,10 @@ final class PlainJsonDecoder implements RecordDecoder {
                 }
             }
         }
-        return subjects.isUnused && mayBeNumber ? null : subjects.search(wire, schema);
+        boolean isLikely = subjects.rule.isTyped()
+                || subjects.newest.isPresent()
+                || (!mayBeNumber && (anyId || !subjects.isUnused));
+        return subjects.isUnused && mayBeNumber ? null : subjects.search(wire, schema, isLikely);
     }
 
     private void write(TopicSchema schema, ByteBuffer data, JsonView view, JsonOut out) {

@@ -169,16 +169,25 @@ final class SchemaLookup {
             return best;
         }
 
-        /** For readers: catches up for a schema that these subjects lack, unless that was in vain a moment ago. */
+        /**
+         * For readers: catches up for a schema that these subjects lack, unless that was in vain a moment ago.
+         *
+         * @param isLikely whether the bytes probably are an id, so that a node that cannot catch up must throw a problem
+         */
         @Nullable
-        TopicSchema search(WireFormat id, @Nullable TopicSchema known) {
+        TopicSchema search(WireFormat id, @Nullable TopicSchema known, boolean isLikely) {
             if (clock.nanos() - nextSearchNanos < 0) {
                 return known;
             }
-            Subjects now = catchUp() ? subjects(rule) : this;
+            boolean isCurrent = catchUp();
+            Subjects now = subjects(rule);
             TopicSchema schema = now.find(id);
             if (schema == null || !schema.isOwn) {
-                now.nextSearchNanos = clock.nanos() + PAUSE_NANOS;
+                if (isCurrent) {
+                    now.nextSearchNanos = clock.nanos() + PAUSE_NANOS;
+                } else if (isLikely) {
+                    throw behind("schema " + id.idText());
+                }
             }
             return schema;
         }

@@ -80,8 +80,9 @@ public final class TypedTopics implements TopicSchemas, RecordCheck.Source {
         if (lookup.subjects(rule).isUnused) {
             return List.of();
         }
-        // without a controller, no version can be added either
-        boolean _ = lookup.catchUp();
+        if (!lookup.catchUp()) {
+            throw SchemaLookup.behind("the versions of the key schema");
+        }
         return new KeyEncodings(lookup.catalog, key).in(rule, mayDescribe);
     }
 }

@@ -13,7 +13,8 @@ public interface RecordDecoder {
 
     /**
      * Appends the key or value as JSON on one line, and returns the id of its schema. Appends nothing if it returns
-     * {@link #NO_SCHEMA}, which is quick, or throws. May block to fetch metadata.
+     * {@link #NO_SCHEMA}, which is quick, or throws. May block to fetch metadata. If that fails, it throws the problem
+     * {@code METADATA_BEHIND}, and the reader must not pass the record.
      *
      * @param anyId whether to decode also with schemas that are not in the topic's own subjects
      * @throws InvalidValue if the bytes should have been decoded, but cannot be
