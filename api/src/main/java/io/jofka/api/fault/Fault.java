@@ -102,7 +102,7 @@ public enum Fault {
     NOT_COORDINATOR(503, 16, true, "This node is not the coordinator of the group"),
     COORDINATOR_LOAD_IN_PROGRESS(503, 14, true, "Coordinator is loading its groups"),
     NOT_CONTROLLER(503, 41, true, "No active controller"),
-    METADATA_BEHIND(503, -1, true, "This node has not reached the requested metadata index"),
+    METADATA_BEHIND(503, -1, true, "This node's metadata is out of date"),
     NODE_SILENT(503, -1, true, "Node does not respond"),
     TASK_NOT_AVAILABLE(503, -1, true, "Task is not available"),
     SEARCH_INCOMPLETE(503, -1, true, "Search is incomplete"),

@@ -175,6 +175,7 @@ class TypedRestIT {
         events.post("/records", "[" + event.formatted(2) + "]").orFail();
         assertRejected(
                 events.post("/records", "[" + event.formatted(2) + "," + event.formatted(true) + "]"), "/1/data/n");
+        assertRejected(events.post("/records", "[" + event.replace("{'n':%s}", "null") + "]"), "/0/data");
         assertRejected(topic.post("/records/raw?key=x", "{'n':1.5}"), "?key", "/n");
         assertRejected(topic.with("Content-Type", "text/plain").post("/records/raw", "{'n':1}"), "");
         assertThat(topic.post("/records/raw", "{'n':").status(), is(400));
@@ -183,6 +184,17 @@ class TypedRestIT {
         assertThat(
                 topic.read("").findValuesAsText("name"),
                 contains("ce_specversion", "ce_id", "ce_source", "ce_type", "ce_partitionkey"));
+    }
+
+    @Test
+    void anEncodedNullDoesNotReadAsATombstone() {
+        TypedTopic topic = TypedTopic.create(node.api(), "nulls", 1, "'schema.value':'full'");
+        int id = topic.register("nulls-value", "AVRO", "['null','string']")
+                .path("id")
+                .asInt();
+        String stored = base64(framed(id, "00"));
+        topic.produce("{'valueBase64':'" + stored + "'}").orFail();
+        assertThat(topic.read("").findValuesAsText("valueBase64"), contains(stored));
     }
 
     @Test

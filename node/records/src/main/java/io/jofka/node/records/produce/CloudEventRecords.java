@@ -120,6 +120,13 @@ record CloudEventRecords(DataLimits limits, boolean batch) implements RecordSour
                     pointer,
                     record,
                     errors);
+            if (record.value == null) {
+                errors.add(
+                        Fault.INVALID_RECORD,
+                        pointer + "/data",
+                        "An event for a typed topic must have data; without it, the record would be a tombstone.");
+                return;
+            }
         } else {
             record.value = ByteBuffer.wrap(body, start, json.position() - start);
             record.header("content-type", ByteBuffer.wrap(CONTENT_TYPE));

@@ -116,6 +116,10 @@ public final class RecordWriter {
         int id;
         try {
             id = decoder.decode(topic, part, record, style == Style.SCHEMA, JsonView.PLAIN, out);
+            if (id != RecordDecoder.NO_SCHEMA && out.array()[start] == 'n') {
+                throw new InvalidValue(
+                        "This is an encoded null, which JSON could not tell from a missing " + part.text() + ".");
+            }
         } catch (InvalidValue invalid) {
             out.length(mark);
             if (isKey) {
