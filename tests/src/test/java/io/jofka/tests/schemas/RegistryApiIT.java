@@ -292,6 +292,8 @@ class RegistryApiIT {
         }
         registry.register("answers", symbols("NY"));
         registry.register("poll", referencing("answers"));
+        registry.ok("PUT /mode/other-poll", "{'mode':'IMPORT'}");
+        expect("42205", "POST /subjects/other-poll/versions", symbols("NY", "'id':77001,'guid':'" + guid + "'"));
         expect("40403", "GET /schemas/guids/" + guid);
     }
 

@@ -187,6 +187,17 @@ class SearchIT {
     }
 
     @Test
+    void aJsonStringKeyIsFoundWithUnicodeEscapes() {
+        TypedTopic topic = TypedTopic.create(api, "names", 3, "'schema.key':'full'");
+        int id = topic.register("names-key", "JSON", "{'type':'string'}")
+                .path("id")
+                .asInt();
+        String key = HexFormat.of().formatHex("\"Zo\\u00eb\"".getBytes(StandardCharsets.UTF_8));
+        produce("names", "{'keyBase64':'" + TypedTopic.base64(TypedTopic.framed(id, key)) + "','value':'1'}");
+        assertThat(get("names/records/latest?key=", "Zoë").path("value").asInt(), is(1));
+    }
+
+    @Test
     void keysWithTheSameBytesButAnotherMeaningDoNotMatch() {
         api.createTopic("numbers", 1, Map.of());
         int id = register("numbers-key", "'long'");

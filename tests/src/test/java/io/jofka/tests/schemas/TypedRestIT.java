@@ -18,9 +18,14 @@ import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.startsWith;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -252,6 +257,42 @@ class TypedRestIT {
         topic.produce("{'value':{'m':" + Collections.nCopies(30_000, "{}") + "}}")
                 .orFail();
         assertThat(topic.read("").path(0).path("valueError").asText(), containsString("too large"));
+    }
+
+    @Test
+    void readersThatHoldLargeJsonShareALimitWithDefaults() throws Exception {
+        TypedTopic topic = TypedTopic.create(node.api(), "held", 1, "'schema.value':'full'");
+        topic.register(
+                "held-value",
+                "PROTOBUF",
+                "syntax='proto3'; message M { repeated M m = 1; int32 " + "n".repeat(400) + " = 2; }");
+        for (int i = 0; i < 8; i++) {
+            topic.produce("{'value':{'m':" + Collections.nCopies(4_500, "{}") + "}}")
+                    .orFail();
+        }
+        TypedTopic padded = TypedTopic.create(node.api(), "padded-defaults", 1, "'schema.value':'full'");
+        padded.register("-value", order(",{'name':'a','type':'string','default':'" + "x".repeat(50_000) + "'}"));
+        String records = body(String.join(",", Collections.nCopies(400, "{'value':{'n':1}}")));
+        HttpRequest read = HttpRequest.newBuilder(
+                        node.api().uri("/topics/held/records?from=earliest&maxBytes=16000000"))
+                .build();
+        HttpClient stalled =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        try {
+            int status = 200;
+            for (int i = 0; i < 200 && status == 200; i++) {
+                status = stalled.send(read, HttpResponse.BodyHandlers.ofInputStream())
+                        .statusCode();
+            }
+            assertThat(status, is(503));
+            assertThat(padded.post("/records", records).problem(), is("overloaded"));
+        } finally {
+            stalled.shutdownNow();
+        }
+        Await.until(
+                Duration.ofSeconds(30),
+                "the memory is free",
+                () -> padded.post("/records", records).status() == 200);
     }
 
     private static String keyed(String topic) {

@@ -18,6 +18,7 @@ final class RecordArray implements AutoCloseable {
 
     private final RecordWriter writer;
     private final AdmissionLimit memory;
+    private final AdmissionLimit expansion;
     private final long maxBytes;
     private int records;
     private long bytes;
@@ -25,6 +26,7 @@ final class RecordArray implements AutoCloseable {
     RecordArray(DataContext context, RecordFormat format, long maxBytes) {
         this.writer = new RecordWriter(context, out, format, true);
         this.memory = context.admission().bodies();
+        this.expansion = context.admission().expansion();
         this.maxBytes = maxBytes;
     }
 
@@ -46,7 +48,7 @@ final class RecordArray implements AutoCloseable {
             out.length(length);
             throw behind;
         } finally {
-            memory.force(writer.decodedBytes() - decoded);
+            expansion.force(writer.decodedBytes() - decoded);
         }
         records++;
         return true;
@@ -61,6 +63,7 @@ final class RecordArray implements AutoCloseable {
 
     @Override
     public void close() {
-        memory.leave(bytes + writer.decodedBytes());
+        memory.leave(bytes);
+        expansion.leave(writer.decodedBytes());
     }
 }

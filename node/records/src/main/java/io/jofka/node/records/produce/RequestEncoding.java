@@ -24,8 +24,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes the records of one request with the schemas of their topics. What defaults add to them counts as part of the
- * body until {@link #close}. Used by the thread of the request.
+ * Encodes the records of one request with the schemas of their topics. What defaults add to them counts against the node's
+ * memory until {@link #close}. Used by the thread of the request.
  */
 public final class RequestEncoding implements AutoCloseable {
     private final DataContext context;
@@ -96,14 +96,14 @@ public final class RequestEncoding implements AutoCloseable {
                     "Encoding adds more than the limit of " + limit
                             + " bytes to the records. Send fewer in one request.");
         }
-        context.admission().bodies().enter(bytes);
+        context.admission().expansion().enter(bytes);
         addedBytes += bytes;
     }
 
     @Override
     public void close() {
         if (addedBytes > 0) {
-            context.admission().bodies().leave(addedBytes);
+            context.admission().expansion().leave(addedBytes);
             addedBytes = 0;
         }
     }

@@ -149,6 +149,6 @@ public final class EventWriter implements RecordSink {
     }
 
     public void flush() {
-        stream.send(out);
+        writer.sending(() -> stream.send(out));
     }
 }

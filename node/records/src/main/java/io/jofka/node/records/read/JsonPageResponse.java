@@ -61,7 +61,7 @@ public final class JsonPageResponse implements RecordSink {
     /** Returns the length of the output before the comma. */
     private int separate() {
         if (out.length() >= CHUNK_BYTES) {
-            flush();
+            writer.sending(this::flush);
         }
         int length = out.length();
         if (!first) {
@@ -93,6 +93,10 @@ public final class JsonPageResponse implements RecordSink {
 
     public void end() {
         out.raw('}');
+        writer.sending(this::finish);
+    }
+
+    private void finish() {
         OutputStream to = stream;
         if (to == null) {
             answers.json(response, out);

@@ -170,11 +170,11 @@ final class PageReader {
         try {
             scanner.scan(position, slice.toBuffer(), data.aborted(), slice.nextOffset());
         } catch (ProblemException stopped) {
-            if (stopped.problem().fault() != Fault.METADATA_BEHIND) {
+            Fault fault = stopped.problem().fault();
+            if (fault != Fault.METADATA_BEHIND && fault != Fault.OVERLOADED) {
                 throw stopped;
             }
-            position.refused(new FetchOutcome.Refused(
-                    Fault.METADATA_BEHIND, stopped.problem().detail(), data.offsets()));
+            position.refused(new FetchOutcome.Refused(fault, stopped.problem().detail(), data.offsets()));
         } finally {
             budget.leave(size);
         }

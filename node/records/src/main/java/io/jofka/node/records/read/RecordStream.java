@@ -121,7 +121,7 @@ record RecordStream(DataContext context) {
         }
 
         void flush() {
-            stream.send(out);
+            writer.sending(() -> stream.send(out));
         }
     }
 }

@@ -7,6 +7,7 @@ import io.jofka.node.access.ResourceType;
 import io.jofka.node.records.read.RecordFormat.Style;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.json.JsonText;
@@ -19,15 +20,21 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Writes records as JSON objects. Belongs to one response; not thread-safe. */
 public final class RecordWriter {
+    /** Smaller JSON fits the buffer that every response has. */
+    private static final int LARGE_JSON = 64 << 10;
+
     private final JsonOut out;
     private final RecordFormat format;
     private final int maxDepth;
     private final RecordDecoder decoder;
     private final boolean withTopic;
     private long decodedBytes;
+    private @Nullable AdmissionLimit memory;
+    private long unsentBytes;
 
     public RecordWriter(JsonOut out, RecordFormat format, int maxDepth, RecordDecoder decoder, boolean withTopic) {
         this.out = out;
@@ -40,6 +47,40 @@ public final class RecordWriter {
     /** Decodes with the schemas that the current caller may read. */
     public RecordWriter(DataContext context, JsonOut out, RecordFormat format, boolean withTopic) {
         this(out, format, context.limits().maxJsonDepth(), context.schemas().decoder(mayDescribe()), withTopic);
+        memory = context.admission().expansion();
+    }
+
+    /** Runs what sends the output. Large decoded records count against the node's memory for as long as the client takes. */
+    public void sending(Runnable send) {
+        AdmissionLimit limit = memory;
+        if (limit == null || unsentBytes == 0) {
+            send.run();
+            return;
+        }
+        long held = unsentBytes;
+        unsentBytes = 0;
+        limit.force(held);
+        try {
+            send.run();
+        } finally {
+            limit.leave(held);
+        }
+        out.length(0);
+        out.trim();
+    }
+
+    /** Throws a problem, and frees the output from {@code mark} on, while other requests hold all memory. */
+    private void admit(int size, int mark) {
+        if (memory != null && size >= LARGE_JSON) {
+            try {
+                memory.enter(0);
+            } catch (ProblemException full) {
+                out.length(mark);
+                out.trim();
+                throw full;
+            }
+            unsentBytes += size;
+        }
     }
 
     /** Tells whether the current caller may describe a topic, and so read its schemas. */
@@ -135,6 +176,7 @@ public final class RecordWriter {
             return false;
         }
         int size = out.length() - start;
+        admit(size, mark);
         decodedBytes += size;
         if (!isKey && format.maxValueBytes() >= 0 && size > format.maxValueBytes()) {
             byte[] json = Arrays.copyOfRange(out.array(), start, out.length());

@@ -156,7 +156,7 @@ public record SearchRoutes(SearchContext node) implements Searches {
             writer.write(
                     topic, found.position.partition().partition(), found.match().record());
             node.data().metrics().read(1, found.match().bytes());
-            node.data().answers().json(response, out);
+            writer.sending(() -> node.data().answers().json(response, out));
         }
     }
 

@@ -94,6 +94,10 @@ record VersionAddition(RowDraft draft, String subject, AddVersion command) {
         if (!guid.isEmpty() && isTaken(guid)) {
             throw RegistryError.notPermitted("Another schema has the GUID " + guid + ".");
         }
+        if (!guid.isEmpty() && parsed && wasTaken(guid)) {
+            throw RegistryError.notPermitted(
+                    "A permanently deleted schema had the GUID " + guid + ", and records may still name it.");
+        }
     }
 
     private RegistryReply store(StoredVersion version) {
@@ -118,15 +122,18 @@ record VersionAddition(RowDraft draft, String subject, AddVersion command) {
 
     /** Records may still name the GUID of a deleted schema that had this text, but referenced other types. */
     private String unusedGuid() {
-        long identity = SchemaIdentity.retired(command.getSchema()).getIdentityHash();
         for (int collisions = 0; ; collisions++) {
             String guid = SchemaIdentity.guid(command.getSchema(), collisions);
-            long before =
-                    draft.state().retiredGuidsNear(guid.hashCode()).getIdentitiesOrDefault(guid.hashCode(), identity);
-            if (before == identity && !isTaken(guid)) {
+            if (!wasTaken(guid) && !isTaken(guid)) {
                 return guid;
             }
         }
+    }
+
+    private boolean wasTaken(String guid) {
+        long identity = SchemaIdentity.retired(command.getSchema()).getIdentityHash();
+        return draft.state().retiredGuidsNear(guid.hashCode()).getIdentitiesOrDefault(guid.hashCode(), identity)
+                != identity;
     }
 
     private boolean isTaken(String guid) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the bytes as which producers may have stored one key. Single use. */
@@ -73,8 +74,23 @@ final class KeyEncodings {
         return Optional.empty();
     }
 
+    /** JSON as Python's standard library writes it. */
+    private static byte[] ascii(byte[] json) {
+        return new String(json, StandardCharsets.UTF_8)
+                .chars()
+                .mapToObj(c -> c < 0x80 ? Character.toString(c) : "\\u%04x".formatted(c))
+                .collect(Collectors.joining())
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
     private void addForms(int id, SchemaType type, byte[] data) {
         usual.add(WireFormat.withId(id, data, data.length));
+        if (type == SchemaType.JSON && data[0] == '"') {
+            byte[] escaped = ascii(data);
+            if (escaped.length > data.length) {
+                addForms(id, type, escaped);
+            }
+        }
         byte[] payload = Arrays.copyOfRange(data, WireFormat.payloadStart(data, type), data.length);
         rare.add(ByteBuffer.wrap(payload)); // with the id in a header
         if (type == SchemaType.PROTOBUF && data[0] == 0) {

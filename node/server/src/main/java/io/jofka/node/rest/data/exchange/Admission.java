@@ -11,6 +11,7 @@ import io.jofka.api.fault.Fault;
  * @param tails live tails and streams
  * @param searches searches that are running
  * @param searchBytes bytes of memory that searches hold
+ * @param expansion bytes of memory for what schemas add to records: defaults when encoding, and large decoded JSON
  */
 public record Admission(
         AdmissionLimit requests,
@@ -18,7 +19,8 @@ public record Admission(
         AdmissionLimit longPolls,
         AdmissionLimit tails,
         AdmissionLimit searches,
-        AdmissionLimit searchBytes) {
+        AdmissionLimit searchBytes,
+        AdmissionLimit expansion) {
     public static Admission of(DataLimits limits) {
         return new Admission(
                 limit(limits.concurrentRequests(), Fault.OVERLOADED, "data requests"),
@@ -26,7 +28,11 @@ public record Admission(
                 limit(limits.longPolls(), Fault.TOO_MANY_REQUESTS, "long polls"),
                 limit(limits.sseClients(), Fault.TOO_MANY_REQUESTS, "live tails"),
                 limit(limits.searches(), Fault.TOO_MANY_REQUESTS, "searches"),
-                limit(Runtime.getRuntime().maxMemory() / 4, Fault.TOO_MANY_REQUESTS, "bytes for searches"));
+                limit(Runtime.getRuntime().maxMemory() / 4, Fault.TOO_MANY_REQUESTS, "bytes for searches"),
+                limit(
+                        Math.max(limits.maxBodyBytes(), Runtime.getRuntime().maxMemory() / 8),
+                        Fault.OVERLOADED,
+                        "bytes for encoding and decoding records"));
     }
 
     private static AdmissionLimit limit(long limit, Fault fault, String what) {

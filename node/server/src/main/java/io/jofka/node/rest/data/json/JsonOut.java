@@ -32,6 +32,11 @@ public final class JsonOut {
         length = earlier;
     }
 
+    /** Frees the unused part of the array. */
+    public void trim() {
+        bytes = Arrays.copyOf(bytes, length);
+    }
+
     private void ensure(int more) {
         if (bytes.length - length < more) {
             int wanted =
