@@ -60,6 +60,8 @@ final class AotCacheTraining implements Runnable {
                     "/api/v1/topics/training/records",
                     "{\"records\":[{\"key\":\"k\",\"value\":{\"a\":1}}]}");
             send(client, "GET", "/api/v1/topics/training/records?from=earliest", "");
+            // most starts read a snapshot with H2
+            send(client, "POST", "/api/v1/raft/snapshots", "");
             send(client, "GET", "/health/ready", "");
             send(client, "GET", "/metrics", "");
             speakKafka();

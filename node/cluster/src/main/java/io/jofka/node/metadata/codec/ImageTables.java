@@ -1,6 +1,7 @@
 package io.jofka.node.metadata.codec;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.jofka.node.access.AclFilter;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.AclRule;
@@ -395,11 +396,11 @@ public final class ImageTables {
         Map<Object, Map<String, Optional<ByteString>>> rows = new HashMap<>();
         in.each(
                 FEATURE_ROW,
-                row -> rows.computeIfAbsent(row[0], _ -> new HashMap<>())
+                row -> rows.computeIfAbsent(row[0], _ -> new LinkedHashMap<>())
                         .put(
                                 (String) row[1],
-                                Optional.of(
-                                        ByteString.copyFrom(Base64.getDecoder().decode((String) row[2])))));
+                                Optional.of(UnsafeByteOperations.unsafeWrap(
+                                        Base64.getDecoder().decode((String) row[2])))));
         in.add(
                 FEATURE_TABLE,
                 row -> new MetadataRecord.TableChange(

@@ -25,7 +25,7 @@ public final class ImageDatabase implements AutoCloseable {
     private static final String WRITE_OPTIONS = ";WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE;TRACE_LEVEL_FILE=0";
 
     private static final String READ_OPTIONS =
-            ";ACCESS_MODE_DATA=r;LAZY_QUERY_EXECUTION=TRUE;IFEXISTS=TRUE;DB_CLOSE_ON_EXIT=FALSE;TRACE_LEVEL_FILE=0";
+            ";ACCESS_MODE_DATA=r;CACHE_SIZE=1024;LAZY_QUERY_EXECUTION=TRUE;IFEXISTS=TRUE;DB_CLOSE_ON_EXIT=FALSE;TRACE_LEVEL_FILE=0";
 
     private final Connection connection;
     private final ImageHeader header;
