@@ -43,7 +43,7 @@ public final class WholeRestNode extends RestNode {
         log.admitting(transactions::admit);
         live.start(cluster, cluster, cluster, groups, () -> 0, new NoNetwork());
         with(_ -> {
-            Records records = new Records(platform, extensions, IdempotencyConfig.defaults());
+            Records records = new Records(platform, extensions, IdempotencyConfig.defaults(), () -> 0);
             TestAdmin.serve(platform, extensions);
             Groups.serve(platform, extensions, groups);
             Transactions.serveRest(platform, extensions, new ClusterCoordinators(groups, transactions), records);

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 /**
  * Benchmarks the schema registry, typed topics and search. See tests/README.md.
  *
- * <p>usage: SchemaBench [runs=3] [warm=1] [keys=100000000] [out=FILE] [registry] [typed] [search] [latest]
+ * <p>usage: SchemaBench [runs=3] [warm=3] [keys=100000000] [out=FILE] [registry] [typed] [search] [latest]
  */
 public final class SchemaBench {
     private static final int HEAP_MIB = 1024;
@@ -30,6 +30,7 @@ public final class SchemaBench {
         this.node = NodeProcess.start(NodeOptions.fresh("bench")
                 .withHeap(HEAP_MIB)
                 .withAllCompilers()
+                .withProperty("jofka.registry.max-bytes", "256MiB")
                 .withJvm(LauncherOptions.of(options, Map.of("JOFKA_HEAP", HEAP_MIB + "m"))
                         .toArray(String[]::new)));
     }
@@ -60,7 +61,7 @@ public final class SchemaBench {
     }
 
     private void repeat(Runnable work) {
-        for (int run = -options.number("warm", 1); run < options.number("runs", 3); run++) {
+        for (int run = -options.number("warm", 3); run < options.number("runs", 3); run++) {
             figures.recording(run >= 0);
             work.run();
         }
@@ -82,8 +83,10 @@ public final class SchemaBench {
             }
         });
         repeat(() -> restart("10,000 schemas of 2 KB"));
-        repeat(() -> requests("read_by_id", 32, 8, Map.of()));
-        repeat(() -> requests("register", WRITERS, 2, Map.of("SUBJECTS", "w" + System.currentTimeMillis() + "_")));
+        repeat(() -> {
+            requests("read_by_id", 32, 4, Map.of());
+            requests("register", WRITERS, 2, Map.of("SUBJECTS", "w" + System.currentTimeMillis() + "_"));
+        });
     }
 
     private void restart(String config) {

@@ -9,6 +9,7 @@ import io.jofka.node.records.produce.ProduceRoutes;
 import io.jofka.node.records.produce.StickyPartitions;
 import io.jofka.node.records.produce.TopicTargets;
 import io.jofka.node.records.read.ReadRoutes;
+import io.jofka.node.records.search.ScanSlots;
 import io.jofka.node.records.search.SearchContext;
 import io.jofka.node.records.search.SearchRoutes;
 import io.jofka.node.rest.data.RouteTable;
@@ -20,6 +21,7 @@ import io.jofka.node.server.Platform;
 import io.jofka.node.settings.Setting;
 import io.jofka.node.settings.Settings;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /** Produces, reads and deletes records, over REST and the Kafka protocol. */
 public final class Records implements NodeFeature {
@@ -46,10 +48,10 @@ public final class Records implements NodeFeature {
     private final StickyPartitions sticky;
 
     private Records(FeatureContext node) {
-        this(node.platform(), node.extensions(), keyConfig(node.settings()));
+        this(node.platform(), node.extensions(), keyConfig(node.settings()), node.broker()::appendedBatches);
     }
 
-    public Records(Platform platform, Extensions extensions, IdempotencyConfig keys) {
+    public Records(Platform platform, Extensions extensions, IdempotencyConfig keys, LongSupplier appendedBatches) {
         PartitionServices log = platform.partitions();
         this.idempotency = new IdempotencyService(
                 platform.images(),
@@ -69,8 +71,12 @@ public final class Records implements NodeFeature {
                 idempotency,
                 sticky);
         register(extensions.routes(), produce);
-        SearchRoutes search =
-                new SearchRoutes(new SearchContext(platform.data(), platform.images(), log, platform.nodeId()));
+        SearchRoutes search = new SearchRoutes(new SearchContext(
+                platform.data(),
+                platform.images(),
+                log,
+                platform.nodeId(),
+                new ScanSlots(platform.clock(), appendedBatches)));
         register(
                 extensions.routes(),
                 new ReadRoutes(platform.data(), platform.images(), log.fetch(), log.offsets(), search));

@@ -77,7 +77,7 @@ public class DataServer implements AutoCloseable {
                 new PartitionServices(log, log, log, log),
                 TestPlatform.producerIds(System.nanoTime() & 0xffff_ffffL));
         extensions = new Extensions(platform);
-        records = new Records(platform, extensions, keys);
+        records = new Records(platform, extensions, keys, () -> 0);
         idempotency = records.idempotency();
         HttpRouting.Builder routing = HttpRouting.builder()
                 .addFilter(OpenAccess.filter())

@@ -48,6 +48,7 @@ public final class Broker {
     private final ExecutorService openers;
     private final ExecutorService drainers;
     private final LocalPartitions partitions;
+    private final BrokerMetrics metrics;
     private final Housekeeper housekeeper;
     private final FailedReplicas failed;
     private final FullDiskHandover fullDisk;
@@ -111,7 +112,7 @@ public final class Broker {
         this.service = new FollowerFetchHandler(partitions, images, context);
         service.serve(net);
         IsolationCheck isolation = new IsolationCheck(nodeId, images, clock);
-        BrokerMetrics metrics = new BrokerMetrics(registry);
+        this.metrics = new BrokerMetrics(registry);
         this.housekeeper = new Housekeeper(this::leaders, followers, context, isolation, metrics);
         this.produce = new LocalProduceService(
                 partitions,
@@ -211,6 +212,11 @@ public final class Broker {
     /** Adds a check before each append; call it before {@link #start}. */
     public void checkAppends(AppendCheck check) {
         produce.add(check);
+    }
+
+    /** How many batches this node has appended as a leader. */
+    public long appendedBatches() {
+        return metrics.producedBatches.sum();
     }
 
     /** Sets the check of the content of records; a node has only one. */

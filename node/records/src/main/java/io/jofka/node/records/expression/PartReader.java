@@ -29,13 +29,13 @@ final class PartReader {
 
     private final @Nullable Set<String> fields;
     private final String[] names;
-    private final ByteBuffer[] utf8Names;
+    private final byte[][] utf8Names;
 
     /** @param fields null for all */
     PartReader(@Nullable Set<String> fields) {
         this.fields = fields;
         names = fields == null ? new String[0] : fields.toArray(String[]::new);
-        utf8Names = Arrays.stream(names).map(UTF_8::encode).toArray(ByteBuffer[]::new);
+        utf8Names = Arrays.stream(names).map(name -> name.getBytes(UTF_8)).toArray(byte[][]::new);
     }
 
     @Nullable
@@ -124,8 +124,9 @@ final class PartReader {
     }
 
     private @Nullable String named(ByteBuffer name) {
+        int from = name.arrayOffset() + name.position();
         for (int i = 0; i < names.length; i++) {
-            if (utf8Names[i].equals(name)) {
+            if (Arrays.equals(utf8Names[i], 0, utf8Names[i].length, name.array(), from, from + name.remaining())) {
                 return names[i];
             }
         }
@@ -145,6 +146,10 @@ final class PartReader {
         if (JsonText.isWholeNumber(bytes, from, to)) {
             return JsonText.wholeNumber(bytes, from, to);
         }
+        double real = JsonText.realNumber(bytes, from, to) + 0.0; // CEL takes -0.0 for less than the int 0
+        if (Math.abs(real) < 1e18) {
+            return real;
+        }
         String text = new String(bytes, from, to - from, ISO_8859_1);
         if (text.length() <= 20 && text.indexOf('.') < 0 && text.indexOf('e') < 0 && text.indexOf('E') < 0) {
             BigInteger whole = new BigInteger(text);
@@ -155,6 +160,6 @@ final class PartReader {
                 return UnsignedLong.valueOf(whole);
             }
         }
-        return Double.parseDouble(text) + 0.0; // CEL takes -0.0 for less than the int 0
+        return real;
     }
 }

@@ -12,21 +12,19 @@ import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.transport.ConnectionGuard;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
  * What one search uses of the node: processor time, memory and its caller's quota. Virtual threads are not preempted, so a
- * search scans only while it has a slot, and passes that on every millisecond. Not thread-safe.
+ * search scans only while it has a slot, and passes that on after each slice of time. Not thread-safe.
  */
 final class SearchBudget implements AutoCloseable {
-    private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     /** A tail or long poll counts as a search once it has scanned this much without reaching the end. */
     private static final int UNCOUNTED_BYTES = 4 << 20;
 
-    private final Semaphore slots;
+    private final ScanSlots slots;
     private final Admission admission;
     private final Clock clock;
     private final ServerRequest request;
@@ -35,6 +33,7 @@ final class SearchBudget implements AutoCloseable {
     private boolean isAdmitted;
     private boolean hasSlot;
     private long sliceStartNanos;
+    private long sliceNanos;
     private long busyNanos;
     private long checkedNanos;
     private long bytesSinceIdle;
@@ -72,17 +71,15 @@ final class SearchBudget implements AutoCloseable {
     }
 
     /** Call before and while scanning. Returns with a slot, or throws like {@link #check}. */
-    @SuppressWarnings("ThreadPriorityCheck") // a virtual thread yields its carrier
     void work() {
         if (hasSlot) {
-            if (clock.nanos() - sliceStartNanos < SLICE_NANOS) {
+            if (clock.nanos() - sliceStartNanos < sliceNanos) {
                 return;
             }
-            // Before the next search is woken, which the scheduler would run ahead of waiting requests.
-            Thread.yield();
+            slots.letOthersRun();
         }
         check();
-        slots.acquireUninterruptibly();
+        sliceNanos = slots.acquire();
         hasSlot = true;
         sliceStartNanos = clock.nanos();
     }

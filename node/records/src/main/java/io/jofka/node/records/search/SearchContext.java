@@ -6,24 +6,10 @@ import io.jofka.node.records.read.Lookups;
 import io.jofka.node.records.read.Position;
 import io.jofka.node.rest.data.exchange.DataContext;
 import java.util.List;
-import java.util.concurrent.Semaphore;
 
-/**
- * What the searches of a node share.
- *
- * @param slots one permit for each search that may use a processor now
- */
+/** What the searches of a node share. */
 public record SearchContext(
-        DataContext data, MetadataImages images, PartitionServices log, int nodeId, Semaphore slots) {
-    public SearchContext(DataContext data, MetadataImages images, PartitionServices log, int nodeId) {
-        this(
-                data,
-                images,
-                log,
-                nodeId,
-                new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), true));
-    }
-
+        DataContext data, MetadataImages images, PartitionServices log, int nodeId, ScanSlots slots) {
     /** Sets the current offsets of the partitions. Throws a problem if a leader does not know them. */
     void lookUp(List<Position> positions) {
         log.offsets()

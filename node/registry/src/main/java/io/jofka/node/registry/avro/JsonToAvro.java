@@ -127,8 +127,10 @@ final class JsonToAvro {
             case BOOLEAN -> out.repeat(literal().equals("true") ? 1 : 0, 1);
             case INT, LONG -> integer(type);
             case FLOAT, DOUBLE -> {
-                double value =
-                        type.kind == Schema.Type.FLOAT ? Float.parseFloat(literal()) : Double.parseDouble(literal());
+                json.value();
+                double value = type.kind == Schema.Type.FLOAT
+                        ? Float.parseFloat(token())
+                        : JsonText.realNumber(bytes, json.tokenStart(), json.tokenEnd());
                 if (Double.isInfinite(value)) {
                     throw new InvalidValue("The number is out of range for a " + type + ".");
                 }

@@ -27,6 +27,9 @@ final class PartCheck {
     private final WireFormat wire = new WireFormat();
     private SchemaLookup.Subjects subjects;
 
+    /** A schema whose id has passed, whatever its data. The next record almost always has it too. */
+    private @Nullable TopicSchema previous;
+
     /** @param catchUp waits at most once, however often it is called */
     PartCheck(SchemaLookup lookup, TopicRule rule, BooleanSupplier catchUp) {
         this.lookup = lookup;
@@ -60,9 +63,14 @@ final class PartCheck {
     }
 
     private void checkData(ByteBuffer data, int start, int length, boolean decodes) {
-        TopicSchema schema = subjects.find(wire);
-        if (schema == null || !schema.isAllLive) {
-            schema = accepted(data, start, length);
+        TopicSchema schema = previous;
+        if (schema == null || wire.isGuid || wire.low != schema.id) {
+            schema = subjects.find(wire);
+            if (schema != null && schema.isAllLive) {
+                previous = schema;
+            } else {
+                schema = accepted(data, start, length);
+            }
         }
         if (decodes) {
             wire.load(data, start, length, schema.type);

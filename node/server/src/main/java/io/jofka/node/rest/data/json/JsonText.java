@@ -100,6 +100,26 @@ public final class JsonText {
         return negative ? -value : value;
     }
 
+    /** The double that is nearest to a valid JSON number. */
+    public static double realNumber(byte[] bytes, int from, int to) {
+        boolean negative = bytes[from] == '-';
+        long digits = 0;
+        long divisor = 0;
+        for (int at = negative ? from + 1 : from; at < to; at++) {
+            if (to - from > 15 || bytes[at] > '9') {
+                return Double.parseDouble(new String(bytes, from, to - from, StandardCharsets.ISO_8859_1));
+            } else if (bytes[at] == '.') {
+                divisor = 1;
+            } else {
+                digits = digits * 10 + (bytes[at] - '0');
+                divisor *= 10;
+            }
+        }
+        // up to 15 digits are exact as a double, so only the division rounds
+        double value = (double) digits / Math.max(1, divisor);
+        return negative ? -value : value;
+    }
+
     /** Copies the bytes to a Java string. */
     public static String string(ByteBuffer utf8) {
         return StandardCharsets.UTF_8.decode(utf8.duplicate()).toString();

@@ -12,6 +12,8 @@ import java.util.Arrays;
 public final class Swar {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
+    static final int BLOCK = 4096;
+
     private static final long ONES = 0x0101010101010101L;
     private static final long HIGHS = 0x8080808080808080L;
     private static final long QUOTES = ONES * '"';
@@ -41,10 +43,36 @@ public final class Swar {
 
     /** The first position of {@code wanted} within a range, or -1. Tests its first, middle and last byte before the rest. */
     public static int indexOf(byte[] bytes, int from, int to, byte[] wanted) {
-        int size = wanted.length;
-        if (size == 0) {
+        if (wanted.length == 0) {
             return from;
         }
+        int at = from;
+        for (int reach = BLOCK + wanted.length - 1; to - at >= reach; at += BLOCK) {
+            int found = mayStartInBlock(bytes, at, wanted) ? find(bytes, at, at + reach, wanted) : -1;
+            if (found >= 0) {
+                return found;
+            }
+        }
+        return find(bytes, at, to, wanted);
+    }
+
+    /** Compares the first, middle and last byte. The loop has no branch, so the compiler vectorizes it. */
+    private static boolean mayStartInBlock(byte[] bytes, int from, byte[] wanted) {
+        int half = wanted.length / 2;
+        int end = wanted.length - 1;
+        long first = ONES * (wanted[0] & 0xff);
+        long middle = ONES * (wanted[half] & 0xff);
+        long last = ONES * (wanted[end] & 0xff);
+        long marks = 0;
+        for (int at = from, to = from + BLOCK; at < to; at += Long.BYTES) {
+            long differs = (get(bytes, at) ^ first) | (get(bytes, at + half) ^ middle) | (get(bytes, at + end) ^ last);
+            marks |= (differs - ONES) & ~differs;
+        }
+        return (marks & HIGHS) != 0;
+    }
+
+    private static int find(byte[] bytes, int from, int to, byte[] wanted) {
+        int size = wanted.length;
         int half = size / 2;
         long first = ONES * (wanted[0] & 0xff);
         long middle = ONES * (wanted[half] & 0xff);

@@ -44,7 +44,16 @@ public final class Utf8 {
 
     /** Whether {@code [from, to)} is valid UTF-8. */
     public static boolean isValid(byte[] bytes, int from, int to) {
-        return faultAt(bytes, from, to) < 0;
+        return (to - from >= Long.BYTES && isAscii(bytes, from, to)) || faultAt(bytes, from, to) < 0;
+    }
+
+    /** Needs at least eight bytes: the last word overlaps the one before it. */
+    private static boolean isAscii(byte[] bytes, int from, int to) {
+        long all = Swar.get(bytes, to - Long.BYTES);
+        for (int at = from; at < to - Long.BYTES; at += Long.BYTES) {
+            all |= Swar.get(bytes, at);
+        }
+        return Swar.nonAscii(all) == 0;
     }
 
     /** Index of the first invalid byte in {@code [from, to)}, or -1. */
