@@ -51,7 +51,7 @@ class BackupCommandTest {
     private void answer(HttpExchange exchange) throws IOException {
         String target = exchange.getRequestURI().toString();
         byte[] body = target.contains("/fetch") ? nextBatch() : json(target).getBytes(StandardCharsets.UTF_8);
-        exchange.sendResponseHeaders(200, body.length);
+        exchange.sendResponseHeaders(target.startsWith("/api/") ? 200 : 404, body.length);
         exchange.getResponseBody().write(body);
         exchange.close();
     }
