@@ -286,6 +286,7 @@ class TypedRestIT {
             }
             assertThat(status, is(503));
             assertThat(padded.post("/records", records).problem(), is("overloaded"));
+            topic.produce("{'value':{}}").orFail();
         } finally {
             stalled.shutdownNow();
         }

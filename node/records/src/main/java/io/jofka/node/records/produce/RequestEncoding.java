@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * memory until {@link #close}. Used by the thread of the request.
  */
 public final class RequestEncoding implements AutoCloseable {
+    /** Slow readers share the limit, and must not stop requests that grow only by their schema ids. */
+    private static final int ALWAYS_ADMITTED_BYTES = 64 << 10;
+
     private final DataContext context;
     private final TopicSchemas schemas;
     private final boolean coerce;
@@ -96,7 +99,11 @@ public final class RequestEncoding implements AutoCloseable {
                     "Encoding adds more than the limit of " + limit
                             + " bytes to the records. Send fewer in one request.");
         }
-        context.admission().expansion().enter(bytes);
+        if (addedBytes + bytes < ALWAYS_ADMITTED_BYTES) {
+            context.admission().expansion().force(bytes);
+        } else {
+            context.admission().expansion().enter(bytes);
+        }
         addedBytes += bytes;
     }
 
