@@ -1957,6 +1957,7 @@ paths:
       x-right: describe any topic
       tags: [Schemas]
       summary: Get the highest schema id that was ever issued
+      parameters: [{name: deleted, in: query, description: Also list the permanently deleted ids, schema: {type: boolean, default: false}}]
       responses:
         '200': {description: "The id; 0 if there is none", content: {application/json: {schema: {$ref: '#/components/schemas/MaxSchemaId'}}}}
         default: {$ref: '#/components/responses/RegistryError'}
@@ -1967,7 +1968,7 @@ paths:
       summary: Reserve all schema ids up to a number
       description: "For restores, so that the ids of permanently deleted schemas are not issued again. Needs the global mode IMPORT, unless the number is already reached."
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/MaxSchemaId'}}}}
-      parameters: [{$ref: '#/components/parameters/AsImport'}]
+      parameters: [{$ref: '#/components/parameters/AsImport'}, {name: dryRun, in: query, description: "Check, but store nothing", schema: {type: boolean, default: false}}]
       responses:
         '200': {description: "The highest id afterwards", content: {application/json: {schema: {$ref: '#/components/schemas/MaxSchemaId'}}}}
         default: {$ref: '#/components/responses/RegistryError'}
@@ -4126,6 +4127,7 @@ components:
       required: [maxId]
       properties:
         maxId: {type: integer, format: int32}
+        deleted: {type: array, items: {type: string}, description: "Permanently deleted ids, each with hashes of its GUID and its schema. At most 100 in a request"}
     CompatibilityResult:
       type: object
       required: [is_compatible]

@@ -43,6 +43,8 @@ class MovingSchemasIT {
     @SuppressWarnings("NullAway.Init")
     private static EmbeddedCli old;
 
+    private static String goneGuid = "";
+
     @BeforeAll
     static void start(@TempDir Path folder) {
         source = NodeProcess.start("moving-from");
@@ -63,6 +65,15 @@ class MovingSchemasIT {
                         "{\"schema\":\"\\\"int\\\"\",\"metadata\":{\"properties\":{\"owner\":\"ann\"}}}")
                 .orFail();
         old.feed("\"long\"", "schema register gone -").ok();
+        goneGuid = source.api()
+                .get("//subjects/gone/versions/1")
+                .json()
+                .path("guid")
+                .asText();
+        old.run("topic create orphans -p 1").ok();
+        source.api()
+                .post("/topics/orphans/records", "{\"records\":[{\"value\":1,\"valueSchemaId\":5}]}")
+                .orFail();
         Stream.of(
                         "schema delete gone",
                         "schema delete gone --permanent",
@@ -117,6 +128,9 @@ class MovingSchemasIT {
             assertThat(target.api().get("//subjects").text(), is("[\"orders-value\",\"shared/money\"]"));
             cli.run("restore DIR/all").ok();
             assertThat(registry(target), is(registry(source)));
+            for (String members : List.of("\"id\":77,\"guid\":\"" + goneGuid + "\"", "\"id\":5")) {
+                assertThat(importOther(target, members).text(), containsString("permanently deleted"));
+            }
             cli.run("schema delete unrelated").ok();
             assertThat(cli.run("restore DIR/all").ok(), containsString("Added 1 schema version"));
             assertThat(registry(target), is(registry(source)));
@@ -126,6 +140,28 @@ class MovingSchemasIT {
                 cli.feed("{}", "produce " + topic).failed(1);
                 cli.feed(VALUE, "produce " + topic).ok();
                 assertThat(cli.run("consume " + topic + " -e").ok(), is("untyped\n" + VALUE.repeat(3)));
+            }
+        }
+    }
+
+    private static Rest.Answer importOther(NodeProcess node, String members) {
+        return node.api()
+                .post("//subjects/other/versions?import=true", "{\"schema\":\"\\\"boolean\\\"\"," + members + "}");
+    }
+
+    @Test
+    void theIdAndGuidOfADeletedSchemaGetNoOtherMeaning() {
+        try (NodeProcess target = NodeProcess.start("moving-deleted")) {
+            EmbeddedCli cli = new EmbeddedCli(target.rest(), old.folder());
+            for (String members : List.of("\"id\":77,\"guid\":\"" + goneGuid + "\"", "\"id\":5")) {
+                importOther(target, members).orFail();
+                for (String selection : List.of("", " --topic orphans")) {
+                    assertThat(cli.run("restore DIR/all" + selection).failed(5), containsString("deleted permanently"));
+                }
+                assertThat(target.api().get("/topics/orphans").status(), is(404));
+                cli.run("restore DIR/all --topic orders --dry-run").ok();
+                cli.run("schema delete other").ok();
+                cli.run("schema delete other --permanent").ok();
             }
         }
     }

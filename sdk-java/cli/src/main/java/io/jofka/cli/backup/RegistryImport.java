@@ -27,13 +27,15 @@ public final class RegistryImport {
     /** An invalid schema, an invalid subject, and a schema over a limit. */
     private static final Set<String> NOT_ACCEPTED = Set.of("REGISTRY_42201", "REGISTRY_42208", "REGISTRY_42209");
 
+    private static final int DELETED_PER_REQUEST = 100;
+
     private final Nodes nodes;
     private final SavedRegistry source;
     private final boolean skipsUnsupported;
     private final List<RegisteredSchema> versions = new ArrayList<>();
     private final List<Settings> settings = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
-    private boolean raisesMaxId;
+    private final List<Map<String, Object>> reservations = new ArrayList<>();
 
     /** @param skipsUnsupported whether to leave out, with a note, the schemas that the cluster does not accept */
     public RegistryImport(Nodes nodes, SavedRegistry source, boolean skipsUnsupported) {
@@ -76,8 +78,29 @@ public final class RegistryImport {
             }
         }
         planSettings(here);
-        raisesMaxId = source.maxId() > here.maxId();
+        planReservations(here, obstacles);
         return obstacles;
+    }
+
+    private void planReservations(SavedRegistry here, List<String> obstacles) {
+        Set<String> known = Set.copyOf(here.deletedIds());
+        List<String> deleted =
+                source.deletedIds().stream().filter(one -> !known.contains(one)).toList();
+        if (deleted.isEmpty() && source.maxId() > here.maxId()) {
+            reservations.add(Map.of("maxId", source.maxId()));
+        }
+        for (int from = 0; from < deleted.size(); from += DELETED_PER_REQUEST) {
+            List<String> some = deleted.subList(from, Math.min(deleted.size(), from + DELETED_PER_REQUEST));
+            reservations.add(Map.of("maxId", source.maxId(), "deleted", some));
+            try {
+                send("PUT", "/schemas/max-id?import=true&dryRun=true", reservations.getLast());
+            } catch (ProblemException e) {
+                if (!e.problem().code().startsWith("REGISTRY_")) {
+                    throw e;
+                }
+                obstacles.add(e.problem().detail());
+            }
+        }
     }
 
     /** Versions with circular references come last. */
@@ -157,10 +180,8 @@ public final class RegistryImport {
 
     /** {@code progress} gets the subject of each version. */
     public void run(Consumer<String> progress) throws IOException {
-        if (raisesMaxId) {
-            // first, so that clients that register meanwhile get none of the imported ids
-            send("PUT", "/schemas/max-id?import=true", Map.of("maxId", source.maxId()));
-        }
+        // first, so that clients that register meanwhile get none of the imported ids
+        reservations.forEach(body -> send("PUT", "/schemas/max-id?import=true", body));
         for (RegisteredSchema schema : List.copyOf(versions)) {
             progress.accept(schema.subject());
             try {

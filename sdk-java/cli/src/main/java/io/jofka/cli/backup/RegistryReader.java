@@ -65,8 +65,12 @@ public final class RegistryReader {
             addSettings(settings, SavedRegistry.GLOBAL, values(SavedRegistry.GLOBAL));
             names(get("/subjects?configured=true&complete=" + complete))
                     .forEach(subject -> addSettings(settings, subject, values(subject)));
+            HttpResponse ids = get(MAX_ID + "?deleted=true");
+            List<String> deleted = Json.items(Json.rawMembers(ids.text()).getOrDefault("deleted", "[]")).stream()
+                    .map(String::valueOf)
+                    .toList();
             return new SavedRegistry(
-                    withReferences(Json.readAll(all.text(), RegisteredSchema.class)), settings, maxId(get(MAX_ID)));
+                    withReferences(Json.readAll(all.text(), RegisteredSchema.class)), settings, maxId(ids), deleted);
         });
     }
 
@@ -118,7 +122,7 @@ public final class RegistryReader {
                 : find("/schemas/ids/" + highest + "?fetchMaxId=true")
                         .map(RegistryReader::maxId)
                         .orElse(0);
-        return new SavedRegistry(versions, settings, Math.max(highest, issued));
+        return new SavedRegistry(versions, settings, Math.max(highest, issued), List.of());
     }
 
     private void addContext(String name) {

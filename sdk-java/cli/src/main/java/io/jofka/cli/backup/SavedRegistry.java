@@ -8,9 +8,11 @@ import java.util.Map;
  * The content of a schema registry, stored as {@code schemas.json}.
  *
  * @param maxId the highest id that it has issued
+ * @param deletedIds permanently deleted schemas: the id, the GUID's hash code and a hash of the schema, separated by colons
  */
-public record SavedRegistry(List<RegisteredSchema> versions, List<Settings> settings, int maxId) {
-    static final SavedRegistry EMPTY = new SavedRegistry(List.of(), List.of(), 0);
+public record SavedRegistry(
+        List<RegisteredSchema> versions, List<Settings> settings, int maxId, List<String> deletedIds) {
+    static final SavedRegistry EMPTY = new SavedRegistry(List.of(), List.of(), 0, List.of());
     static final String GLOBAL = "";
     static final String MODE = "mode";
 

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,8 +29,18 @@ final class SchemaSelection {
     /** The saved name of each selected subject, by its new name. */
     private final Map<String, String> selected = new TreeMap<>();
 
+    /** The permanently deleted schemas, by the hash codes of their ids and GUIDs as text. */
+    private final Map<Integer, String> deleted = new HashMap<>();
+
+    private final Set<String> selectedDeleted = new TreeSet<>();
+
     private SchemaSelection(SavedRegistry all) {
         this.all = all;
+        for (String one : all.deletedIds()) {
+            String[] parts = one.split(":", 3);
+            deleted.put(parts[0].hashCode(), one);
+            deleted.put(HexFormat.fromHexDigits(parts[1]), one);
+        }
         this.bySubject =
                 new TreeMap<>(all.versions().stream().collect(Collectors.groupingBy(RegisteredSchema::subject)));
         all.settings().forEach(one -> bySubject.putIfAbsent(one.subject(), List.of()));
@@ -58,7 +69,7 @@ final class SchemaSelection {
         for (String subject : own) {
             add(strategy.equals("record") ? subject : prefix + subject, subject);
         }
-        for (Use use : holders.isEmpty() ? Set.<Use>of() : uses(topic, files)) {
+        for (Use use : holders.isEmpty() && deleted.isEmpty() ? Set.<Use>of() : uses(topic, files)) {
             Set<String> subjects = holders.getOrDefault(use.id(), Set.of());
             if (Collections.disjoint(subjects, own)) {
                 String first = subjects.contains(use.origin())
@@ -100,6 +111,8 @@ final class SchemaSelection {
                         String id = SchemaIds.of(record, part);
                         if (id != null && holders.containsKey(id)) {
                             uses.add(new Use(id, origin(record, part)));
+                        } else if (id != null && deleted.containsKey(id.hashCode())) {
+                            selectedDeleted.add(deleted.get(id.hashCode()));
                         }
                     }
                 }
@@ -132,6 +145,7 @@ final class SchemaSelection {
                     .filter(one -> one.subject().equals(subject))
                     .forEach(one -> settings.add(new Settings(name, one.values())));
         });
-        return new SavedRegistry(versions, settings, versions.isEmpty() ? 0 : all.maxId());
+        return new SavedRegistry(
+                versions, settings, versions.isEmpty() ? 0 : all.maxId(), List.copyOf(selectedDeleted));
     }
 }

@@ -160,6 +160,11 @@ public final class RegistryChanges {
         }
     }
 
+    /** Like {@link #change}, but stores nothing. */
+    public RegistryReply check(RegistryCommand command) {
+        return done(commands.committer().dryRun(reads.confirmed(), command));
+    }
+
     private RegistryReply admit(Supplier<RegistryReply> change) {
         waiting.enter(1);
         try {

@@ -70,13 +70,7 @@ public final class RegistryMachine {
                         .decide(command.getDelete().getVersion());
             case CONFIG -> configure(draft, subject, command.getConfig());
             case MODE -> setMode(draft, subject, command.getMode());
-            case MAX_ID -> {
-                if (command.getMaxId() > draft.state().maxId()) {
-                    requireImport(subject, mode);
-                }
-                draft.raiseMaxId(command.getMaxId());
-                yield RegistryReply.newBuilder().setMaxId(draft.state().maxId()).build();
-            }
+            case MAX_ID -> new IdReservation(draft, command.getMaxId(), command.getRetiredMap()).decide(mode);
             case CHANGE_NOT_SET -> throw RegistryError.unavailable("The active controller is too old for this change.");
         };
     }

@@ -7,6 +7,7 @@ import com.google.protobuf.Parser;
 import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.registry.proto.CheckBasis;
 import io.jofka.node.registry.proto.RetiredGuids;
+import io.jofka.node.registry.proto.RetiredId;
 import io.jofka.node.registry.proto.RetiredIds;
 import io.jofka.node.registry.proto.StoredSchema;
 import io.jofka.node.registry.proto.StoredSubject;
@@ -74,6 +75,13 @@ public record RegistryState(FeatureTable table) {
 
     RetiredIds retiredNear(int id) {
         return row(RowKeys.retired(id), RetiredIds.parser()).orElse(RetiredIds.getDefaultInstance());
+    }
+
+    /** What the ids of permanently deleted schemas meant. */
+    public Stream<Map.Entry<Integer, RetiredId>> retired() {
+        return numbered(RowKeys.RETIRED).values().stream()
+                .flatMap(row -> decode(row, RetiredIds.parser()).getIdsMap().entrySet().stream())
+                .filter(each -> !hasSchema(each.getKey()));
     }
 
     RetiredGuids retiredGuidsNear(int guidHash) {

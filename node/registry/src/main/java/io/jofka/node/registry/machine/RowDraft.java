@@ -74,7 +74,7 @@ final class RowDraft {
         }
     }
 
-    private void retire(int id, RetiredId meaning) {
+    void retire(int id, RetiredId meaning) {
         int guidHash = meaning.getGuidHash();
         put(
                 RowKeys.retired(id),

@@ -11,6 +11,9 @@ final class RowKeys {
     /** With a name: {@code StoredSubject}. Exists while the subject has versions or settings. */
     static final String SUBJECTS = "n";
 
+    static final String RETIRED = "t";
+    static final String GUIDS = "g";
+
     private static final int RETIRED_PER_ROW = 64;
     private static final int RETIRED_GUID_ROWS = 1_024;
     private static final int DIGITS = 8;
@@ -46,7 +49,11 @@ final class RowKeys {
 
     /** With an id: no value. */
     static String guid(String guid) {
-        return "g" + guid;
+        return GUIDS + guid;
+    }
+
+    static String guidIn(String key) {
+        return key.substring(GUIDS.length(), key.length() - DIGITS);
     }
 
     /** With the id of a schema that references the version: no value. */
@@ -56,7 +63,7 @@ final class RowKeys {
 
     /** Has {@code RetiredIds}. */
     static String retired(int id) {
-        return key("t", id / RETIRED_PER_ROW);
+        return key(RETIRED, id / RETIRED_PER_ROW);
     }
 
     /** Has {@code RetiredGuids}. */

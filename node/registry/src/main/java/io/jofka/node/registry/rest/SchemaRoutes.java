@@ -8,6 +8,7 @@ import io.jofka.node.registry.format.SchemaType;
 import io.jofka.node.registry.machine.RegistryError;
 import io.jofka.node.registry.machine.RegistryState;
 import io.jofka.node.registry.proto.RegistryCommand;
+import io.jofka.node.registry.proto.RegistryReply;
 import io.jofka.node.registry.proto.StoredSchema;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -40,11 +41,7 @@ record SchemaRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges 
                                 usage.subject(), usage.version().getNumber()))));
         service.add("GET", "/schemas/guids/{guid}", "getSchemaByGuid", this::byGuid);
         service.add("GET", "/schemas", "listSchemas", this::list);
-        service.add(
-                "GET",
-                "/schemas/max-id",
-                "getMaxSchemaId",
-                _ -> Map.of("maxId", reads.confirmed().maxId()));
+        service.add("GET", "/schemas/max-id", "getMaxSchemaId", this::maxId);
         service.add("PUT", "/schemas/max-id", "raiseMaxSchemaId", this::raiseMaxId);
         service.add(
                 "GET",
@@ -116,6 +113,17 @@ record SchemaRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges 
                 .iterator();
     }
 
+    private Map<String, ?> maxId(RegistryCall call) {
+        RegistryState state = reads.confirmed();
+        return call.flag("deleted")
+                ? Map.of(
+                        "maxId",
+                        state.maxId(),
+                        "deleted",
+                        state.retired().map(DeletedIds::format).iterator())
+                : Map.of("maxId", state.maxId());
+    }
+
     private Map<String, Integer> raiseMaxId(RegistryCall call) {
         int id = RegistryBodies.whole(call.body(), "maxId")
                 .filter(given -> given >= 0)
@@ -123,9 +131,11 @@ record SchemaRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges 
         RegistryCommand command = RegistryCommand.newBuilder()
                 .setImporting(call.importing())
                 .setMaxId(id)
+                .putAllRetired(DeletedIds.parse(call.body()))
                 .build();
-        return Map.of(
-                "maxId",
-                changes.change("reserveSchemaIds", "maxId=" + id, command).getMaxId());
+        RegistryReply reply = call.flag("dryRun")
+                ? changes.check(command)
+                : changes.change("reserveSchemaIds", "maxId=" + id, command);
+        return Map.of("maxId", reply.getMaxId());
     }
 }
