@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The registry in the metadata: full, restarted, written through all nodes at once, and without a controller. */
-@Tag("slow")
+@Tag("cluster")
 class RegistryStorageIT {
     @Test
     void aFullRegistrySurvivesASnapshotAndARestartOnASmallHeap() {
@@ -41,7 +41,10 @@ class RegistryStorageIT {
             assertThat(registry.ask("POST /subjects/more/versions", documented(filler)), is("42209"));
             registry.ok("DELETE /subjects/s" + stored);
             registry.ok("DELETE /subjects/s" + stored + "?permanent=true");
-            registry.ok("POST /api/v1/raft/snapshots");
+            // with an automatic snapshot before it, this takes over ten seconds of processor time
+            new Rest(node.rest(), Duration.ofMinutes(1))
+                    .post("/raft/snapshots", "")
+                    .orFail();
             node.kill();
 
             try (NodeProcess again = node.again()) {
@@ -67,7 +70,6 @@ class RegistryStorageIT {
     }
 
     @Test
-    @Tag("cluster")
     void allNodesAgreeAndNoneDeniesASchemaWithoutAController() {
         try (TestCluster cluster = TestCluster.start("registry", 3);
                 ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
