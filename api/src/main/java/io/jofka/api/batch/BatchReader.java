@@ -64,9 +64,8 @@ public final class BatchReader implements Iterable<LogRecord> {
     }
 
     /** The records in order, including control records. */
-    public static final class Records implements Iterator<LogRecord> {
+    public static final class Records extends RecordView implements Iterator<LogRecord> {
         private final BatchHeader header;
-        private final RecordCursor cursor;
         private int left;
         /** The records of a batch often have the same header, whose name needs only one object then. */
         private String lastName = "";
@@ -74,8 +73,8 @@ public final class BatchReader implements Iterable<LogRecord> {
         private byte[] lastNameBytes = {};
 
         private Records(BatchHeader header, RecordCursor cursor) {
+            super(cursor);
             this.header = header;
-            this.cursor = cursor;
             this.left = header.recordCount();
             if (left < 0 || left > cursor.remaining() / RecordCursor.MIN_RECORD) {
                 throw BadBatch.invalid("The batch declares " + left + " records in " + cursor.remaining() + " bytes.");
@@ -94,7 +93,7 @@ public final class BatchReader implements Iterable<LogRecord> {
             return record();
         }
 
-        /** Moves to the next record without creating an object. The methods below describe that record. */
+        /** Moves to the next record without creating an object. The other methods describe that record. */
         public void advance() {
             if (left <= 0) {
                 throw new NoSuchElementException();
@@ -123,11 +122,6 @@ public final class BatchReader implements Iterable<LogRecord> {
                     : header.baseTimestampMs() + cursor.timestampDelta;
         }
 
-        /** The buffer that contains the inflated records. Do not modify it. */
-        public ByteBuffer data() {
-            return cursor.data;
-        }
-
         /** Where the next record starts in {@link #data}. */
         public int position() {
             return cursor.position();
@@ -136,40 +130,6 @@ public final class BatchReader implements Iterable<LogRecord> {
         /** Where the last record of the batch ends in {@link #data}. */
         public int end() {
             return cursor.position() + cursor.remaining();
-        }
-
-        public int keyStart() {
-            return cursor.keyStart;
-        }
-
-        /** -1 for null, like {@link #valueLength}. */
-        public int keyLength() {
-            return cursor.keyLength;
-        }
-
-        public int valueStart() {
-            return cursor.valueStart;
-        }
-
-        public int valueLength() {
-            return cursor.valueLength;
-        }
-
-        public boolean hasHeader(byte[] name) {
-            boolean found = false;
-            cursor.rewindToHeaders();
-            for (int i = 0; i < cursor.headerCount; i++) {
-                int length = cursor.length("header name");
-                found |= isEqual(name, cursor.position(), length);
-                cursor.skip(length);
-                cursor.skip(Math.max(0, cursor.length("header value")));
-            }
-            return found;
-        }
-
-        /** Position of the record returned last. */
-        RecordCursor cursor() {
-            return cursor;
         }
 
         private void expectEnd() {
@@ -204,18 +164,6 @@ public final class BatchReader implements Iterable<LogRecord> {
                 lastNameBytes = bytes;
             }
             return lastName;
-        }
-
-        private boolean isEqual(byte[] bytes, int from, int length) {
-            if (bytes.length != length) {
-                return false;
-            }
-            for (int i = 0; i < length; i++) {
-                if (bytes[i] != cursor.data.get(from + i)) {
-                    return false;
-                }
-            }
-            return true;
         }
 
         private @Nullable ByteBuffer view(int from, int length) {

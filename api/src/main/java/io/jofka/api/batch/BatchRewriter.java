@@ -52,7 +52,7 @@ public final class BatchRewriter {
         while (records.hasNext()) {
             LogRecord record = records.next();
             if (keep.test(record)) {
-                kept.add(records.cursor(), header.baseTimestampMs() - baseTimestamp);
+                kept.add(records.cursor, header.baseTimestampMs() - baseTimestamp);
                 maxTimestamp = Math.max(maxTimestamp, record.timestampMs());
             }
         }

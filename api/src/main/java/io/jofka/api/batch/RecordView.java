@@ -3,15 +3,17 @@ package io.jofka.api.batch;
 import java.nio.ByteBuffer;
 
 /** Where the parts of the current record are in {@link #data}. A length of -1 means null. Reused for the next record. */
-public final class RecordView {
-    private final RecordCursor cursor;
+public sealed class RecordView permits BatchReader.Records {
+    private static final int ABSENT = -2;
+
+    final RecordCursor cursor;
     private int headerStart;
 
     RecordView(RecordCursor cursor) {
         this.cursor = cursor;
     }
 
-    /** Do not modify it, or move its position. */
+    /** The buffer that contains the inflated records. Do not modify it, or move its position. */
     public ByteBuffer data() {
         return cursor.data;
     }
@@ -32,16 +34,21 @@ public final class RecordView {
         return cursor.valueLength;
     }
 
-    /** Finds the last header with this name. Returns the length of its value, or -1 if there is none. */
+    public boolean hasHeader(byte[] name) {
+        return cursor.headerCount > 0 && lastHeader(name) != ABSENT;
+    }
+
+    /** Finds the last header with this name. Returns the length of its value, or -1 if it is absent or null. */
     public int findHeader(byte[] name) {
-        int found = -1;
+        return cursor.headerCount == 0 ? -1 : Math.max(-1, lastHeader(name));
+    }
+
+    private int lastHeader(byte[] name) {
+        int found = ABSENT;
         cursor.rewindToHeaders();
         for (int i = 0; i < cursor.headerCount; i++) {
             int nameLength = cursor.length("header name");
-            boolean matches = nameLength == name.length;
-            for (int at = 0; matches && at < nameLength; at++) {
-                matches = cursor.data.get(cursor.position() + at) == name[at];
-            }
+            boolean matches = isEqual(name, cursor.position(), nameLength);
             cursor.skip(nameLength);
             int length = cursor.length("header value");
             if (matches) {
@@ -56,5 +63,13 @@ public final class RecordView {
     /** Start of the value that {@link #findHeader} has found. */
     public int headerStart() {
         return headerStart;
+    }
+
+    boolean isEqual(byte[] bytes, int from, int length) {
+        boolean matches = length == bytes.length;
+        for (int i = 0; matches && i < length; i++) {
+            matches = bytes[i] == cursor.data.get(from + i);
+        }
+        return matches;
     }
 }
