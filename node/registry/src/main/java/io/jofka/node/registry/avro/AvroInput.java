@@ -61,6 +61,11 @@ final class AvroInput {
         AvroType[] fields = record.children;
         count(fields.length);
         for (int i = 0; i < fields.length; i++) {
+            int next = AvroPrimitives.skip(fields[i], data, at, end);
+            if (next != AvroPrimitives.UNDECIDED) {
+                at = next;
+                continue;
+            }
             try {
                 check(fields[i], depth);
             } catch (InvalidValue invalid) {

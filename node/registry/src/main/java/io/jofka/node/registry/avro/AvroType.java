@@ -16,6 +16,9 @@ final class AvroType {
     final Schema.Type kind;
     final @Nullable AvroLogical logical;
 
+    /** The kind, for {@link AvroPrimitives}. */
+    final byte code;
+
     /** The fields of a record, the symbols of an enum, or the branches of a union. */
     final List<String> names;
 
@@ -49,6 +52,7 @@ final class AvroType {
                 .toArray(byte[][]::new);
         children = new AvroType[childCount];
         defaults = new byte[childCount][];
+        code = AvroPrimitives.code(this);
     }
 
     /** @param named receives all records, enums and fixed types by their full names */

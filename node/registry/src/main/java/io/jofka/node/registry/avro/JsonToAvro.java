@@ -124,7 +124,10 @@ final class JsonToAvro {
 
     private void plain(AvroType type, int depth) {
         switch (type.kind) {
-            case BOOLEAN -> out.repeat(literal().equals("true") ? 1 : 0, 1);
+            case BOOLEAN -> {
+                json.value();
+                out.littleEndian(bytes[json.tokenStart()] == 't' ? 1 : 0, 1);
+            }
             case INT, LONG -> integer(type);
             case FLOAT, DOUBLE -> {
                 json.value();
@@ -212,6 +215,9 @@ final class JsonToAvro {
             } catch (InvalidValue invalid) {
                 throw invalid.within(AvroText.shorten(type.names.get(field)));
             }
+        }
+        if (ordered && next == starts.length) {
+            return;
         }
         byte[] given = out.cut(ordered ? out.length() : origin);
         for (int field = ordered ? next : 0; field < starts.length; field++) {

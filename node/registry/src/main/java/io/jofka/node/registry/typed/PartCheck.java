@@ -48,6 +48,9 @@ final class PartCheck {
         ByteBuffer data = record.data();
         int start = isKey ? record.keyStart() : record.valueStart();
         int header = record.findHeader(isKey ? KEY_HEADER : VALUE_HEADER);
+        if (header < 0 && !isFull && previous != null && WireFormat.startsWithId(data, start, length, previous.id)) {
+            return;
+        }
         if (header < 0 ? !wire.readPrefix(data, start, length) : !wire.readHeader(data, record.headerStart(), header)) {
             throw noId(header >= 0);
         }

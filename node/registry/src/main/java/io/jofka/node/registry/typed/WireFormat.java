@@ -46,6 +46,10 @@ final class WireFormat {
         return true;
     }
 
+    static boolean startsWithId(ByteBuffer bytes, int start, int length, int id) {
+        return length >= ID_BYTES && bytes.get(start) == 0 && bytes.getInt(start + 1) == id;
+    }
+
     boolean readHeader(ByteBuffer bytes, int start, int length) {
         boolean found = readPrefix(bytes, start, length);
         header = bytes;

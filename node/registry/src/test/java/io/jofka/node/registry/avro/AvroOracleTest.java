@@ -117,6 +117,36 @@ class AvroOracleTest {
     }
 
     @Test
+    void aFieldIsCheckedLikeATopLevelValue() {
+        byte[] edges = {0, 0, 1, 2, 2, 3, 4, 6, 15, 16, 127, -128, -126, -1};
+        for (String type :
+                "'null' 'boolean' 'int' 'long' 'float' 'double' 'string' ['null','string','int']".split(" ", -1)) {
+            ParsedSchema alone = schema(type);
+            ParsedSchema inRecord = schema(AvroFixtures.record("R", AvroFixtures.field("f", type)));
+            Seeds.of(300).forEach(seed -> {
+                Random random = new Random(seed);
+                byte[] data = new byte[12];
+                int continued = Math.max(0, random.nextInt(21) - 10);
+                for (int i = 0; i < data.length; i++) {
+                    data[i] = (byte) (edges[random.nextInt(edges.length)] | (i < continued ? 0x80 : 0));
+                }
+                for (int end = 0; end <= data.length; end++) {
+                    assertThat(type, verdict(inRecord, data, end), is(verdict(alone, data, end)));
+                }
+            });
+        }
+    }
+
+    private static String verdict(ParsedSchema schema, byte[] data, int end) {
+        try {
+            schema.check(data, 0, end);
+            return "valid";
+        } catch (InvalidValue invalid) {
+            return invalid.rule();
+        }
+    }
+
+    @Test
     void topLevelBytesHaveNoLength() {
         assertThat(encode(schema("'bytes'"), "'aGk='", false), is("hi".getBytes(UTF_8)));
         assertThat(print(schema("'bytes'"), new byte[0]), is("\"\""));
