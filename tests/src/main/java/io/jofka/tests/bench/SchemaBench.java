@@ -30,6 +30,7 @@ public final class SchemaBench {
         this.node = NodeProcess.start(NodeOptions.fresh("bench")
                 .withHeap(HEAP_MIB)
                 .withAllCompilers()
+                .withJvm("-XX:-UseDynamicNumberOfCompilerThreads")
                 .withProperty("jofka.registry.max-bytes", "256MiB")
                 .withJvm(LauncherOptions.of(options, Map.of("JOFKA_HEAP", HEAP_MIB + "m"))
                         .toArray(String[]::new)));
@@ -50,7 +51,7 @@ public final class SchemaBench {
         try {
             switch (part) {
                 case "registry" -> registry();
-                case "typed" -> repeat(new TypedLoad(figures, node)::run);
+                case "typed" -> new TypedLoad(figures, node).run(this::repeat);
                 case "search" -> search();
                 default -> latest();
             }

@@ -1,6 +1,7 @@
 package io.jofka.tests.bench;
 
 import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.ProcessFigures;
 import io.jofka.tests.harness.Rest;
 import java.util.Base64;
 import java.util.Collections;
@@ -8,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -20,6 +22,7 @@ final class TypedLoad {
     /** Without flushes, a produce costs least, and so the checks weigh most. */
     static final Map<String, String> UNFLUSHED = Map.of("durability", "replicated");
 
+    private static final int TURNS = 4;
     private static final int POSTS = 1_000;
     private static final int POSTED_RECORDS = 1_000;
     private static final List<Language> LANGUAGES = List.of(
@@ -38,6 +41,10 @@ final class TypedLoad {
 
     /** @param padding characters that bring a stored value to 100 bytes */
     private record Language(String type, int padding, int records, List<String> validations, String schema) {
+        String topic(String validation) {
+            return type + "-" + validation;
+        }
+
         String body(int count) {
             String record =
                     "{\"value\":{\"id\":1234567,\"customer\":\"customer-42\",\"total\":12.5,\"paid\":true,\"note\":\""
@@ -49,8 +56,11 @@ final class TypedLoad {
     TypedLoad(Figures figures, NodeProcess node) {
         this.figures = figures;
         this.node = node;
-        LANGUAGES.forEach(
-                language -> register(node.api(), language.type() + "-value", language.type(), language.schema()));
+        for (Language language : LANGUAGES) {
+            for (String validation : language.validations()) {
+                register(node.api(), language.topic(validation) + "-value", language.type(), language.schema());
+            }
+        }
     }
 
     static void register(Rest api, String subject, String type, String schema) {
@@ -79,33 +89,23 @@ final class TypedLoad {
         }
     }
 
-    void run() {
-        Rest api = node.api();
+    /** @param repeat warms up and repeats one workload before the next begins */
+    void run(Consumer<Runnable> repeat) {
         for (Language language : LANGUAGES) {
-            String topic = language.type();
             byte[] value = encoded(language);
-            for (String validation : language.validations()) {
-                create(topic, validation);
-                measure(
-                        validation,
-                        "kafka_produce",
-                        topic + ",size=" + value.length,
-                        language.records(),
-                        () -> produce(node, language.records(), _ -> new ProducerRecord<>(topic, value)));
-                if (topic.equals("AVRO") && !validation.equals("id")) {
-                    String body = language.body(POSTED_RECORDS);
-                    measure(
-                            validation,
-                            "rest_produce",
-                            topic,
-                            POSTS * POSTED_RECORDS,
-                            () -> IntStream.range(0, POSTS)
-                                    .forEach(_ -> api.post("/topics/" + topic + "/records", body)
-                                            .orFail()));
-                }
-                api.delete("/topics/" + topic).orFail();
-            }
+            Consumer<String> turn =
+                    topic -> produce(node, language.records() / TURNS, _ -> new ProducerRecord<>(topic, value));
+            String config = language.type() + ",size=" + value.length;
+            repeat.accept(
+                    () -> compare(language, language.validations(), "kafka_produce", config, language.records(), turn));
         }
+        Language avro = LANGUAGES.getFirst();
+        String body = avro.body(POSTED_RECORDS);
+        Consumer<String> turn = topic -> IntStream.range(0, POSTS / TURNS)
+                .forEach(_ ->
+                        node.api().post("/topics/" + topic + "/records", body).orFail());
+        repeat.accept(
+                () -> compare(avro, List.of("off", "full"), "rest_produce", avro.type(), POSTS * POSTED_RECORDS, turn));
     }
 
     private void create(String topic, String validation) {
@@ -116,8 +116,8 @@ final class TypedLoad {
 
     private byte[] encoded(Language language) {
         Rest api = node.api();
-        String topic = "/topics/" + language.type();
-        create(language.type(), "full");
+        String topic = "/topics/" + language.topic("full");
+        create(language.topic("full"), "full");
         api.post(topic + "/records", language.body(1)).orFail();
         String base64 = api.get(topic + "/records?format=base64")
                 .json()
@@ -127,15 +127,35 @@ final class TypedLoad {
         return Base64.getDecoder().decode(base64);
     }
 
-    private void measure(String validation, String metric, String config, int records, Runnable work) {
-        Bench.sync();
-        double before = node.figures().cpuSeconds();
-        work.run();
-        figures.add(
-                validation,
-                metric + "_cpu",
-                config,
-                (node.figures().cpuSeconds() - before) * 1e9 / records,
-                "ns/record");
+    /**
+     * The validations take turns, so that changes in the machine's speed affect them alike. The time of the JIT compilers is
+     * a separate figure, because it does not grow with the number of records.
+     */
+    private void compare(
+            Language language,
+            List<String> validations,
+            String metric,
+            String config,
+            int records,
+            Consumer<String> turn) {
+        validations.forEach(validation -> create(language.topic(validation), validation));
+        int count = validations.size();
+        double[] total = new double[count];
+        double[] jit = new double[count];
+        for (int step = 0; step < TURNS * count; step++) {
+            int i = (step + step / count) % count; // each round starts with another validation
+            Bench.sync();
+            total[i] -= node.figures().cpuSeconds();
+            jit[i] -= ProcessFigures.compilerSeconds(node.pid());
+            turn.accept(language.topic(validations.get(i)));
+            total[i] += node.figures().cpuSeconds();
+            jit[i] += ProcessFigures.compilerSeconds(node.pid());
+        }
+        for (int i = 0; i < count; i++) {
+            String validation = validations.get(i);
+            figures.add(validation, metric + "_cpu", config, (total[i] - jit[i]) * 1e9 / records, "ns/record");
+            figures.add(validation, metric + "_jit", config, jit[i] * 1e9 / records, "ns/record");
+            node.api().delete("/topics/" + language.topic(validation)).orFail();
+        }
     }
 }

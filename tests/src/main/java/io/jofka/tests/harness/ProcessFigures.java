@@ -17,10 +17,7 @@ public record ProcessFigures(double cpuSeconds, long residentBytes, long openFil
     public static ProcessFigures of(long pid) {
         Path proc = Path.of("/proc", Long.toString(pid));
         try {
-            String stat = Files.readString(proc.resolve("stat"));
-            List<String> fields =
-                    List.of(stat.substring(stat.lastIndexOf(')') + 2).split(" "));
-            double cpu = (Long.parseLong(fields.get(11)) + Long.parseLong(fields.get(12))) / TICKS_PER_SECOND;
+            double cpu = cpuSecondsIn(Files.readString(proc.resolve("stat")));
             long resident = 0;
             for (String line : Files.readAllLines(proc.resolve("smaps_rollup"))) {
                 if (line.startsWith("Pss:")) {
@@ -33,6 +30,29 @@ public record ProcessFigures(double cpuSeconds, long residentBytes, long openFil
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The CPU time of a JVM's JIT compilers. Their threads must not end: {@code -XX:-UseDynamicNumberOfCompilerThreads}. */
+    public static double compilerSeconds(long pid) {
+        try (var threads = Files.newDirectoryStream(Path.of("/proc", Long.toString(pid), "task"))) {
+            double seconds = 0;
+            for (Path thread : threads) {
+                try {
+                    String stat = Files.readString(thread.resolve("stat"));
+                    seconds += stat.contains(" CompilerThre") ? cpuSecondsIn(stat) : 0;
+                } catch (IOException ended) {
+                    // other threads may end at any time
+                }
+            }
+            return seconds;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static double cpuSecondsIn(String stat) {
+        List<String> fields = List.of(stat.substring(stat.lastIndexOf(')') + 2).split(" "));
+        return (Long.parseLong(fields.get(11)) + Long.parseLong(fields.get(12))) / TICKS_PER_SECOND;
     }
 
     public double residentMiB() {
