@@ -55,7 +55,9 @@ final class PartReader {
             return textOrBytes(data);
         }
         try {
-            Object value = value(json, data.array(), 0, evaluation);
+            Object value = fields != null && json.take('{')
+                    ? namedMembers(json, data.array(), evaluation)
+                    : value(json, data.array(), 0, evaluation);
             json.expectEnd();
             return value;
         } catch (JsonFault notJson) {
@@ -113,24 +115,33 @@ final class PartReader {
         Map<String, Object> members = new LinkedHashMap<>(4);
         for (boolean more = !json.take('}'); more; more = json.more('}')) {
             json.name();
-            String name = depth == 0 && fields != null ? named(json.text()) : text(json.text());
-            if (name == null) {
-                json.value();
-            } else {
-                members.put(name, value(json, bytes, depth + 1, evaluation));
-            }
+            members.put(text(json.text()), value(json, bytes, depth + 1, evaluation));
         }
         return members;
     }
 
-    private @Nullable String named(ByteBuffer name) {
-        int from = name.arrayOffset() + name.position();
-        for (int i = 0; i < names.length; i++) {
-            if (Arrays.equals(utf8Names[i], 0, utf8Names[i].length, name.array(), from, from + name.remaining())) {
-                return names[i];
+    private Object namedMembers(JsonScanner json, byte[] bytes, Evaluation evaluation) {
+        evaluation.spend(STEPS_PER_VALUE);
+        @Nullable Object[] values = new Object[names.length];
+        for (boolean more = !json.take('}'); more; more = json.more('}')) {
+            json.name();
+            int field = indexOfName(json);
+            if (field < 0) {
+                json.value();
+            } else {
+                values[field] = value(json, bytes, 1, evaluation);
             }
         }
-        return null;
+        return new NamedFields(names, values);
+    }
+
+    private int indexOfName(JsonScanner json) {
+        for (int i = 0; i < utf8Names.length; i++) {
+            if (json.textEquals(utf8Names[i])) {
+                return i;
+            }
+        }
+        return -1;
     }
 
     private Object elements(JsonScanner json, byte[] bytes, int depth, Evaluation evaluation) {
@@ -147,9 +158,10 @@ final class PartReader {
             return JsonText.wholeNumber(bytes, from, to);
         }
         double real = JsonText.realNumber(bytes, from, to) + 0.0; // CEL takes -0.0 for less than the int 0
-        if (Math.abs(real) < 1e18) {
-            return real;
-        }
+        return to - from <= 18 ? (Object) real : longNumber(bytes, from, to, real);
+    }
+
+    private static Object longNumber(byte[] bytes, int from, int to, double real) {
         String text = new String(bytes, from, to - from, ISO_8859_1);
         if (text.length() <= 20 && text.indexOf('.') < 0 && text.indexOf('e') < 0 && text.indexOf('E') < 0) {
             BigInteger whole = new BigInteger(text);

@@ -53,22 +53,44 @@ final class StoredKey implements RecordFilter {
     }
 
     @Override
+    public boolean beginBatch(BatchReader.Records records) {
+        return BatchPrefilter.contains(records, (bytes, key, keyEnd, _, _, _) -> matchesAny(bytes, key, keyEnd - key));
+    }
+
+    private boolean matchesAny(byte[] bytes, int from, int length) {
+        for (int i = 0; i < encodings.length; i++) {
+            if (matches(i, bytes, from, length)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
     @SuppressWarnings("ByteBufferBackingArray") // adds the array offset
     public boolean accepts(int partition, BatchReader.Records record) {
         ByteBuffer data = record.data();
         int from = data.arrayOffset() + record.keyStart();
         for (int i = 0; i < encodings.length; i++) {
-            byte[] key = encodings[i];
-            boolean isObject = objectStarts[i] >= 0;
-            int exact = isObject ? objectStarts[i] : key.length;
-            if ((isObject ? record.keyLength() > exact : record.keyLength() == exact)
-                    && Arrays.equals(data.array(), from, from + exact, key, 0, exact)
-                    && (!isObject || json.matches(data.array(), from + exact, from + record.keyLength()))
-                    && meansTheSame(i, record)) {
+            if (matches(i, data.array(), from, record.keyLength()) && meansTheSame(i, record)) {
                 return true;
             }
         }
         return false;
+    }
+
+    private boolean matches(int encoding, byte[] bytes, int from, int length) {
+        byte[] key = encodings[encoding];
+        int object = objectStarts[encoding];
+        if (object >= 0) {
+            return length > object
+                    && Arrays.equals(bytes, from, from + object, key, 0, object)
+                    && json.matches(bytes, from + object, from + length);
+        }
+        // The last byte tells most keys apart.
+        return length == key.length
+                && (length == 0 || bytes[from + length - 1] == key[length - 1])
+                && Arrays.equals(bytes, from, from + length, key, 0, length);
     }
 
     /** The text "2" has the same bytes as the Avro number 25 whose schema id is in a header. */

@@ -22,9 +22,9 @@ final class StoredText implements RecordFilter {
     @Override
     public boolean beginBatch(BatchReader.Records records) {
         next = find(records, records.position());
-        int base = records.data().arrayOffset();
         return next != NOWHERE
-                || mayHaveSchema(records.data().array(), base + records.position(), base + records.end());
+                || BatchPrefilter.contains(
+                        records, (bytes, _, _, value, valueEnd, end) -> mayHaveSchema(bytes, value, valueEnd, end));
     }
 
     @Override
@@ -41,47 +41,8 @@ final class StoredText implements RecordFilter {
         return found < 0 ? NOWHERE : found - base;
     }
 
-    /** Reads only the lengths of each record and the first byte of its value. True also if the lengths do not add up. */
-    private static boolean mayHaveSchema(byte[] bytes, int from, int to) {
-        boolean hasHeaders = false;
-        int at = from;
-        try {
-            while (at < to) {
-                int attributes = afterNumber(bytes, at);
-                int end = attributes + length(bytes, at);
-                int keyLength = afterNumber(bytes, afterNumber(bytes, attributes + 1));
-                int valueLength = afterNumber(bytes, keyLength) + length(bytes, keyLength);
-                int value = afterNumber(bytes, valueLength);
-                int headerCount = value + length(bytes, valueLength);
-                if (headerCount >= end || (headerCount > value && (bytes[value] & ~1) == 0)) {
-                    return true;
-                }
-                hasHeaders |= bytes[headerCount] != 0;
-                at = end;
-            }
-        } catch (ArrayIndexOutOfBoundsException corrupt) {
-            return true;
-        }
-        return at != to || (hasHeaders && Swar.indexOf(bytes, from, to, SCHEMA_HEADER) >= 0);
-    }
-
-    private static int afterNumber(byte[] bytes, int at) {
-        if (bytes[at] >= 0) {
-            return at + 1;
-        }
-        int last = at + 1;
-        while (bytes[last] < 0) {
-            last++;
-        }
-        return last + 1;
-    }
-
-    /** Reads a zigzag varint; the -1 of null becomes 0. */
-    private static int length(byte[] bytes, int at) {
-        int bits = bytes[at] & 0x7f;
-        for (int i = 0; bytes[at + i] < 0; i++) {
-            bits |= (bytes[at + i + 1] & 0x7f) << (7 * (i + 1));
-        }
-        return bits >>> 1;
+    private static boolean mayHaveSchema(byte[] bytes, int value, int headers, int end) {
+        return (headers > value && (bytes[value] & ~1) == 0)
+                || (end - headers > SCHEMA_HEADER.length && Swar.indexOf(bytes, headers, end, SCHEMA_HEADER) >= 0);
     }
 }

@@ -324,6 +324,23 @@ class SearchTest {
     }
 
     @Test
+    void aKeyIsFoundAmongRecordsOfAnySize() {
+        List<Integer> sizes = List.of(1, 63, 64, 8_191, 8_192);
+        for (int size : sizes) {
+            BatchBuilder batch = new BatchBuilder(size % 2 == 0 ? Compression.NONE : Compression.GZIP, -1);
+            batch.appendBytes(1, null, new byte[size], List.of());
+            batch.appendBytes(1 + size, new byte[size], null, List.of());
+            batch.appendBytes(
+                    1L << 40, "k".repeat(size % 100).getBytes(StandardCharsets.UTF_8), new byte[size], List.of());
+            server.log.appendRaw(server.partition("t", 0), batch.build(0, -1));
+        }
+        for (int i = 0; i < sizes.size(); i++) {
+            assertThat(client.latest("t", "key=" + "k".repeat(sizes.get(i) % 100)), is("0@" + (3 * i + 2)));
+        }
+        assertThat(client.latest("t", "key=kk"), is("UNKNOWN_KEY"));
+    }
+
+    @Test
     void aKeyIsFoundWhereverItsProducerPutIt() {
         server.topic("t", 12);
         for (int partition = 0; partition < 12; partition++) {

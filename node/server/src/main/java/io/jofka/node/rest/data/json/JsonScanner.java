@@ -1,6 +1,7 @@
 package io.jofka.node.rest.data.json;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /**
  * A pull parser for strict JSON (RFC 8259) in UTF-8 that creates no objects. It reports where strings, numbers and
@@ -12,12 +13,17 @@ import java.nio.ByteBuffer;
  */
 public final class JsonScanner {
     private static final int END = -1;
+    private static final long[] NO_LEVELS = {};
 
     private final byte[] bytes;
     private final int origin;
     private final int end;
     private final int maxDepth;
-    private final long[] objects;
+    /** A bit for each open level below 64, set for an object. */
+    private long objects;
+    /** The same for deeper levels, which few documents have. */
+    private long[] deepObjects = NO_LEVELS;
+
     private int at;
     private int tokenStart;
     private int tokenEnd;
@@ -30,7 +36,6 @@ public final class JsonScanner {
         this.at = from;
         this.end = to;
         this.maxDepth = maxDepth;
-        this.objects = new long[(maxDepth >> 6) + 1];
     }
 
     /**
@@ -54,6 +59,10 @@ public final class JsonScanner {
 
     /** Skips white space and returns the next byte without consuming it, or -1 at the end. */
     public int peek() {
+        return at < end && bytes[at] > ' ' ? bytes[at] : peekAfterSpace();
+    }
+
+    private int peekAfterSpace() {
         while (at < end) {
             byte b = bytes[at];
             if (b != ' ' && b != '\n' && b != '\r' && b != '\t') {
@@ -137,6 +146,13 @@ public final class JsonScanner {
                 : ByteBuffer.wrap(bytes, tokenStart, tokenEnd - tokenStart);
     }
 
+    /** Whether the last string token has this text, with or without escapes. */
+    public boolean textEquals(byte[] utf8) {
+        return escaped
+                ? text().equals(ByteBuffer.wrap(utf8))
+                : tokenLength() == utf8.length && Arrays.equals(bytes, tokenStart, tokenEnd, utf8, 0, utf8.length);
+    }
+
     /** Length of the last token in bytes, as written. */
     public int tokenLength() {
         return tokenEnd - tokenStart;
@@ -175,15 +191,16 @@ public final class JsonScanner {
     }
 
     private void skipPlain() {
-        int limit = end - Long.BYTES;
-        while (at <= limit) {
-            long marks = Swar.special(Swar.get(bytes, at));
+        int next = at;
+        while (end - next >= Long.BYTES) {
+            long marks = Swar.special(Swar.get(bytes, next));
             if (marks != 0) {
-                at += Swar.first(marks);
-                return;
+                next += Swar.first(marks);
+                break;
             }
-            at += Long.BYTES;
+            next += Long.BYTES;
         }
+        at = next;
     }
 
     private void escape() {
@@ -273,15 +290,25 @@ public final class JsonScanner {
 
     private void push(int depth, boolean object) {
         long bit = 1L << (depth & 63);
-        if (object) {
-            objects[depth >> 6] |= bit;
+        long bits = object ? levels(depth) | bit : levels(depth) & ~bit;
+        if (depth < Long.SIZE) {
+            objects = bits;
         } else {
-            objects[depth >> 6] &= ~bit;
+            deepObjects[depth >> 6] = bits;
         }
     }
 
+    private long levels(int depth) {
+        if (depth < Long.SIZE) {
+            return objects;
+        } else if (deepObjects.length == 0) {
+            deepObjects = new long[(maxDepth >> 6) + 1];
+        }
+        return deepObjects[depth >> 6];
+    }
+
     private boolean isObject(int depth) {
-        return (objects[depth >> 6] & (1L << (depth & 63))) != 0;
+        return (levels(depth) & (1L << (depth & 63))) != 0;
     }
 
     private void scalar(int first) {

@@ -47,4 +47,15 @@ class FastPathsTest {
                     is(Double.parseDouble(number)));
         }
     }
+
+    @Test
+    void bracketsMustMatchAtEveryDepth() {
+        byte[] json = ("[[{\"a\":".repeat(70) + "1" + "}]]".repeat(70)).getBytes(ISO_8859_1);
+        assertThat(JsonText.isJson(json, 0, json.length, 210), is(true));
+        for (int at = json.length - 210; at < json.length; at++) {
+            byte[] wrong = json.clone();
+            wrong[at] = (byte) (json[at] == '}' ? ']' : '}');
+            assertThat(JsonText.isJson(wrong, 0, wrong.length, 210), is(false));
+        }
+    }
 }
