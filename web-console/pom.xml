@@ -13,7 +13,11 @@
   </properties>
   <build>
     <resources>
-      <resource><directory>${project.build.directory}/console</directory><targetPath>console</targetPath></resource>
+      <resource>
+        <directory>${project.build.directory}/console</directory>
+        <targetPath>console</targetPath>
+        <excludes><exclude>.built</exclude></excludes>
+      </resource>
     </resources>
     <plugins>
       <plugin>
@@ -39,7 +43,9 @@
 
                 <uptodate property="packages.fresh" targetfile="${basedir}/node_modules/.package-lock.json"
                           srcfile="${basedir}/package-lock.json"/>
-                <uptodate property="console.fresh" targetfile="${project.build.directory}/console/index.html">
+                <!-- A failed build can leave pages behind, so only this file shows that they are complete. -->
+                <property name="console.built" location="${project.build.directory}/console/.built"/>
+                <uptodate property="console.fresh" targetfile="${console.built}">
                   <srcfiles dir="${basedir}" includes="src/**,public/**,index.html,package-lock.json,package.json,*.ts,tsconfig*.json"/>
                   <srcfiles dir="${basedir}/../openapi" includes="openapi.yaml"/>
                 </uptodate>
@@ -59,7 +65,7 @@
                 <exec if:set="build" executable="${npm}" dir="${basedir}" failonerror="true">
                   <arg line="run ${console.script}"/>
                 </exec>
-                <touch if:set="build" file="${project.build.directory}/console/index.html"/>
+                <touch if:set="build" file="${console.built}"/>
               </target>
             </configuration>
           </execution>
