@@ -49,6 +49,7 @@ test('register a schema, correct a refused change, compare the versions and dele
   await expect(page.getByRole('insertion')).toContainText(['"name": "currency"', '"default": "EUR"']);
   await look(page, 'schema-diff');
 
+  await open(page, `/schemas/${encodeURIComponent(subject)}?version=latest`);
   await button(page, 'Compatibility: BACKWARD (global)').click();
   await page.getByRole('radio', { name: /^NONE/ }).check();
   await button(page, 'Save').click();

@@ -23,6 +23,9 @@ const route = getRouteApi('/schemas/$subject');
 
 const SHOWN_REFERRERS = 20;
 
+/** The registry's names for the newest version. */
+const LATEST = ['latest', '-1'];
+
 function versionsCall(subject: string, deleted?: true): Call<number[]> {
   return (fetch) => api.GET('/subjects/{subject}/versions', { params: { path: { subject }, query: { deleted } }, fetch });
 }
@@ -39,7 +42,8 @@ export function SubjectScreen() {
     refetchInterval: 5_000,
   });
   const { all = [], active = [] } = versions.data ?? {};
-  const chosen = search.version ?? String(active.at(-1) ?? all.at(-1) ?? 'latest');
+  const { version: wanted = 'latest' } = search;
+  const chosen = LATEST.includes(wanted) ? String(active.at(-1) ?? all.at(-1) ?? 'latest') : wanted;
   const shown = useVersion(subject, chosen);
   const isActive = new Set(active);
   const isDeleted = !isActive.has(Number(chosen));
