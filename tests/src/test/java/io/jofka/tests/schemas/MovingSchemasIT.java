@@ -86,6 +86,10 @@ class MovingSchemasIT {
                 .forEach(line -> old.run(line).ok());
         old.feed(old.run("consume orders -e -f json").ok(), "produce copies -f json")
                 .ok();
+        old.run("topic create prices -p 1").ok();
+        source.api()
+                .post("/topics/prices/records", "{\"records\":[{\"valueBase64\":\"AAAAAAEA\"}]}")
+                .orFail();
         assertThat(old.run("backup DIR/all -o json").ok(), containsString("\"format\":4"));
     }
 
@@ -121,6 +125,9 @@ class MovingSchemasIT {
             assertThat(cli.run("restore DIR/all").failed(5), containsString("schema.value=id"));
             cli.run("topic delete orders").ok();
             cli.run("restore DIR/all --topic copies --no-schemas").ok();
+            cli.run("topic create prices -p 1 -c schema.value=id").ok();
+            assertThat(cli.run("restore DIR/all --no-schemas --dry-run").failed(5), containsString("prices-value"));
+            cli.run("topic delete prices").ok();
             cli.run("restore DIR/all --dry-run").ok();
             assertThat(target.api().get("//subjects").text(), is("[]"));
 
@@ -141,7 +148,19 @@ class MovingSchemasIT {
                 cli.feed(VALUE, "produce " + topic).ok();
                 assertThat(cli.run("consume " + topic + " -e").ok(), is("untyped\n" + VALUE.repeat(3)));
             }
+            anExistingTopicNeedsTheSchemaInItsOwnSubject(cli);
         }
+    }
+
+    private static void anExistingTopicNeedsTheSchemaInItsOwnSubject(EmbeddedCli cli) {
+        String restore = "restore DIR/all --topic prices --prefix new.";
+        String reason = "schema 1 is not an active version of the subject new.prices-value";
+        cli.run("topic create new.prices -p 1 -c schema.value=id").ok();
+        assertThat(cli.run(restore + " --dry-run").failed(5), containsString(reason));
+        cli.feed(MONEY, "schema register new.prices-value -").ok();
+        cli.run(restore + " --no-schemas --dry-run").ok();
+        cli.run("schema delete new.prices-value").ok();
+        assertThat(cli.run(restore + " --no-schemas").failed(5), containsString(reason));
     }
 
     private static Rest.Answer importOther(NodeProcess node, String members) {

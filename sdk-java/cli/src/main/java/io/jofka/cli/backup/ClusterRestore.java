@@ -65,7 +65,9 @@ public final class ClusterRestore {
                 .toList();
         Obstacles obstacles = new Obstacles();
         Optional<RegistryImport> schemas = checkSchemas(files, backup, options, obstacles);
-        List<TopicRestore> topics = checkTopics(files, backup, options, obstacles);
+        ActiveSchemas active = new ActiveSchemas(
+                new RegistryReader(nodes), schemas.map(RegistryImport::versions).orElse(List.of()));
+        List<TopicRestore> topics = checkTopics(files, backup, options, active, obstacles);
         List<GroupRestore> groups = possible.stream()
                 .map(group -> GroupRestore.check(admin, group, options.prefix(), obstacles))
                 .toList();
@@ -136,20 +138,16 @@ public final class ClusterRestore {
     }
 
     private List<TopicRestore> checkTopics(
-            BackupFolder files, Manifest backup, RestoreOptions options, Obstacles obstacles)
+            BackupFolder files, Manifest backup, RestoreOptions options, ActiveSchemas schemas, Obstacles obstacles)
             throws IOException, InterruptedException {
         Map<String, Topic> existing = admin.topics().list(options.prefix()).stream()
                 .collect(Collectors.toMap(Topic::name, Function.identity()));
         int brokers = brokers();
-        Set<String> liveSchemas = files.schemas().versions().stream()
-                .filter(schema -> !schema.deleted())
-                .flatMap(SchemaIds::of)
-                .collect(Collectors.toSet());
         List<TopicRestore> topics = new ArrayList<>();
         for (SavedTopic saved : backup.topics()) {
             TopicSpec wanted = wanted(saved, options, brokers);
             TopicRestore topic = new TopicRestore(admin.topics(), batches, saved, wanted, existing.get(wanted.name()));
-            topic.check(files, liveSchemas, obstacles);
+            topic.check(files, schemas, obstacles);
             if (!topic.isOurs() && !options.configs().isEmpty()) {
                 notes.add("Topic " + topic.name() + " exists and keeps its configurations, whatever --config says.");
             }

@@ -218,6 +218,11 @@ public final class RegistryImport {
         nodes.call(HttpRequest.of(method, path).json(body).asRepeatable());
     }
 
+    /** The versions that are added. */
+    List<RegisteredSchema> versions() {
+        return List.copyOf(versions);
+    }
+
     /** The number of versions that are added. */
     public int added() {
         return versions.size();

@@ -74,6 +74,11 @@ public final class RegistryReader {
         });
     }
 
+    /** The versions in Jofka's registry that are not deleted. */
+    List<RegisteredSchema> activeVersions() {
+        return Json.readAll(get("/schemas").text(), RegisteredSchema.class);
+    }
+
     /** A user may read what a visible schema references, even in subjects that lists leave out. */
     private List<RegisteredSchema> withReferences(List<RegisteredSchema> listed) {
         List<RegisteredSchema> all = new ArrayList<>(listed);

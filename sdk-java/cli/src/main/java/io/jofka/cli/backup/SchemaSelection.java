@@ -80,7 +80,7 @@ final class SchemaSelection {
         }
     }
 
-    private static boolean isOwn(String subject, String topic, String strategy) {
+    static boolean isOwn(String subject, String topic, String strategy) {
         boolean isOfSomeTopic = subject.endsWith("-key") || subject.endsWith("-value");
         return switch (strategy) {
             case "record" -> !isOfSomeTopic;

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -108,8 +107,8 @@ final class TopicRestore {
         return UNFINISHED - limit(topic.configs(), AFTER);
     }
 
-    /** Finds what would stop the restore. Changes nothing. {@code liveSchemas} has ids and GUIDs. */
-    void check(BackupFolder files, Set<String> liveSchemas, Obstacles obstacles)
+    /** Finds what would stop the restore. Changes nothing. */
+    void check(BackupFolder files, ActiveSchemas schemas, Obstacles obstacles)
             throws IOException, InterruptedException {
         for (int i = 0; i < saved.partitions().size(); i++) {
             partitions.add(new PartitionRestore(client, files, saved, name, i));
@@ -134,10 +133,10 @@ final class TopicRestore {
             partition
                     .find(batch -> {
                         largestBatch = Math.max(largestBatch, batch.header().sizeBytes());
-                        return isOurs() ? Optional.empty() : rejectedBy(limits, liveSchemas, batch);
+                        return isOurs() ? Optional.empty() : rejection(limits, schemas, batch);
                     })
-                    .ifPresent(key -> obstacles.add("Topic " + name + " exists, and its " + key + "=" + limits.get(key)
-                            + " does not fit the records of the backup. Change that, or delete the topic."));
+                    .ifPresent(reason -> obstacles.add(
+                            "Topic " + name + " exists, and its " + reason + ". Change that, or delete the topic."));
         }
     }
 
@@ -175,8 +174,24 @@ final class TopicRestore {
         }
     }
 
-    /** Returns the configuration that rejects the batch. */
-    private static Optional<String> rejectedBy(Map<String, String> limits, Set<String> liveSchemas, BatchReader batch) {
+    private Optional<String> rejection(Map<String, String> limits, ActiveSchemas schemas, BatchReader batch) {
+        for (LogRecord record : batch) {
+            for (String part : SchemaIds.PARTS) {
+                Optional<String> reason = schemas.rejection(name, limits, record, part);
+                if (reason.isPresent()) {
+                    return Optional.of(mismatch(limits, "schema." + part) + ": " + reason.get());
+                }
+            }
+        }
+        return rejectedBy(limits, batch).map(key -> mismatch(limits, key));
+    }
+
+    private static String mismatch(Map<String, String> limits, String key) {
+        return key + "=" + limits.get(key) + " does not fit the records of the backup";
+    }
+
+    /** Returns the configuration that rejects the batch, apart from those for schemas. */
+    private static Optional<String> rejectedBy(Map<String, String> limits, BatchReader batch) {
         if (batch.header().sizeBytes() > limit(limits, MAX_BYTES)) {
             return Optional.of(MAX_BYTES);
         }
@@ -185,13 +200,6 @@ final class TopicRestore {
             return Optional.of(TIME_TYPE);
         }
         for (LogRecord record : batch) {
-            for (String part : SchemaIds.PARTS) {
-                String id =
-                        limits.getOrDefault("schema." + part, "off").equals("off") ? null : SchemaIds.of(record, part);
-                if (id != null && !liveSchemas.contains(id)) {
-                    return Optional.of("schema." + part);
-                }
-            }
             long aheadMs = record.timestampMs() >= 0 ? record.timestampMs() - nowMs : 0;
             if (record.key() == null
                     && limits.getOrDefault("cleanup.policy", "").contains("compact")) {
