@@ -118,6 +118,8 @@ test('stop and continue a search, and see why an expression fails', async ({ pag
   await button(page, 'Stop').click();
   await expect(page.getByText('Search incomplete')).toBeVisible();
   await look(page, 'search-stopped');
+  const time = page.getByRole('cell', { name: '2020-01-01 01:39:00' });
+  expect(await time.evaluate((cell) => cell.scrollWidth - cell.clientWidth), 'hidden pixels').toBe(0);
   expect(pages).toBe(2);
   await button(page, 'Continue').click();
   await expect(page.getByText('10 records, no older records')).toBeVisible();

@@ -23,7 +23,7 @@ export function recordColumns(open: (record: LogRecord) => void): Column<LogReco
     {
       id: 'time',
       title: 'Time (UTC)',
-      width: '142px',
+      width: '160px',
       wideOnly: true,
       cell: ({ timestampMs }) =>
         timestampMs === undefined ? '' : <time title={new Date(timestampMs).toISOString()}>{clock(timestampMs)}</time>,
