@@ -1,5 +1,6 @@
 package io.jofka.tests.cli;
 
+import io.jofka.tests.harness.AotCache;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeProcess;
@@ -10,26 +11,30 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Runs lines in which {@code jofka} is the command line of this build, talking to a node. */
 public record Shell(NodeProcess node, Path folder) {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
+    private static final String NATIVE_ACCESS = "--enable-native-access=ALL-UNNAMED";
 
-    public static List<String> command() {
+    private static Path jar() {
         Path jar = Folders.root().resolve("sdk-java/cli/target/jofka-cli.jar");
         if (!Files.exists(jar)) {
             throw new AssertionError("no command line at " + jar + ": build it first (mvn -DskipTests package)");
         }
-        return List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Xmx128m",
-                "-Xlog:disable",
-                "-XX:+AutoCreateSharedArchive",
-                "-XX:SharedArchiveFile=" + Folders.target().resolve("cli.jsa"),
-                "-jar",
-                jar.toString());
+        return jar;
+    }
+
+    /** The startup cache of the command line, from the same training run as the launcher's. */
+    public static Optional<Path> cache() {
+        return AotCache.of("cli", jar(), _ -> List.of(NATIVE_ACCESS, "-cp", jar().toString(), "io.jofka.cli.Training"));
+    }
+
+    public static List<String> command() {
+        List<String> arguments = new ArrayList<>(cache().map(AotCache::options).orElse(List.of()));
+        arguments.addAll(List.of("-Xmx128m", NATIVE_ACCESS, "-jar", jar().toString()));
+        return Commands.java(arguments);
     }
 
     public Commands.Result run(String line) {

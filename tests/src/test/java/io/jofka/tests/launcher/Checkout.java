@@ -1,5 +1,6 @@
 package io.jofka.tests.launcher;
 
+import io.jofka.tests.cli.Shell;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeProcess;
@@ -11,6 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A copy of the checkout's launcher that runs the build under test. In the checkout itself it would start Maven, and replace
@@ -30,9 +32,25 @@ public final class Checkout {
             Files.createSymbolicLink(home.resolve("deploy"), root.resolve("deploy"));
             Files.createSymbolicLink(built.resolve("dist"), NodeProcess.jar().resolveSibling(""));
             Files.createSymbolicLink(built.resolve("cli"), root.resolve("sdk-java/cli/target"));
+            Optional<Path> cache = Shell.cache();
+            if (cache.isPresent()) {
+                Files.createSymbolicLink(cliCache(), cache.get());
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Where the launcher looks for the startup cache of the command line, which it creates only in a build. */
+    private Path cliCache() {
+        String script = """
+            . deploy/lib/run.sh
+            . deploy/lib/cli.sh
+            cli=$1/.jofka/cli JOFKA_CACHE_DIR=$1/.jofka/cache
+            find_cli_cache
+            printf %s "$cli_cache"
+            """;
+        return Path.of(run(List.of("sh", "-ec", script, "sh", home.toString())).orFail());
     }
 
     public Path launcher() {
