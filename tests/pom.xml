@@ -13,9 +13,12 @@
     <!-- JVMs that run them side by side: most of them wait most of the time. More than one needs a Maven that runs on the JDK
          of the tests, as ./jofka test sees to -->
     <it.forks>1</it.forks>
+    <!-- the same for cluster tests with the tag "paired" -->
+    <paired.forks>1</paired.forks>
+    <paired.skip>true</paired.skip>
     <!-- tags of tests that run only on demand; -Dexcluded.tags=none runs them too -->
     <excluded.tags>scale</excluded.tags>
-    <!-- tags that the first pass leaves out, and those of the second pass, whose tests run one at a time -->
+    <!-- tags that the first pass leaves out, and those of the pass whose tests run one at a time -->
     <later.tags>slow,cluster,last</later.tags>
     <alone.tags>smoke</alone.tags>
     <alone.skip>false</alone.skip>
@@ -129,6 +132,18 @@
             </configuration>
           </execution>
           <execution>
+            <id>paired</id>
+            <goals><goal>integration-test</goal><goal>verify</goal></goals>
+            <configuration>
+              <skipITs>${paired.skip}</skipITs>
+              <groups>cluster &amp; paired</groups>
+              <forkCount>${paired.forks}</forkCount>
+              <runOrder>alphabetical</runOrder>
+              <reportsDirectory>${project.build.directory}/paired/failsafe-reports</reportsDirectory>
+              <summaryFile>${project.build.directory}/paired/failsafe-reports/failsafe-summary.xml</summaryFile>
+            </configuration>
+          </execution>
+          <execution>
             <id>alone</id>
             <goals><goal>integration-test</goal><goal>verify</goal></goals>
             <configuration>
@@ -159,7 +174,8 @@
       <id>all</id>
       <properties>
         <later.tags>cluster,last</later.tags>
-        <alone.tags>cluster</alone.tags>
+        <paired.skip>false</paired.skip>
+        <alone.tags>cluster &amp; !paired</alone.tags>
         <last.skip>false</last.skip>
       </properties>
     </profile>
@@ -169,6 +185,7 @@
       <activation><property><name>it.test</name></property></activation>
       <properties>
         <later.tags>none</later.tags>
+        <paired.skip>true</paired.skip>
         <alone.skip>true</alone.skip>
         <last.skip>true</last.skip>
       </properties>

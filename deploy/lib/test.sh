@@ -129,6 +129,9 @@ run_tests() {
   cd "$home" || exit
   # Maven runs too briefly for the C2 compiler, and its libraries would make the JVM warn of sun.misc.Unsafe
   options='-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=400m --sun-misc-unsafe-memory-access=allow'
+  # the compiler needs less processor time with a simple collector, room for its garbage and large pages
+  options="$options $(collector "${MAVEN_OPTS:-}") -XX:InitialRAMPercentage=6"
+  options="$options -XX:+UseTransparentHugePages -XX:+IgnoreUnrecognizedVMOptions -Xlog:pagesize=off"
   # Error Prone runs inside Maven
   for package in api file main model parser processing tree util; do
     options="$options --add-exports=jdk.compiler/com.sun.tools.javac.$package=ALL-UNNAMED"
@@ -166,7 +169,7 @@ run_tests() {
     maven=$(exec sh -c 'echo $PPID')
     (watch_tests "${TEST_MINUTES:-80}" "$maven" &)
     # shellcheck disable=SC2086 # a list of arguments
-    exec mvn -B -ntp -T 3 $selection -Dcompiler.fork=false -Dunit.forks=2 -Dit.forks=4 "$@"
+    exec mvn -B -ntp -T 3 $selection -Dcompiler.fork=false -Dunit.forks=2 -Dit.forks=4 -Dpaired.forks=2 "$@"
   ) || code=$?
   print_slowest
   seconds=$(($(date +%s) - began_tests))

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * the nodes come back into every in-sync set by themselves.
  */
 @Tag("cluster")
+@Tag("paired")
 class FailoverIT {
     private static final Map<String, String> TWO_IN_SYNC = Map.of("min.insync.replicas", "2");
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * -Dfaults=kill,pause} chooses kinds. By default it runs one seed, always the same.
  */
 @Tag("cluster")
+@Tag("paired")
 class FaultBenchIT {
     /** Its plan has faults of processes, of the network, of disks, of files and of the power. */
     private static final long SEED = 2;

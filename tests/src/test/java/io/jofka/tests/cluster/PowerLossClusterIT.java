@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
  * times from {@code -Dseed=} on.
  */
 @Tag("cluster")
+@Tag("paired")
 class PowerLossClusterIT {
     @Test
     void nothingAcknowledgedIsLostWhenThePowerOfAllNodesFails() {

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
 
 /** A cluster changes to TLS, users and ACLs, node by node and under load, and then gets another authority. */
 @Tag("cluster")
+@Tag("paired")
 class SecureSwitchIT {
     private static final String CLUSTER = "switch";
     private static final Duration DEADLINE = Duration.ofSeconds(60);

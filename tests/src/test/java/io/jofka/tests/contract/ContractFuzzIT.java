@@ -35,6 +35,7 @@ class ContractFuzzIT {
 
     @Test
     @Tag("cluster")
+    @Tag("paired")
     void aClusterAnswersAsTheDocumentSays() throws InterruptedException {
         long given = Long.getLong("seed", 0);
         try (TestCluster cluster = TestCluster.start("fuzz", 3)) {

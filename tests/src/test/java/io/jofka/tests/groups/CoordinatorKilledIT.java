@@ -34,6 +34,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * comes back, twice.
  */
 @Tag("cluster")
+@Tag("paired")
 class CoordinatorKilledIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final int PARTITIONS = 12;

@@ -73,6 +73,7 @@ class SdkFaultsIT {
 
     @Test
     @Tag("cluster")
+    @Tag("paired")
     void noRecordIsLostOrRepeatedOverARollingRestartAndAKilledLeader() {
         int records = Integer.getInteger("records", 200_000);
         Ledger ledger = new Ledger(Math.max(records, MAX_RECORDS), KEYS);

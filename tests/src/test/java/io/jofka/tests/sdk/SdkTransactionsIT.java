@@ -192,6 +192,7 @@ class SdkTransactionsIT {
 
     @Test
     @Tag("cluster")
+    @Tag("paired")
     void thePrintedLoopCopiesEachRecordOnceWhateverFails(@TempDir Path folder) throws Exception {
         TestCluster cluster = SHARED.get();
         List<Class<?>> loops = new ArrayList<>();

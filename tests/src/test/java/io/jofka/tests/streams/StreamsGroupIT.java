@@ -73,6 +73,7 @@ class StreamsGroupIT {
     }
 
     @Tag("cluster")
+    @Tag("paired")
     @Test
     void wordCountIsExactWhenItsCoordinatorIsKilled() throws Exception {
         TestCluster cluster = SHARED.get();

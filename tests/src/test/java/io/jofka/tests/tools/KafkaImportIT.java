@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code ./jofka import kafka} copies from a real Kafka. */
 @Tag("cluster")
+@Tag("paired")
 class KafkaImportIT {
 
     private static final AclBinding READ = acl("User:ann", PatternType.PREFIXED, "orders-", AclPermissionType.ALLOW);

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Kafka's four tools for share groups. */
 @Tag("cluster")
+@Tag("paired")
 class KafkaShareToolsIT {
     @Test
     void theToolsConsumeDescribeResetAndDelete() throws Exception {

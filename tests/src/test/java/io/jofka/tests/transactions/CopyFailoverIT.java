@@ -41,6 +41,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * program fails three times. It goes on for {@code -Dsoak.seconds=}.
  */
 @Tag("cluster")
+@Tag("paired")
 class CopyFailoverIT {
     private static final Duration DEADLINE = Duration.ofSeconds(90);
     private static final int PARTITIONS = 3;

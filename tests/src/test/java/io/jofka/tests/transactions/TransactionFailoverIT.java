@@ -33,6 +33,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Three nodes, each killed once while a producer commits and aborts transactions over all partitions of a topic. */
 @Tag("cluster")
+@Tag("paired")
 class TransactionFailoverIT {
     private static final Duration DEADLINE = Duration.ofSeconds(90);
     private static final int PARTITIONS = 6;
