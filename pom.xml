@@ -39,6 +39,7 @@
     <module>node/groups</module>
     <module>node/transactions</module>
     <module>node/queues</module>
+    <module>node/tier</module>
     <module>node/observe</module>
     <module>node</module>
     <module>tests</module>
@@ -83,6 +84,7 @@
     <version.openapi-generator>7.25.0</version.openapi-generator>
     <version.json-schema>2.0.8</version.json-schema>
     <version.avro>1.12.2</version.avro>
+    <version.awssdk>2.59.7</version.awssdk>
     <version.wire>7.2.2</version.wire>
     <version.cel>0.15.0</version.cel>
     <version.jmh>1.37</version.jmh>

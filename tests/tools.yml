@@ -4,11 +4,13 @@ dependencies:
   - go-nocgo
   - kubernetes-client
   - librdkafka=2.14
+  - minio-server
   - nginx
   - pydantic>=2
   - python=3.12
   - python-confluent-kafka=2.14
   - python-dateutil
+  - rclone
   - shellcheck
   - typing_extensions
   - urllib3

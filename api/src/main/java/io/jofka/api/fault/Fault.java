@@ -111,6 +111,7 @@ public enum Fault {
     SHUTTING_DOWN(503, 6, true, "Node is shutting down"),
     STORAGE_OFFLINE(503, 56, true, "Log directory is offline"),
     RECORDS_DAMAGED(503, 56, true, "Records are being repaired"),
+    REMOTE_UNAVAILABLE(503, 56, true, "Remote records are unavailable"),
     OUTCOME_UNKNOWN(504, 7, true, "Outcome is unknown"),
     HTTP_VERSION_NOT_SUPPORTED(505, 35, false, "HTTP version is not supported"),
     DISK_FULL(507, 56, true, "Disk is full");

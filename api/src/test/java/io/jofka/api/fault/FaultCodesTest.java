@@ -46,6 +46,7 @@ class FaultCodesTest {
             Map.entry(Fault.SHUTTING_DOWN, Errors.NOT_LEADER_OR_FOLLOWER),
             Map.entry(Fault.STORAGE_OFFLINE, Errors.KAFKA_STORAGE_ERROR),
             Map.entry(Fault.RECORDS_DAMAGED, Errors.KAFKA_STORAGE_ERROR),
+            Map.entry(Fault.REMOTE_UNAVAILABLE, Errors.KAFKA_STORAGE_ERROR),
             Map.entry(Fault.RECORDS_LOST, Errors.KAFKA_STORAGE_ERROR),
             Map.entry(Fault.DISK_FULL, Errors.KAFKA_STORAGE_ERROR),
             Map.entry(Fault.OUTCOME_UNKNOWN, Errors.REQUEST_TIMED_OUT)));

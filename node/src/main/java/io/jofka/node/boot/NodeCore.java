@@ -248,6 +248,7 @@ final class NodeCore implements AutoCloseable {
                         metadata.quorum(),
                         metadata.access(),
                         metadata.tables(),
+                        metadata.remoteCommits(),
                         metadata.history()),
                 partitions.withProduce(live.counted(partitions.produce())),
                 partitions.produce(),

@@ -11,4 +11,5 @@ public record MetadataServices(
         QuorumAdmin quorum,
         AccessAdmin access,
         TableAdmin tables,
+        RemoteCommits remoteCommits,
         MetadataHistory history) {}

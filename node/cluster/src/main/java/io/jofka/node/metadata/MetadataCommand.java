@@ -210,6 +210,22 @@ public sealed interface MetadataCommand<A> {
     record ChangeTable(String table, long revision, Map<String, Optional<ByteString>> rows)
             implements MetadataCommand<Outcome<Long>> {}
 
+    /** Changes pointers to remote logs; one result each, in order: the log start afterwards. Safe to repeat. */
+    record CommitRemote(List<RemoteCommit> commits) implements MetadataCommand<List<Outcome<Long>>> {}
+
+    /**
+     * Succeeds only in the current leader epoch and folder.
+     *
+     * @param log its manifest must be the current one or have the next version; its start counts if it is higher
+     */
+    record RemoteCommit(TopicPartition partition, int leaderEpoch, RemoteLog log) {
+        /** Only raises the log start, so it cannot conflict with an upload. */
+        public static RemoteCommit start(TopicPartition partition, int leaderEpoch, String folder, long offset) {
+            return new RemoteCommit(
+                    partition, leaderEpoch, new RemoteLog(folder, offset, offset, RemoteLog.ManifestRef.NONE));
+        }
+    }
+
     /** Raises the level of the metadata, after which nodes of earlier versions cannot join; the result is the level. */
     record RaiseMetadataLevel(int level) implements MetadataCommand<Outcome<Integer>> {}
 

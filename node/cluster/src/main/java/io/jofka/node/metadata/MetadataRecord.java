@@ -90,8 +90,11 @@ public sealed interface MetadataRecord {
         /** From this level on, there may be schemas and typed topics. Earlier versions would accept any record. */
         public static final int SCHEMAS_LEVEL = 9;
 
+        /** From this level on, records may exist only in an object store. Earlier versions would skip them. */
+        public static final int TIERING_LEVEL = 10;
+
         /** The highest level that this version supports. */
-        static final int METADATA_LEVEL = SCHEMAS_LEVEL;
+        static final int METADATA_LEVEL = TIERING_LEVEL;
     }
 
     /** Sets a credential of a user; the first one creates the user. */

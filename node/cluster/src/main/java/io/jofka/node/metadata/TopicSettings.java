@@ -36,7 +36,12 @@ public record TopicSettings(
         long retentionBytes,
         long retentionMs,
         int segmentBytes,
-        long segmentMs) {
+        long segmentMs,
+        Tiering tiering) {
+    /** What applies if the topic is {@link TierTables#activation tiered}. A local retention of -2 is already resolved. */
+    public record Tiering(
+            long localRetentionMs, long localRetentionBytes, boolean copyDisabled, long copyLagMs, long copyLagBytes) {}
+
     /** The built-in defaults, overridden by these settings, without any node or cluster default. */
     public static TopicSettings of(Map<String, String> configs) {
         return of(key -> configs.getOrDefault(key.name(), key.defaultValue()));
@@ -66,12 +71,23 @@ public record TopicSettings(
                 of.number("retention.bytes"),
                 of.number("retention.ms"),
                 of.whole("segment.bytes"),
-                of.number("segment.ms"));
+                of.number("segment.ms"),
+                new Tiering(
+                        of.local("retention.ms"),
+                        of.local("retention.bytes"),
+                        Boolean.parseBoolean(of.text("remote.log.copy.disable")),
+                        of.number("remote.copy.lag.ms"),
+                        of.number("remote.copy.lag.bytes")));
     }
 
     private record Values(Function<ConfigKey, String> source) {
         String text(String name) {
             return source.apply(TopicConfigKeys.table().key(name).orElseThrow()).strip();
+        }
+
+        long local(String total) {
+            long local = number("local." + total);
+            return local == -2 ? number(total) : local;
         }
 
         int whole(String name) {

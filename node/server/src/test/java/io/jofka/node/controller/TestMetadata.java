@@ -33,6 +33,7 @@ public final class TestMetadata {
                 access,
                 (_, _, _, _) -> CompletableFuture.completedFuture(new TopicAdmin.Answer<>(
                         0, List.of(Outcome.refused(Fault.FEATURE_OFF, "The test has no tables.")))),
+                unused(RemoteCommits.class),
                 new MetadataHistory());
     }
 

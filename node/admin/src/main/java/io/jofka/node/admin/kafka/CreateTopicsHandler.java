@@ -68,7 +68,7 @@ record CreateTopicsHandler(MetadataServices metadata, KafkaLimits limits, KafkaC
     }
 
     /** In the order of Kafka's checks. */
-    private static Optional<ItemRefusal> problem(CreatableTopic topic) {
+    private Optional<ItemRefusal> problem(CreatableTopic topic) {
         if (topic.name().equals(Topic.CLUSTER_METADATA_TOPIC_NAME)) {
             return ItemRefusal.of(Errors.INVALID_REQUEST, "the name is reserved for the metadata log");
         }
@@ -78,7 +78,10 @@ record CreateTopicsHandler(MetadataServices metadata, KafkaLimits limits, KafkaC
             Optional<String> problem = config.getValue().isEmpty()
                     ? Optional.of("configuration " + config.getKey() + " has no value")
                     : KafkaConfigs.topicProblem(
-                            config.getKey(), config.getValue().get(), Map.of());
+                            configs.images().current(),
+                            config.getKey(),
+                            config.getValue().get(),
+                            Map.of());
             if (problem.isPresent()) {
                 return ItemRefusal.of(Errors.INVALID_CONFIG, problem.get());
             }

@@ -187,7 +187,9 @@ record IncrementalAlterConfigsHandler(
                 .map(problem -> new ItemRefusal(
                         name.isEmpty() ? Errors.INVALID_REQUEST : Errors.INVALID_TOPIC_EXCEPTION, problem))
                 .or(() -> set.flatMap(
-                                config -> KafkaConfigs.topicProblem(config.name(), config.value(), current).stream())
+                                config -> KafkaConfigs.topicProblem(
+                                        metadata.images().current(), config.name(), config.value(), current)
+                                        .stream())
                         .findFirst()
                         .map(problem -> new ItemRefusal(Errors.INVALID_CONFIG, problem)));
     }

@@ -5,6 +5,7 @@ import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfig;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.NamedConfigs;
+import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.ConfigKey.ValueType;
 import io.jofka.node.metadata.config.TopicConfigKeys;
@@ -43,16 +44,16 @@ record KafkaConfigs(EffectiveConfigs effective, MetadataImages images) {
     }
 
     /**
-     * Why a Kafka client cannot give a topic this value. Tiered storage is refused only here: REST has always accepted
-     * it, and restores backups of topics that have it.
+     * Why a Kafka client cannot give a topic this value. Tiering without a store is refused only here: REST has always
+     * accepted it, and restores backups of topics that have it.
      *
      * @param current the topic's own settings
      */
-    static Optional<String> topicProblem(String key, String value, Map<String, String> current) {
+    static Optional<String> topicProblem(ClusterImage image, String key, String value, Map<String, String> current) {
         boolean turnsOnTiers =
                 key.equals(TIERS) && Boolean.parseBoolean(value.strip()) && !Boolean.parseBoolean(current.get(TIERS));
-        return turnsOnTiers
-                ? Optional.of(TIERS + " must be false: tiered storage is not supported")
+        return turnsOnTiers && TierTables.generation(image).isEmpty()
+                ? Optional.of(TIERS + "=true needs an object store: set jofka.tier.url on all nodes")
                 : TopicConfigKeys.table().problem(key, value);
     }
 

@@ -82,6 +82,7 @@ final class AuditEntries {
                     MetadataCommand.TakeProducerIds _,
                     MetadataCommand.AddSessionKey _,
                     MetadataCommand.ChangeTable _,
+                    MetadataCommand.CommitRemote _,
                     MetadataCommand.RaiseMetadataLevel _,
                     MetadataCommand.NameCluster _ -> List.of();
         };

@@ -111,6 +111,7 @@ public final class CommandSubmitter {
                     MetadataCommand.CreateAcls _,
                     MetadataCommand.AlterQuotas _,
                     MetadataCommand.AddSessionKey _,
+                    MetadataCommand.CommitRemote _,
                     MetadataCommand.NameCluster _ -> true;
             case MetadataCommand.CreateTopics _,
                     MetadataCommand.DeleteTopics _,

@@ -3,6 +3,7 @@ package io.jofka.node.controller.runtime;
 import com.google.protobuf.ByteString;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
+import io.jofka.node.controller.RemoteCommits;
 import io.jofka.node.controller.TableAdmin;
 import io.jofka.node.controller.TopicAdmin.Answer;
 import io.jofka.node.metadata.ControllerReply;
@@ -18,11 +19,12 @@ import java.util.stream.IntStream;
 
 /** Submits commands that have an outcome for each of their items. Thread-safe. */
 record ItemCommands(CommandSubmitter submitter, LocalMetadataImages images, MetadataPropagation propagation)
-        implements TableAdmin {
+        implements TableAdmin, RemoteCommits {
     /** A shorter timeout would expire before a commit can be expected. */
     private static final int MIN_TIMEOUT_MS = 1_000;
 
     private static final int MAX_TIMEOUT_MS = 300_000;
+    private static final int COMMIT_TIMEOUT_MS = 10_000;
 
     /** @param count number of items, all of which are refused if the command fails */
     <A, V> CompletableFuture<Answer<V>> submit(
@@ -62,6 +64,17 @@ record ItemCommands(CommandSubmitter submitter, LocalMetadataImages images, Meta
     /** Completes when all nodes that answer have applied the change. */
     <V> CompletableFuture<Answer<V>> everywhere(CompletableFuture<Answer<V>> change) {
         return change.thenCompose(answer -> propagation.await(answer.index()).thenApply(_ -> answer));
+    }
+
+    @Override
+    public CompletableFuture<List<Outcome<Long>>> commit(List<MetadataCommand.RemoteCommit> commits) {
+        return submit(
+                        new MetadataCommand.CommitRemote(List.copyOf(commits)),
+                        commits.size(),
+                        false,
+                        COMMIT_TIMEOUT_MS,
+                        results -> results)
+                .thenApply(Answer::outcomes);
     }
 
     @Override

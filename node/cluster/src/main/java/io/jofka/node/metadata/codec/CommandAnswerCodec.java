@@ -114,6 +114,7 @@ public final class CommandAnswerCodec {
                         c.filters().size(),
                         verdict -> new MetadataCommand.DeletedAcls(AccessRecordCodec.acls(verdict.getAcls())));
             case MetadataCommand.AlterQuotas c -> each(message, c.changes().size(), CommandAnswerCodec::integer);
+            case MetadataCommand.CommitRemote c -> each(message, c.commits().size(), VerdictMessage::getNumber);
             case MetadataCommand.AlterIsr c -> each(message, c.changes().size(), CommandAnswerCodec::integer);
             case MetadataCommand.ElectLeaders c -> each(message, c.partitions().size(), CommandAnswerCodec::integer);
             case MetadataCommand.MoveReplicas c ->

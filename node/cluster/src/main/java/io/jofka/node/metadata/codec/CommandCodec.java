@@ -109,6 +109,7 @@ final class CommandCodec {
             case DeleteAcls c -> message.setDeleteAcls(AccessRecordCodec.message(c));
             case AlterQuotas c -> message.setAlterQuotas(AccessRecordCodec.message(c));
             case AddSessionKey c -> message.setAddSessionKey(AccessRecordCodec.sessionKey(c.node(), c.key()));
+            case MetadataCommand.CommitRemote c -> message.setCommitRemote(TableCodec.message(c));
             case MetadataCommand.ChangeTable c ->
                 message.setChangeTable(TableCodec.message(c.table(), c.revision(), c.rows()));
             case NameCluster c -> message.setNameCluster(c.clusterId());
@@ -238,6 +239,7 @@ final class CommandCodec {
             case DELETE_ACLS -> AccessRecordCodec.deletion(message.getDeleteAcls());
             case ALTER_QUOTAS -> AccessRecordCodec.quotas(message.getAlterQuotas());
             case ADD_SESSION_KEY -> AccessRecordCodec.sessionKey(message.getAddSessionKey());
+            case COMMIT_REMOTE -> TableCodec.command(message.getCommitRemote());
             case CHANGE_TABLE -> TableCodec.command(message.getChangeTable());
             case NAME_CLUSTER -> new NameCluster(message.getNameCluster());
             case REPAIR_NODE, COMMAND_NOT_SET ->

@@ -1,8 +1,11 @@
 package io.jofka.node.metadata.codec;
 
 import com.google.protobuf.ByteString;
+import io.jofka.node.common.ProtoIds;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.metadata.RemoteLog;
+import io.jofka.node.metadata.proto.CommitRemoteMessage;
 import io.jofka.node.metadata.proto.TableChangeRecord;
 import io.jofka.node.metadata.proto.TableRow;
 import java.util.HashMap;
@@ -25,12 +28,32 @@ final class TableCodec {
         return message.build();
     }
 
+    static CommitRemoteMessage message(MetadataCommand.CommitRemote command) {
+        CommitRemoteMessage.Builder message = CommitRemoteMessage.newBuilder();
+        command.commits()
+                .forEach(commit -> message.addCommitsBuilder()
+                        .setPartition(ProtoIds.id(commit.partition()))
+                        .setLeaderEpoch(commit.leaderEpoch())
+                        .setFolder(commit.log().folder())
+                        .setPointer(commit.log().encode()));
+        return message.build();
+    }
+
     static MetadataRecord.TableChange change(TableChangeRecord message) {
         Map<String, Optional<ByteString>> rows = new HashMap<>();
         message.getRowsList()
                 .forEach(
                         row -> rows.put(row.getKey(), row.hasValue() ? Optional.of(row.getValue()) : Optional.empty()));
         return new MetadataRecord.TableChange(message.getTable(), message.getRevision(), Map.copyOf(rows));
+    }
+
+    static MetadataCommand.CommitRemote command(CommitRemoteMessage message) {
+        return new MetadataCommand.CommitRemote(message.getCommitsList().stream()
+                .map(commit -> new MetadataCommand.RemoteCommit(
+                        ProtoIds.partition(commit.getPartition()),
+                        commit.getLeaderEpoch(),
+                        RemoteLog.decode(commit.getFolder(), commit.getPointer())))
+                .toList());
     }
 
     static MetadataCommand.ChangeTable command(TableChangeRecord message) {

@@ -24,8 +24,6 @@ public final class TopicConfigKeys {
     static final Whole ANY_NUMBER = new Whole(Long.MIN_VALUE, Long.MAX_VALUE);
 
     private static final Whole LOCAL = new Whole(-2, Long.MAX_VALUE);
-    private static final String NO_TIERS =
-            "No effect: tiered storage is not supported; all segments stay on the disks of the nodes.";
 
     private static final OneOf SCHEMA_CHECKS = new OneOf(List.of("off", "id", "full"));
 
@@ -92,10 +90,12 @@ public final class TopicConfigKeys {
                     .accepted("No effect: the throttle applies to all replicas that are being moved."),
             row("local.retention.bytes", ValueType.LONG, "-2", LOCAL)
                     .defaultFrom("log.local.retention.bytes")
-                    .accepted(NO_TIERS),
+                    .honoured(
+                            "Bytes of a tiered partition that stay on disk after their upload; -2 means retention.bytes."),
             row("local.retention.ms", ValueType.LONG, "-2", LOCAL)
                     .defaultFrom("log.local.retention.ms")
-                    .accepted(NO_TIERS),
+                    .honoured(
+                            "How long records of a tiered topic stay on disk, if they are uploaded; -2 means retention.ms."),
             longAtLeast("max.compaction.lag.ms", NEVER, 1)
                     .defaultFrom("log.cleaner.max.compaction.lag.ms")
                     .honoured("Maximum time before a record of a compacted topic is compacted."),
@@ -135,13 +135,19 @@ public final class TopicConfigKeys {
                     .accepted("No effect: segments grow as they are written."),
             longAtLeast("remote.copy.lag.bytes", "-1", -1)
                     .defaultFrom("log.remote.copy.lag.bytes")
-                    .accepted(NO_TIERS),
+                    .honoured(
+                            "Uploads wait until this many newer bytes exist, or for remote.copy.lag.ms; -1 means the local retention."),
             longAtLeast("remote.copy.lag.ms", "0", -1)
                     .defaultFrom("log.remote.copy.lag.ms")
-                    .accepted(NO_TIERS),
-            flag("remote.log.copy.disable", "false").accepted(NO_TIERS),
-            flag("remote.log.delete.on.disable", "false").accepted(NO_TIERS),
-            flag("remote.storage.enable", "false").accepted(NO_TIERS + " Kafka clients cannot turn it on."),
+                    .honoured(
+                            "Uploads wait until records are this old, or for remote.copy.lag.bytes; -1 means the local retention."),
+            flag("remote.log.copy.disable", "false")
+                    .honoured(
+                            "Stops uploads; remote records stay readable. The local retention must equal the total one."),
+            flag("remote.log.delete.on.disable", "false")
+                    .honoured("Allows turning remote.storage.enable off, which deletes the remote records."),
+            flag("remote.storage.enable", "false")
+                    .honoured("Uploads records to the store of jofka.tier.url. Not for compacted topics."),
             row("retention.bytes", ValueType.LONG, "-1", ANY_NUMBER)
                     .defaultFrom("log.retention.bytes")
                     .honoured(

@@ -60,9 +60,12 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
                 verdicts.add(alterNode(image, change, records));
             }
             if (records.size() > from) {
-                int more = RecordCodec.bytes(records.getLast()).length;
+                List<MetadataRecord> added = records.subList(from, records.size());
+                int more = added.stream()
+                        .mapToInt(record -> RecordCodec.bytes(record).length)
+                        .sum();
                 if (bytes + more > limits.maxCommandBytes()) {
-                    records.removeLast();
+                    added.clear();
                     verdicts.removeLast();
                     verdicts.add(Outcome.refused(
                             Fault.POLICY_VIOLATION, "The request exceeds the size of one metadata batch: split it"));
@@ -129,7 +132,7 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
     }
 
     /** Why the settings of a new topic are invalid; empty if they are valid. */
-    Optional<Outcome.Refused<?>> problem(MetadataImage image, Map<String, String> configs) {
+    Optional<Outcome.Refused<?>> problem(MetadataImage image, String topic, Map<String, String> configs) {
         for (Map.Entry<String, String> entry : new TreeMap<>(configs).entrySet()) {
             Optional<String> wrong = problem(TopicConfigKeys.table(), entry.getKey(), entry.getValue());
             if (wrong.isPresent()) {
@@ -137,7 +140,9 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
                         Fault.INVALID_CONFIG, wrong.get(), "/configs/" + QuotedText.of(entry.getKey())));
             }
         }
-        return conflict(image, configs).map(wrong -> new Outcome.Refused<>(Fault.INVALID_CONFIG, wrong, "/configs"));
+        return conflict(image, configs)
+                .or(() -> new TierRules(image, defaults).problem(topic, configs))
+                .map(wrong -> new Outcome.Refused<>(Fault.INVALID_CONFIG, wrong, "/configs"));
     }
 
     private Outcome<String> alterTopic(MetadataImage image, ConfigChange change, List<MetadataRecord> records) {
@@ -154,7 +159,8 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
         }
         Map<String, String> before = topic.get().configs();
         return apply(image, TopicConfigKeys.table()::key, before, change).flatMap(after -> {
-            Optional<String> conflict = conflict(image, after);
+            Optional<String> conflict = conflict(image, after)
+                    .or(() -> new TierRules(image, defaults).alter(topic.get(), change.ops(), after, records));
             if (conflict.isPresent()) {
                 return Outcome.refused(Fault.INVALID_CONFIG, conflict.get(), "/configs");
             }

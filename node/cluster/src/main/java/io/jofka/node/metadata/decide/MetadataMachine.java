@@ -73,6 +73,7 @@ public final class MetadataMachine {
             case AddSessionKey add -> access.add(image, add);
             case RaiseMetadataLevel raise -> MetadataLevel.raise(image, raise);
             case MetadataCommand.ChangeTable change -> TableDecisions.change(image, change);
+            case MetadataCommand.CommitRemote commit -> TierDecisions.commit(image, commit);
             case NameCluster name -> nodes.nameCluster(image, name);
         };
         return (Decision<A>) decision;

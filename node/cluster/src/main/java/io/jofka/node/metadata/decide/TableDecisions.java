@@ -10,6 +10,7 @@ import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.MetadataLevel;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.MetadataRecord.Feature;
+import io.jofka.node.metadata.TierTables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,11 @@ final class TableDecisions {
 
     static Decision<Outcome<Long>> change(MetadataImage image, ChangeTable command) {
         boolean schemas = command.table().equals(FeatureTable.SCHEMAS);
-        int level = schemas ? Feature.SCHEMAS_LEVEL : Feature.TABLES_LEVEL;
+        int level = switch (command.table()) {
+            case FeatureTable.SCHEMAS -> Feature.SCHEMAS_LEVEL;
+            case TierTables.STATE -> Feature.TIERING_LEVEL;
+            default -> Feature.TABLES_LEVEL;
+        };
         long maxChangeBytes = schemas ? FeatureTable.MAX_SCHEMAS_CHANGE_BYTES : MAX_CHANGE_BYTES;
         Optional<String> obstacle = MetadataLevel.obstacle(image, level);
         if (obstacle.isPresent()) {
@@ -50,6 +55,7 @@ final class TableDecisions {
                                         .mapToLong(FeatureTable::bytes)
                                         .sum()
                                 - image.table(FeatureTable.SCHEMAS).bytes()
+                                - image.table(TierTables.POINTERS).bytes()
                                 + growth
                         > MAX_BYTES) {
             return refused(

@@ -68,6 +68,7 @@ record TopicDecisions(
                             Outcome.refused(Fault.INVALID_PARAMETER, "Topic '" + topic.name() + "' is listed twice");
                         case Ok<TopicImage>(TopicImage topic) -> {
                             records.add(new MetadataRecord.RemoveTopic(topic.id()));
+                            TierDecisions.retire(image, topic, records);
                             yield new Ok<>(new RemovedTopic(topic.name(), topic.id()));
                         }
                     });
@@ -96,7 +97,7 @@ record TopicDecisions(
         if (badName.isPresent()) {
             return badName.get();
         }
-        Optional<Outcome.Refused<?>> badConfig = configs.problem(batch.image, topic.configs());
+        Optional<Outcome.Refused<?>> badConfig = configs.problem(batch.image, topic.name(), topic.configs());
         if (badConfig.isPresent()) {
             Outcome.Refused<?> no = badConfig.get();
             return Outcome.refused(no.fault(), no.detail(), no.pointer());
@@ -213,6 +214,9 @@ record TopicDecisions(
                 Map<String, Optional<String>> entries = new HashMap<>();
                 stripped(topic.configs()).forEach((key, value) -> entries.put(key, Optional.of(value)));
                 records.add(new MetadataRecord.TopicConfig(topic.id(), Map.copyOf(entries)));
+            }
+            if (TierRules.isEnabled(image, topic.configs())) {
+                TierDecisions.activate(image, topic.id(), records);
             }
             collidingNames.put(TopicNames.collisionKey(topic.name()), topic.name());
         }

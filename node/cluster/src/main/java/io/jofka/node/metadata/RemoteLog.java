@@ -1,0 +1,59 @@
+package io.jofka.node.metadata;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.jofka.node.metadata.proto.RemoteLogRow;
+
+/**
+ * The pointer to the remote part of a tiered partition. The manifest has all offsets from {@code logStart} to {@code
+ * remoteEnd}, which is exclusive. Neither ever falls.
+ *
+ * @param folder where new objects go, ending with a slash; it changes if tiering is turned off and on
+ */
+public record RemoteLog(String folder, long logStart, long remoteEnd, ManifestRef manifest) {
+    /**
+     * @param version rises by one with each manifest
+     * @param dataBytes size of the batches in all objects
+     * @param lastEpoch leader epoch of the last batch, or -1
+     */
+    public record ManifestRef(long version, String key, int crc, long dataBytes, int lastEpoch) {
+        public static final ManifestRef NONE = new ManifestRef(0, "", 0, 0, -1);
+    }
+
+    public boolean hasRecords() {
+        return logStart < remoteEnd;
+    }
+
+    /** This pointer without the records before an offset. */
+    public RemoteLog startingAt(long offset) {
+        return new RemoteLog(folder, Math.max(logStart, offset), Math.max(remoteEnd, offset), manifest);
+    }
+
+    /** Everything but the folder. */
+    public ByteString encode() {
+        return RemoteLogRow.newBuilder()
+                .setLogStart(logStart)
+                .setRemoteEnd(remoteEnd)
+                .setVersion(manifest.version())
+                .setManifest(manifest.key())
+                .setCrc(manifest.crc())
+                .setDataBytes(manifest.dataBytes())
+                .setLastEpoch(manifest.lastEpoch())
+                .build()
+                .toByteString();
+    }
+
+    public static RemoteLog decode(String folder, ByteString bytes) {
+        try {
+            RemoteLogRow row = RemoteLogRow.parseFrom(bytes);
+            return new RemoteLog(
+                    folder,
+                    row.getLogStart(),
+                    row.getRemoteEnd(),
+                    new ManifestRef(
+                            row.getVersion(), row.getManifest(), row.getCrc(), row.getDataBytes(), row.getLastEpoch()));
+        } catch (InvalidProtocolBufferException e) {
+            throw new UnreadableMetadata("The pointer to " + folder + " is unreadable: " + e);
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.jofka.node.metadata;
+
+import com.google.protobuf.ByteString;
+import io.jofka.node.common.TopicPartition;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Reads the state of tiered storage from the tables of an image. */
+public final class TierTables {
+    /** The table with the generation, the tiered topics and the retired folders. */
+    public static final String STATE = "tier";
+
+    /** The table with a {@link RemoteLog} for each partition that has committed one. */
+    public static final String POINTERS = "tier.pointers";
+
+    /** Row with the name of the cluster's folder in the store. It exists once a node has started with a store. */
+    public static final String GENERATION = "generation";
+
+    /** Prefix of the rows of tiered topics, by id. The value is the activation: a number that is used once. */
+    public static final String TOPIC = "topic/";
+
+    /** Prefix of the rows of folders whose topic was deleted or is no longer tiered, until they are emptied. */
+    public static final String RETIRED = "retired/";
+
+    private TierTables() {}
+
+    public static Optional<String> generation(ClusterImage image) {
+        return text(image, GENERATION);
+    }
+
+    /** Empty if the topic is not tiered. Its setting does not tell: it may be from before there was a store. */
+    public static Optional<String> activation(ClusterImage image, UUID topic) {
+        return image.table(STATE).rows().isEmpty() ? Optional.empty() : text(image, TOPIC + topic);
+    }
+
+    /** The folder of a tiered topic, ending with a slash. */
+    public static Optional<String> folder(ClusterImage image, UUID topic) {
+        return activation(image, topic)
+                .map(activation -> generation(image).orElseThrow() + "/" + topic + "." + activation + "/");
+    }
+
+    /** Empty if the topic is not tiered. */
+    public static Optional<RemoteLog> log(ClusterImage image, TopicPartition partition) {
+        return folder(image, partition.topicId()).map(topicFolder -> {
+            String folder = topicFolder + partition.partition() + "/";
+            ByteString row = image.table(POINTERS).rows().get(pointerKey(image, partition));
+            return row == null
+                    ? new RemoteLog(folder, 0, 0, RemoteLog.ManifestRef.NONE)
+                    : RemoteLog.decode(folder, row);
+        });
+    }
+
+    /** For a partition of a tiered topic. */
+    public static String pointerKey(ClusterImage image, TopicPartition partition) {
+        return activation(image, partition.topicId()).orElseThrow() + "/" + partition.partition();
+    }
+
+    /** The keys of {@link #STATE} that have this prefix, without it. */
+    public static List<String> keys(ClusterImage image, String prefix) {
+        return image.table(STATE).rows().subMap(prefix, prefix + Character.MAX_VALUE).keySet().stream()
+                .map(key -> key.substring(prefix.length()))
+                .toList();
+    }
+
+    private static Optional<String> text(ClusterImage image, String key) {
+        return Optional.ofNullable(image.table(STATE).rows().get(key)).map(ByteString::toStringUtf8);
+    }
+}

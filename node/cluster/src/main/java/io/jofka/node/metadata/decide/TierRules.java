@@ -1,0 +1,93 @@
+package io.jofka.node.metadata.decide;
+
+import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.MetadataCommand.ConfigOp;
+import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.metadata.TierTables;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.TopicNames;
+import io.jofka.node.metadata.TopicSettings;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Kafka's rules for the settings of tiered topics. Pure. */
+record TierRules(MetadataImage image, EffectiveConfigs defaults) {
+    private static final String ENABLE = "remote.storage.enable";
+    private static final String DELETE_ON_DISABLE = "remote.log.delete.on.disable";
+
+    /** Without a store, the key is stored without effect, until it is set again in a cluster that has one. */
+    static boolean isEnabled(MetadataImage image, Map<String, String> configs) {
+        return isTrue(configs, ENABLE) && TierTables.generation(image).isPresent();
+    }
+
+    private static boolean isTrue(Map<String, String> configs, String key) {
+        return Boolean.parseBoolean(configs.getOrDefault(key, "").strip());
+    }
+
+    /** Adds the records that turn tiering on or off with a change of settings, or returns why it is refused. */
+    Optional<String> alter(
+            TopicImage topic, List<ConfigOp> ops, Map<String, String> after, List<MetadataRecord> records) {
+        if (TierTables.activation(image, topic.id()).isPresent()) {
+            if (isEnabled(image, after)) {
+                return problem(topic.name(), after);
+            }
+            if (!isTrue(after, DELETE_ON_DISABLE)) {
+                return Optional.of("Turning " + ENABLE + " off deletes the remote records, so it needs "
+                        + DELETE_ON_DISABLE + "=true. To keep them and stop uploads, set remote.log.copy.disable=true");
+            }
+            TierDecisions.retire(image, topic, records);
+        } else if (isEnabled(image, after)
+                && ops.stream().anyMatch(op -> op.key().equals(ENABLE))) {
+            Optional<String> problem = problem(topic.name(), after);
+            if (problem.isPresent()) {
+                return problem;
+            }
+            TierDecisions.activate(image, topic.id(), records);
+        }
+        return Optional.empty();
+    }
+
+    /** Why a topic cannot have these settings, whose values are valid one by one. */
+    Optional<String> problem(String topic, Map<String, String> configs) {
+        if (!isEnabled(image, configs)) {
+            return Optional.empty();
+        }
+        TopicSettings settings = defaults.settings(image, configs);
+        if (settings.compact() || TopicNames.isInternal(topic)) {
+            return Optional.of(ENABLE + "=true is not supported for compacted or internal topics");
+        }
+        TopicSettings.Tiering local = settings.tiering();
+        if (local.copyDisabled()
+                && (local.localRetentionMs() != settings.retentionMs()
+                        || local.localRetentionBytes() != settings.retentionBytes())) {
+            return Optional.of(
+                    "With remote.log.copy.disable=true, local.retention.ms and local.retention.bytes must be -2, or equal retention.ms and retention.bytes");
+        }
+        return exceeds("local.retention.ms", local.localRetentionMs(), "retention.ms", settings.retentionMs())
+                .or(() -> exceeds(
+                        "local.retention.bytes",
+                        local.localRetentionBytes(),
+                        "retention.bytes",
+                        settings.retentionBytes()))
+                .or(() -> exceeds(
+                        "remote.copy.lag.ms",
+                        Math.max(0, local.copyLagMs()),
+                        "local.retention.ms",
+                        local.localRetentionMs()))
+                .or(() -> exceeds(
+                        "remote.copy.lag.bytes",
+                        Math.max(0, local.copyLagBytes()),
+                        "local.retention.bytes",
+                        local.localRetentionBytes()));
+    }
+
+    /** Negative values are unlimited. */
+    private static Optional<String> exceeds(String key, long value, String limitKey, long limit) {
+        return limit >= 0 && (value < 0 || value > limit)
+                ? Optional.of(key + " (" + (value < 0 ? "unlimited" : value) + ") must not exceed " + limitKey + " ("
+                        + limit + ")")
+                : Optional.empty();
+    }
+}
