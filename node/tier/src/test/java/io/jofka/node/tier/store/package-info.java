@@ -1,0 +1,4 @@
+@NullMarked
+package io.jofka.node.tier.store;
+
+import org.jspecify.annotations.NullMarked;
