@@ -17,7 +17,8 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface RemoteReads {
     /**
-     * Verified whole batches, starting with the one that contains the offset.
+     * Verified whole batches, starting with the one that contains the offset. If there is none from there on, the slice
+     * is empty and its next offset is {@code remoteEnd}. Callers may lower {@code remoteEnd} to limit a read or search.
      *
      * @param offset at least the pointer's {@code logStart}, and below its {@code remoteEnd}
      * @param atLeastOne whether the first batch may be larger than {@code maxBytes}

@@ -1,0 +1,262 @@
+package io.jofka.node.tier.read;
+
+import io.jofka.node.common.Clock;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.SequencedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads and keeps verified ranges of objects. Requests in flight may use a third of the capacity; others wait in order.
+ * Ranges that were read ahead may use half, and are not evicted while their reader can be expected. Thread-safe.
+ */
+final class RangeCache<T> {
+    private static final long FAILURE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long UNREAD_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final int ENTRY_BYTES = 1 << 10;
+    private static final int REQUEST_BYTES = 64 << 10;
+    private static final int MAX_QUEUED = 10_000;
+    /** A read needs a manifest and a trailer at the same time, however large they are. */
+    private static final int MIN_ENTRIES = 2;
+
+    record Range(String key, int from, int length) {}
+
+    /** @param expectedBytes of the range, whose length may be only an upper bound */
+    record Part<T>(Range range, int expectedBytes, Decoder<T> decoder) {}
+
+    interface Decoder<T> {
+        T decode(byte[] bytes) throws IOException;
+    }
+
+    record Source(
+            Function<Range, CompletableFuture<byte[]>> get,
+            BiConsumer<String, Throwable> onFailure,
+            Clock clock,
+            Executor executor) {}
+
+    private final class Entry {
+        final Part<T> part;
+        final CompletableFuture<T> value = new CompletableFuture<>();
+        long sinceNanos = source.clock().nanos();
+        /** 0 until the load has ended. */
+        long bytes;
+
+        Entry(Part<T> part) {
+            this.part = part;
+        }
+    }
+
+    private final Source source;
+    private final long capacity;
+    private final int expansion;
+    private final Map<Range, Entry> entries = new HashMap<>();
+    private final SequencedSet<Entry> evictable = new LinkedHashSet<>();
+    private final SequencedSet<Entry> unread = new LinkedHashSet<>();
+    private final Queue<List<Entry>> queued = new ArrayDeque<>();
+    private long loadedBytes;
+    private long loadingBytes;
+    private long unreadBytes;
+    private long silentSinceNanos;
+
+    /** @param expansion bytes of heap that a value takes for each stored byte */
+    RangeCache(Source source, long capacity, int expansion) {
+        this.source = source;
+        this.capacity = capacity;
+        this.expansion = expansion;
+    }
+
+    /**
+     * Returns the first of adjacent parts. If it must be loaded, the request also covers the others. While the store does
+     * not answer, the load goes on but the caller fails, so that a reader of many partitions does not wait for each.
+     */
+    CompletableFuture<T> get(List<Part<T>> parts) {
+        CompletableFuture<T> value;
+        synchronized (this) {
+            enqueue(parts);
+            Entry entry = entries.get(parts.getFirst().range());
+            if (entry == null) {
+                return CompletableFuture.failedFuture(new IOException("Too many reads wait for the store"));
+            }
+            touch(entry);
+            value = entry.bytes == 0 && loadingBytes > 0 && age(silentSinceNanos) > SILENCE_NANOS
+                    ? CompletableFuture.failedFuture(new IOException("The store does not answer"))
+                    : entry.value;
+        }
+        startRequests();
+        return value;
+    }
+
+    /** Loads adjacent parts with one request, up to the first that is already known. */
+    void readAhead(List<Part<T>> parts) {
+        enqueue(parts);
+        startRequests();
+    }
+
+    /** How many more bytes may be read ahead. */
+    synchronized long room() {
+        while (!unread.isEmpty() && age(unread.getFirst().sinceNanos) > UNREAD_NANOS) {
+            touch(unread.getFirst());
+        }
+        return queued.isEmpty() ? capacity / 2 - unreadBytes : 0;
+    }
+
+    /** Whether the range is loaded, is being loaded, or has just failed. */
+    synchronized boolean knows(Range range) {
+        Entry entry = entries.get(range);
+        if (entry != null && entry.value.isCompletedExceptionally() && age(entry.sinceNanos) > FAILURE_NANOS) {
+            remove(entry);
+            return false;
+        }
+        return entry != null;
+    }
+
+    synchronized @Nullable T ifLoaded(Range range) {
+        Entry entry = entries.get(range);
+        if (entry == null || entry.value.state() != Future.State.SUCCESS) {
+            return null;
+        }
+        touch(entry);
+        return entry.value.resultNow();
+    }
+
+    synchronized long bytes() {
+        return loadedBytes + loadingBytes;
+    }
+
+    private synchronized void enqueue(List<Part<T>> parts) {
+        List<Entry> request = new ArrayList<>();
+        for (Part<T> part : parts) {
+            if (knows(part.range()) || queued.size() >= MAX_QUEUED) {
+                break;
+            }
+            Entry entry = new Entry(part);
+            entries.put(part.range(), entry);
+            unread.add(entry);
+            unreadBytes += part.expectedBytes();
+            request.add(entry);
+        }
+        if (!request.isEmpty()) {
+            queued.add(request);
+        }
+    }
+
+    private void startRequests() {
+        for (List<Entry> next = admit(); next != null; next = admit()) {
+            List<Entry> request = next;
+            Range first = request.getFirst().part.range();
+            Range last = request.getLast().part.range();
+            var _ = source.get()
+                    .apply(new Range(first.key(), first.from(), last.from() - first.from() + last.length()))
+                    .whenCompleteAsync((bytes, failure) -> finish(request, bytes, failure), source.executor());
+        }
+    }
+
+    private synchronized @Nullable List<Entry> admit() {
+        List<Entry> request = queued.peek();
+        if (request == null || (loadingBytes > 0 && loadingBytes + cost(request) > capacity / 3)) {
+            return null;
+        }
+        if (loadingBytes == 0) {
+            silentSinceNanos = source.clock().nanos();
+        }
+        loadingBytes += cost(request);
+        evict();
+        return queued.remove();
+    }
+
+    private long cost(List<Entry> request) {
+        return request.stream().mapToLong(this::cost).sum();
+    }
+
+    private long cost(Entry entry) {
+        return Math.max(REQUEST_BYTES, entry.part.expectedBytes());
+    }
+
+    /** A damaged part fails alone. */
+    private void finish(List<Entry> request, byte[] bytes, @Nullable Throwable failure) {
+        int from = 0;
+        for (Entry entry : request) {
+            if (failure != null) {
+                fail(
+                        entry,
+                        failure instanceof CompletionException && failure.getCause() != null
+                                ? failure.getCause()
+                                : failure);
+                continue;
+            }
+            int length = Math.min(entry.part.range().length(), bytes.length - from);
+            try {
+                T value = entry.part
+                        .decoder()
+                        .decode(length == bytes.length ? bytes : Arrays.copyOfRange(bytes, from, from + length));
+                settle(entry, length);
+                entry.value.complete(value);
+            } catch (IOException | RuntimeException | OutOfMemoryError e) {
+                fail(entry, e);
+            }
+            from += length;
+        }
+        startRequests();
+    }
+
+    private void fail(Entry entry, Throwable failure) {
+        settle(entry, 0);
+        source.onFailure().accept(entry.part.range().key(), failure);
+        entry.value.completeExceptionally(failure);
+    }
+
+    /** @param length 0 after a failure */
+    private synchronized void settle(Entry entry, int length) {
+        entry.bytes = ENTRY_BYTES + (long) expansion * length;
+        entry.sinceNanos = source.clock().nanos();
+        loadingBytes -= cost(entry);
+        loadedBytes += entry.bytes;
+        if (length > 0) {
+            silentSinceNanos = entry.sinceNanos;
+        }
+        if (length == 0 || !unread.contains(entry)) {
+            touch(entry);
+        }
+        evict();
+    }
+
+    private void touch(Entry entry) {
+        if (unread.remove(entry)) {
+            unreadBytes -= entry.part.expectedBytes();
+        }
+        if (entry.bytes > 0) {
+            evictable.addLast(entry);
+        }
+    }
+
+    private void evict() {
+        while (bytes() > capacity && evictable.size() > MIN_ENTRIES) {
+            remove(evictable.getFirst());
+        }
+    }
+
+    private void remove(Entry entry) {
+        evictable.remove(entry);
+        entries.remove(entry.part.range());
+        loadedBytes -= entry.bytes;
+    }
+
+    private long age(long sinceNanos) {
+        return source.clock().nanos() - sinceNanos;
+    }
+}
