@@ -37,6 +37,7 @@ tags:
   - {name: Nodes, description: "The nodes of the cluster"}
   - {name: Raft, description: The Raft quorum that stores the cluster metadata}
   - {name: Reassignments, description: Moving replicas between nodes}
+  - {name: Tiering, description: Records in an object store}
   - {name: Security, description: "Access control, users and sessions"}
   - {name: Transactions, description: "Producer transactions"}
   - {name: Streams, description: "Stream-processing applications that run"}
@@ -1097,6 +1098,15 @@ paths:
         '200': {description: The progress, content: {application/json: {schema: {$ref: '#/components/schemas/Decommission'}}}}
         default: {$ref: '#/components/responses/Problem'}
   # ---------------------------------------------------------------- raft
+  /api/v1/tier:
+    get:
+      operationId: getTier
+      x-right: describe cluster
+      tags: [Tiering]
+      summary: Get the state of tiered storage
+      responses:
+        '200': {description: The state, content: {application/json: {schema: {$ref: '#/components/schemas/TierStatus'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /api/v1/raft:
     get:
       operationId: getRaft
@@ -3371,6 +3381,25 @@ components:
         clusterId: {type: string}
         controller: {type: integer, format: int32, description: Leader of the quorum. Absent if unknown}
     # -------------------------------------------------------------- raft
+    TierStatus:
+      type: object
+      required: [remoteBytes, nodes, waitingTopics]
+      properties:
+        url: {type: string, description: The object store of the node that responds; absent if it has none}
+        generation: {type: string, description: The name of the cluster's folder in the store; absent until a node has started with a store}
+        remoteBytes: {type: integer, format: int64, description: Size of all record batches in the store}
+        nodes: {type: array, items: {$ref: '#/components/schemas/TierNode'}}
+        waitingTopics: {type: array, items: {type: string}, description: Topics that got remote.storage.enable=true before the cluster had a store. They are tiered once it is set again}
+        unknownPrefixes: {type: array, items: {type: string}, description: "Up to 1,000 folders in the store that this cluster neither uses nor deletes; absent if the store could not be listed"}
+    TierNode:
+      type: object
+      description: A node's access to the object store
+      required: [node, state, pendingBytes]
+      properties:
+        node: {type: integer, format: int32}
+        state: {type: string, description: "ready, checking, failing, unconfigured (the node has no store) or unknown (it did not answer)"}
+        problem: {type: string, description: "Why the node cannot use the store, or why an upload fails"}
+        pendingBytes: {type: integer, format: int64, description: "Size of the records that are not uploaded yet, in the partitions that the node leads"}
     RaftVoter:
       type: object
       description: A voter or observer as seen by the leader of the quorum. Unknown values are absent.

@@ -125,6 +125,7 @@ final class LayersTest {
                     ROOT + "consensus..",
                     ROOT + "boot..",
                     ROOT + "common..",
+                    ROOT + "tier.store",
                     // a program of its own
                     ROOT + "kafka.migration..")
             .should()

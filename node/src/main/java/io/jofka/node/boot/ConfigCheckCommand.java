@@ -26,7 +26,7 @@ public final class ConfigCheckCommand {
             Config config = ConfigProvider.getConfig();
             Settings settings = SettingsSources.read(config);
             if (args.length > 0) {
-                Stream.of(args).skip(1).map(settings::text).forEach(System.out::println);
+                Stream.of(args).skip(1).map(settings::shown).forEach(System.out::println);
                 return;
             }
             print(config, settings);
@@ -39,7 +39,7 @@ public final class ConfigCheckCommand {
 
     private static void print(Config config, Settings settings) {
         Map<String, String> values = new LinkedHashMap<>();
-        SettingsTable.ALL.forEach(setting -> values.put(setting.key(), settings.text(setting.key())));
+        SettingsTable.ALL.forEach(setting -> values.put(setting.key(), settings.shown(setting.key())));
         values.putAll(new TreeMap<>(settings.brokerConfigs()));
         String row = "%-42s %-24s %s%n";
         System.out.printf(row, "SETTING", "VALUE", "SOURCE");

@@ -11,7 +11,8 @@ final class Features {
             io.jofka.node.groups.Groups.TYPE,
             io.jofka.node.transactions.Transactions.TYPE,
             io.jofka.node.queues.Queues.TYPE,
-            io.jofka.node.registry.Registry.TYPE);
+            io.jofka.node.registry.Registry.TYPE,
+            io.jofka.node.tier.Tier.TYPE);
 
     private Features() {}
 }

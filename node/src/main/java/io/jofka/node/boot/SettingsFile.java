@@ -83,7 +83,7 @@ record SettingsFile(Path path, Map<String, String> values, List<String> warnings
                 throw refused(
                         file,
                         strangeSpace(text, 1, Integer.MAX_VALUE)
-                                .orElse(key + " has the value '" + value
+                                .orElse(key + " has the value '" + value.replaceFirst("(?s)(-key[:=]).*", "$1***")
                                         + "' instead of settings; write a space after each colon"));
             }
         });

@@ -2,6 +2,7 @@ package io.jofka.node.boot;
 
 import io.jofka.node.security.AccessPolicy;
 import io.jofka.node.settings.Settings;
+import io.jofka.node.tier.TierSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ final class StartChecks {
                     throw new StartFailure(fault, null);
                 });
         List<String> warnings = new ArrayList<>(settings.warnings());
+        warnings.addAll(TierSettings.warnings(settings));
         boolean allowsAnonymous = settings.flag(AccessSettings.ALLOW_ANONYMOUS);
         addresses
                 .exposed(settings.text("server.address"))

@@ -8,6 +8,7 @@ import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.config.ConfigKey.ValueType;
 import io.jofka.node.metadata.config.StartKeys;
 import io.jofka.node.settings.Settings;
+import io.jofka.node.tier.TierSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -98,7 +99,11 @@ final class StartConfigs {
     private void logs() {
         KafkaSettings.COARSE.forEach(this::coarse);
         text("log.cleaner.enable", ValueType.BOOLEAN, "true", ALWAYS);
-        text("remote.log.storage.system.enable", ValueType.BOOLEAN, "false", ALWAYS);
+        text(
+                "remote.log.storage.system.enable",
+                ValueType.BOOLEAN,
+                Boolean.toString(!settings.text(TierSettings.URL).isEmpty()),
+                TierSettings.URL);
     }
 
     private void honoured() {

@@ -95,7 +95,9 @@ final class YamlValues extends SafeConstructor {
         }
         boolean isText = SettingsTable.ALL.stream()
                 .anyMatch(setting -> setting.key().equals(key)
-                        && (setting.kind() == Setting.Kind.TEXT || setting.kind() == Setting.Kind.PATH));
+                        && (setting.kind() == Setting.Kind.TEXT
+                                || setting.kind() == Setting.Kind.SECRET
+                                || setting.kind() == Setting.Kind.PATH));
         boolean isNumber = (tag.equals(Tag.INT) || tag.equals(Tag.FLOAT))
                 && !OCTAL_OR_SEXAGESIMAL.matcher(value.getValue()).matches();
         return !isText && (isNumber || tag.equals(Tag.BOOL))

@@ -15,6 +15,8 @@ public record Setting(String key, String defaultValue, Kind kind, long min, long
     /** How a value is parsed. */
     public enum Kind {
         TEXT,
+        /** Text that is never shown. */
+        SECRET,
         FLAG,
         NUMBER,
         /** ISO-8601 duration such as PT30S, or a plain number with unit such as 250ms, 30s, 10m, 7d. */
@@ -26,6 +28,10 @@ public record Setting(String key, String defaultValue, Kind kind, long min, long
 
     public static Setting text(String key, String defaultValue, String doc) {
         return new Setting(key, defaultValue, Kind.TEXT, 0, 0, doc);
+    }
+
+    public static Setting secret(String key, String doc) {
+        return new Setting(key, "", Kind.SECRET, 0, 0, doc);
     }
 
     public static Setting flag(String key, boolean defaultValue, String doc) {
@@ -52,7 +58,7 @@ public record Setting(String key, String defaultValue, Kind kind, long min, long
     /** Why a value is not valid, in words for the operator. */
     public Optional<String> fault(String value) {
         return switch (kind) {
-            case TEXT, PATH ->
+            case TEXT, SECRET, PATH ->
                 value.isBlank() && !defaultValue.isEmpty()
                         ? Optional.of("must not be empty")
                         : kind == Kind.PATH ? pathFault(value) : Optional.empty();
@@ -85,7 +91,7 @@ public record Setting(String key, String defaultValue, Kind kind, long min, long
                     switch (kind) {
                         case DURATION -> "must be a duration such as 250ms, 30s, 10m, 7d or PT30S";
                         case SIZE -> "must be a size such as 512, 64KiB, 16MiB or 1GiB";
-                        case NUMBER, TEXT, FLAG, PATH -> "must be a whole number";
+                        case NUMBER, TEXT, SECRET, FLAG, PATH -> "must be a whole number";
                     });
         }
         if (number < min || number > max) {
@@ -101,7 +107,7 @@ public record Setting(String key, String defaultValue, Kind kind, long min, long
         return switch (kind) {
             case DURATION -> Units.durationMs(text);
             case SIZE -> Units.sizeBytes(text);
-            case NUMBER, TEXT, FLAG, PATH -> Long.parseLong(text);
+            case NUMBER, TEXT, SECRET, FLAG, PATH -> Long.parseLong(text);
         };
     }
 }

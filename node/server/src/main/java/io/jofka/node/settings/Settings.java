@@ -75,6 +75,14 @@ public final class Settings {
         return values.getOrDefault(key, setting(key).defaultValue());
     }
 
+    /** The value for logs and listings: without secrets, even in a URL. */
+    public String shown(String key) {
+        String value = text(key);
+        return setting(key).kind() == Setting.Kind.SECRET && !value.isEmpty()
+                ? "***"
+                : value.replaceFirst("://[^/].*@", "://***@").replaceFirst("(://[^?]*\\?).*", "$1***");
+    }
+
     public boolean flag(String key) {
         return text(key).equals("true");
     }
@@ -97,7 +105,7 @@ public final class Settings {
     public List<String> changed() {
         Stream<String> own = table.stream()
                 .filter(setting -> !setting.defaultValue().equals(text(setting.key())))
-                .map(setting -> setting.key() + "=" + text(setting.key()) + origin(setting.key()));
+                .map(setting -> setting.key() + "=" + shown(setting.key()) + origin(setting.key()));
         Stream<String> defaults = brokerConfigs.entrySet().stream()
                 .map(entry -> entry + origin(entry.getKey()))
                 .sorted();

@@ -1,0 +1,174 @@
+package io.jofka.node.tier;
+
+import io.jofka.node.settings.Setting;
+import io.jofka.node.settings.Settings;
+import io.jofka.node.tier.store.BlockingStore;
+import io.jofka.node.tier.store.Bucket;
+import io.jofka.node.tier.store.FolderStore;
+import io.jofka.node.tier.store.S3Store;
+import java.net.URL;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The settings of tiered storage. Messages never repeat a value, which may contain a secret.
+ *
+ * @param url empty if the node has no store
+ * @param store opens the store, and only then loads its library
+ * @param uploadRate in bytes per second
+ */
+public record TierSettings(
+        String url,
+        Supplier<BlockingStore> store,
+        long intervalMs,
+        long cacheBytes,
+        long uploadRate,
+        long deleteDelayMs) {
+    public static final String URL = "jofka.tier.url";
+    private static final String ENDPOINT = "jofka.tier.endpoint";
+    private static final String REGION = "jofka.tier.region";
+    private static final String CREDENTIALS = "jofka.tier.credentials";
+    private static final String ACCESS_KEY = "jofka.tier.access-key";
+    private static final String SECRET_KEY = "jofka.tier.secret-key";
+    private static final String INTERVAL = "jofka.tier.interval";
+    private static final String CACHE = "jofka.tier.cache";
+    private static final String UPLOAD_RATE = "jofka.tier.upload-rate";
+    private static final String DELETE_DELAY = "jofka.tier.delete-delay";
+    private static final Duration SILENCE = Duration.ofSeconds(15);
+
+    static final List<Setting> ALL = List.of(
+            Setting.text(
+                    URL,
+                    "",
+                    "The object store for tiered topics, the same on all nodes: `s3://bucket/prefix`, or `file:/path` for an existing folder that they share."),
+            Setting.text(ENDPOINT, "", "URL of an S3-compatible server. Without it, the bucket is in AWS."),
+            Setting.text(
+                    REGION,
+                    "",
+                    "Region of the bucket. Without it, `us-east-1`, or what the AWS SDK finds with `credentials=aws`."),
+            Setting.text(
+                    CREDENTIALS,
+                    "keys",
+                    "`keys` uses the next two settings. `aws` lets the AWS SDK search the environment, profiles and roles."),
+            Setting.secret(ACCESS_KEY, "Access key for the bucket."),
+            Setting.secret(SECRET_KEY, "Secret key for the bucket."),
+            Setting.duration(
+                    INTERVAL,
+                    "1h",
+                    1,
+                    365 * Setting.DAY_MS,
+                    "Maximum time that a record of a tiered topic waits for its upload."),
+            Setting.size(
+                    CACHE,
+                    "64MiB",
+                    1 << 20,
+                    1L << 40,
+                    "Heap for records that were read from the object store; at most a sixth of the heap is used."),
+            Setting.size(UPLOAD_RATE, "100MiB", 1 << 20, 1L << 40, "Maximum bytes per second that a node uploads."),
+            Setting.duration(
+                    DELETE_DELAY,
+                    "5m",
+                    1,
+                    30 * Setting.DAY_MS,
+                    "How long an object stays in the store after it is no longer needed, so that running reads can finish."));
+
+    /** @throws Settings.BadSettings if they do not describe a store */
+    public static TierSettings of(Settings settings) {
+        return new TierSettings(
+                settings.text(URL),
+                store(settings),
+                settings.number(INTERVAL),
+                Math.min(settings.number(CACHE), Runtime.getRuntime().maxMemory() / 6),
+                settings.number(UPLOAD_RATE),
+                settings.number(DELETE_DELAY));
+    }
+
+    /** Validates the settings, and names those without effect. */
+    public static List<String> warnings(Settings settings) {
+        TierSettings tier = of(settings);
+        if (tier.isFolder()) {
+            return Stream.of(ENDPOINT, REGION, CREDENTIALS, ACCESS_KEY, SECRET_KEY)
+                    .filter(settings::isSet)
+                    .map(key -> key + " has no effect with a folder in " + URL)
+                    .toList();
+        }
+        return ALL.stream()
+                .map(Setting::key)
+                .filter(key -> tier.url().isEmpty() && !key.equals(URL) && settings.isSet(key))
+                .map(key -> key + " has no effect without " + URL)
+                .toList();
+    }
+
+    boolean isFolder() {
+        return url.startsWith("file:");
+    }
+
+    private static Supplier<BlockingStore> store(Settings settings) {
+        String url = settings.text(URL);
+        if (url.isEmpty()) {
+            return () -> {
+                throw new IllegalStateException(
+                        "The cluster has an object store, but " + URL + " is not set on this node");
+            };
+        }
+        if (url.matches("file:(//)?/[^/].*")) {
+            Path folder = folder(url);
+            require(!folder.startsWith(settings.path("jofka.data-dir")), URL + " must not be inside jofka.data-dir");
+            return () -> new FolderStore(folder);
+        }
+        Bucket bucket = bucket(settings);
+        return () -> new S3Store(bucket, SILENCE);
+    }
+
+    private static Path folder(String url) {
+        try {
+            return Path.of(URLDecoder.decode(
+                            url.substring("file:".length()).replace("+", "%2B"), StandardCharsets.UTF_8))
+                    .normalize();
+        } catch (IllegalArgumentException e) {
+            throw new Settings.BadSettings(List.of(URL + " is not a valid path; write % as %25"));
+        }
+    }
+
+    private static Bucket bucket(Settings settings) {
+        Matcher url = Pattern.compile("s3://([\\w.-]{3,255})((?:/[\\w=-][\\w.=-]*)*)/?")
+                .matcher(settings.text(URL));
+        require(
+                url.matches(),
+                URL
+                        + " must be file:/absolute/path, or s3://bucket/prefix with only letters, digits and . _ - = in its names");
+        String endpoint = settings.text(ENDPOINT);
+        require(
+                endpoint.matches("(https?://([\\p{Alnum}.-]+|\\[[\\p{XDigit}:]+])(:\\d{1,5})?(/[\\w./-]*)?)?"),
+                ENDPOINT + " must be a URL such as https://host:9000, without a user, or an underscore in the host");
+        require(settings.text(REGION).matches("[\\p{Alnum}-]*"), REGION + " must be a name such as eu-west-1");
+        require(settings.text(CREDENTIALS).matches("keys|aws"), CREDENTIALS + " must be keys or aws");
+        boolean aws = settings.text(CREDENTIALS).equals("aws");
+        for (String key : List.of(ACCESS_KEY, SECRET_KEY)) {
+            require(
+                    settings.text(key).isBlank() == aws,
+                    key + (aws ? " must not be set with " : " must be set for a bucket, unless ") + CREDENTIALS
+                            + "=aws");
+        }
+        return new Bucket(
+                url.group(1),
+                (url.group(2) + "/").substring(1),
+                endpoint,
+                settings.text(REGION),
+                settings.text(ACCESS_KEY).strip(),
+                settings.text(SECRET_KEY).strip());
+    }
+
+    private static void require(boolean condition, String fault) {
+        if (!condition) {
+            throw new Settings.BadSettings(List.of(fault));
+        }
+    }
+}

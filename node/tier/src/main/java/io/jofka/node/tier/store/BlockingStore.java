@@ -1,0 +1,17 @@
+package io.jofka.node.tier.store;
+
+import java.io.IOException;
+import java.util.List;
+
+/** The calls of {@link ObjectStore} in blocking form. Failures have messages for operators. Thread-safe. */
+public interface BlockingStore {
+    void put(String key, ObjectStore.Content content) throws IOException;
+
+    byte[] get(String key, long from, int length) throws IOException;
+
+    List<ObjectStore.Entry> list(String folder, String after) throws IOException;
+
+    List<String> folders(String folder) throws IOException;
+
+    void delete(String key) throws IOException;
+}

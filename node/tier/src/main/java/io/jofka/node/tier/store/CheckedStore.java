@@ -1,0 +1,229 @@
+package io.jofka.node.tier.store;
+
+import com.google.common.base.Throwables;
+import com.google.protobuf.ByteString;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.NodeContext;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.controller.TableAdmin;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.FeatureTable;
+import io.jofka.node.metadata.MetadataLevel;
+import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.metadata.TierTables;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+
+/**
+ * A store that can only be read until it has passed two checks. The probe shows that it returns what was written. The
+ * marker, which one node writes and then names in the metadata, shows that all nodes have the same store.
+ */
+public final class CheckedStore implements ObjectStore {
+    private static final System.Logger LOGGER = System.getLogger(CheckedStore.class.getName());
+    private static final String MARKER_ROW = "marker";
+    private static final int COMMIT_MS = 10_000;
+    private static final long RECHECK_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final ObjectStore store;
+    private final boolean mounted;
+    private final NodeContext node;
+    private final MetadataImages images;
+    private final TableAdmin tables;
+    private final CompletableFuture<Boolean> firstCheck = new CompletableFuture<>();
+    private final AtomicBoolean suspect = new AtomicBoolean(true);
+    private volatile Optional<String> problem = Optional.empty();
+
+    /** Stays true while the store is merely unreachable. */
+    private volatile boolean verified;
+
+    private long checkedAt;
+
+    /** @param mounted whether an empty folder can take the store's place at any time, so that each call must be confirmed */
+    public CheckedStore(
+            ObjectStore store, boolean mounted, NodeContext node, MetadataImages images, TableAdmin tables) {
+        this.store = store;
+        this.mounted = mounted;
+        this.node = node;
+        this.images = images;
+        this.tables = tables;
+    }
+
+    /** Why the last check failed. */
+    public Optional<String> problem() {
+        return problem;
+    }
+
+    public boolean isReady() {
+        return verified && problem.isEmpty();
+    }
+
+    /** Commits the generation unless there is one. Blocks, but does not use the store. */
+    public String generation() throws IOException, InterruptedException {
+        return commitOnce(TierTables.GENERATION, node.random().nextUuid().toString());
+    }
+
+    /** Checks the store if that is due. Blocks; called by one thread. */
+    public void check() {
+        if (firstCheck.isDone() && node.clock().nanos() - checkedAt < (suspect.get() ? RETRY_NANOS : RECHECK_NANOS)) {
+            return;
+        }
+        try {
+            if (row(MARKER_ROW).isPresent()) {
+                readMarker().join();
+            }
+            if (suspect.getAndSet(false)) {
+                verify(generation());
+            }
+            if (!isReady()) {
+                report(System.Logger.Level.INFO, "tier.available", "can use the object store");
+            }
+            verified = true;
+            problem = Optional.empty();
+        } catch (IOException | InterruptedException | CompletionException e) {
+            String reason = String.valueOf(Throwables.getRootCause(e).getMessage());
+            if (problem.isEmpty()) {
+                report(System.Logger.Level.WARNING, "tier.unavailable", "cannot use the object store: " + reason);
+            }
+            suspect.set(true);
+            problem = Optional.of(reason);
+        }
+        checkedAt = node.clock().nanos();
+        firstCheck.complete(true);
+    }
+
+    private void report(System.Logger.Level level, String type, String what) {
+        String sentence = "Node " + node.nodeId() + " " + what;
+        LOGGER.log(level, sentence);
+        node.events().publish(type, sentence, Map.of("node", node.nodeId()));
+    }
+
+    private void verify(String generation) throws IOException, InterruptedException {
+        // first, because some stores create a missing bucket with the first object
+        store.folders("").join();
+        String probe = generation + "/probe-" + node.nodeId();
+        byte[] bytes = (probe + " checks that the store returns what was written\n").getBytes(StandardCharsets.UTF_8);
+        store.put(probe, Content.of(bytes)).join();
+        byte[] read = store.get(probe, 1, bytes.length - 2).join();
+        boolean intact = Arrays.equals(read, Arrays.copyOfRange(bytes, 1, bytes.length - 1));
+        if (!intact) {
+            verified = false;
+        }
+        store.delete(probe).join();
+        if (!intact) {
+            throw new IOException("The store returned other bytes than were written to " + probe
+                    + ". It must keep objects unchanged and support range requests");
+        }
+        String own = generation + "/marker-" + node.nodeId();
+        if (row(MARKER_ROW).isEmpty()) {
+            store.put(own, Content.of(generation.getBytes(StandardCharsets.UTF_8)))
+                    .join();
+        }
+        if (!commitOnce(MARKER_ROW, own).equals(own)) {
+            store.delete(own).join();
+        }
+        readMarker().join();
+    }
+
+    private CompletableFuture<byte[]> readMarker() {
+        String marker = row(MARKER_ROW).orElseThrow();
+        return store.get(marker, 0, 1).exceptionallyCompose(failure -> {
+            if (!(Throwables.getRootCause(failure) instanceof NoSuchFileException)) {
+                return CompletableFuture.failedFuture(failure);
+            }
+            verified = false;
+            return CompletableFuture.failedFuture(new IOException("The store does not have the cluster's marker "
+                    + marker + ". All nodes need the same store in jofka.tier.url"
+                    + (mounted ? ", and a folder must be mounted and shared" : " and jofka.tier.endpoint")));
+        });
+    }
+
+    private Optional<String> row(String key) {
+        return Optional.ofNullable(
+                        images.current().table(TierTables.STATE).rows().get(key))
+                .map(ByteString::toStringUtf8);
+    }
+
+    /** Returns the value of the node that was first. */
+    private String commitOnce(String key, String value) throws IOException, InterruptedException {
+        while (true) {
+            ClusterImage image = images.current();
+            FeatureTable table = image.table(TierTables.STATE);
+            if (table.rows().containsKey(key)) {
+                return row(key).orElseThrow();
+            }
+            // an old controller would accept the row without raising the level
+            Optional<String> obstacle = MetadataLevel.obstacle(image, MetadataRecord.Feature.TIERING_LEVEL);
+            if (obstacle.isPresent()) {
+                throw new IOException(obstacle.get());
+            }
+            var answer = tables.change(
+                            TierTables.STATE,
+                            table.revision(),
+                            Map.of(key, Optional.of(ByteString.copyFromUtf8(value))),
+                            COMMIT_MS)
+                    .join();
+            if (answer.outcomes().getFirst() instanceof Outcome.Refused<Long> refused
+                    && refused.fault() != Fault.PRECONDITION_FAILED) {
+                throw new IOException("The " + key + " could not be committed: " + refused.detail());
+            }
+            if (!images.await(Math.max(answer.index(), image.index() + 1), COMMIT_MS)) {
+                throw new IOException("The metadata of this node is out of date");
+            }
+        }
+    }
+
+    private <T> CompletableFuture<T> checked(Supplier<CompletableFuture<T>> call) {
+        return firstCheck
+                .thenCompose(_ -> verified
+                        ? call.get()
+                        : CompletableFuture.<T>failedFuture(
+                                new IOException(problem.orElse("The store has failed a check"))))
+                .thenCompose(result ->
+                        mounted ? readMarker().thenApply(_ -> result) : CompletableFuture.completedFuture(result))
+                .exceptionallyCompose(this::failed);
+    }
+
+    /** An object that the wrong store lacks is not missing. */
+    private <T> CompletableFuture<T> failed(Throwable failure) {
+        suspect.set(true);
+        return CompletableFuture.failedFuture(
+                problem.filter(_ -> !verified).<Throwable>map(IOException::new).orElse(failure));
+    }
+
+    @Override
+    public CompletableFuture<Void> put(String key, Content content) {
+        return checked(() -> store.put(key, content));
+    }
+
+    @Override
+    public CompletableFuture<byte[]> get(String key, long from, int length) {
+        return store.get(key, from, length).exceptionallyCompose(this::failed);
+    }
+
+    @Override
+    public CompletableFuture<List<Entry>> list(String folder, String after) {
+        return checked(() -> store.list(folder, after));
+    }
+
+    @Override
+    public CompletableFuture<List<String>> folders(String folder) {
+        return checked(() -> store.folders(folder));
+    }
+
+    @Override
+    public CompletableFuture<Void> delete(String key) {
+        return checked(() -> store.delete(key));
+    }
+}

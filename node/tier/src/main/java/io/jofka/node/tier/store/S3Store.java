@@ -1,0 +1,198 @@
+package io.jofka.node.tier.store;
+
+import com.google.common.base.Throwables;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
+import software.amazon.awssdk.core.retry.RetryMode;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.profiles.ProfileFile;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/** An S3-compatible bucket, through the AWS SDK. Most stores fail with the SDK's default checksums. */
+public final class S3Store implements BlockingStore {
+    private static final int RANGE_NOT_SATISFIABLE = 416;
+
+    private final Bucket bucket;
+    private final Duration silence;
+    private final S3Client client;
+
+    /** @param silence how long a connection may make no progress */
+    public S3Store(Bucket bucket, Duration silence) {
+        this.bucket = bucket;
+        this.silence = silence;
+        boolean looksUp = bucket.accessKey().isEmpty();
+        ClientOverrideConfiguration.Builder overrides =
+                ClientOverrideConfiguration.builder().retryStrategy(RetryMode.STANDARD);
+        S3ClientBuilder builder = S3Client.builder()
+                .httpClientBuilder(UrlConnectionHttpClient.builder()
+                        .socketTimeout(silence)
+                        .proxyConfiguration(proxy -> proxy.useEnvironmentVariablesValues(looksUp)))
+                .defaultsMode(DefaultsMode.STANDARD)
+                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+                .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+                .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false).expectContinueEnabled(false));
+        String region = bucket.region().isEmpty() && !looksUp ? "us-east-1" : bucket.region();
+        if (!region.isEmpty()) {
+            builder.region(Region.of(region));
+        }
+        if (!looksUp) {
+            // the SDK takes whatever is not set here from the environment or a profile
+            overrides.defaultProfileFile(ProfileFile.aggregator().build()).defaultProfileName("default");
+            builder.credentialsProvider(StaticCredentialsProvider.create(
+                            AwsBasicCredentials.create(bucket.accessKey(), bucket.secretKey())))
+                    .endpointOverride(URI.create("https://s3." + region + ".amazonaws.com"))
+                    .dualstackEnabled(false)
+                    .fipsEnabled(false);
+        }
+        if (!bucket.endpoint().isEmpty()) {
+            builder.endpointOverride(URI.create(bucket.endpoint())).forcePathStyle(true);
+        }
+        if (bucket.endpoint().startsWith("http:")) {
+            builder.putAuthScheme(new HeaderSigning());
+        }
+        client = builder.overrideConfiguration(overrides.build()).build();
+    }
+
+    @Override
+    public void put(String key, ObjectStore.Content content) throws IOException {
+        WatchedUpload upload = new WatchedUpload(content.source());
+        upload.run(
+                silence.multipliedBy(2),
+                () -> call(
+                        key,
+                        () -> client.putObject(
+                                put -> put.bucket(bucket.name())
+                                        .key(bucket.prefix() + key)
+                                        .contentMD5(content.md5()),
+                                RequestBody.fromContentProvider(
+                                        upload::open, content.bytes(), "application/octet-stream"))));
+    }
+
+    @Override
+    public byte[] get(String key, long from, int length) throws IOException {
+        String range = "bytes=" + from + "-" + (from + Math.max(length, 1) - 1);
+        return call(key, () -> {
+            try {
+                return client.getObject(
+                        get -> get.bucket(bucket.name())
+                                .key(bucket.prefix() + key)
+                                .range(range),
+                        (response, body) -> {
+                            if (response.contentLength() == null) {
+                                return body.readNBytes(length);
+                            }
+                            byte[] bytes = new byte[Math.clamp(response.contentLength(), 0, length)];
+                            new DataInputStream(body).readFully(bytes);
+                            return bytes;
+                        });
+            } catch (S3Exception e) {
+                if (e.statusCode() == RANGE_NOT_SATISFIABLE) {
+                    return new byte[0];
+                }
+                throw e;
+            }
+        });
+    }
+
+    @Override
+    public List<ObjectStore.Entry> list(String folder, String after) throws IOException {
+        return call(
+                folder,
+                () -> client
+                        .listObjectsV2Paginator(list -> list.bucket(bucket.name())
+                                .prefix(bucket.prefix() + folder)
+                                .startAfter(after.isEmpty() ? null : bucket.prefix() + after))
+                        .contents()
+                        .stream()
+                        .limit(1_000)
+                        .map(object -> new ObjectStore.Entry(
+                                object.key().substring(bucket.prefix().length()), object.size()))
+                        .toList());
+    }
+
+    @Override
+    public List<String> folders(String folder) throws IOException {
+        String prefix = bucket.prefix() + folder;
+        return call(
+                folder,
+                () -> client
+                        .listObjectsV2Paginator(list ->
+                                list.bucket(bucket.name()).prefix(prefix).delimiter("/"))
+                        .commonPrefixes()
+                        .stream()
+                        .map(common ->
+                                common.prefix().substring(prefix.length()).replace("/", ""))
+                        .toList());
+    }
+
+    @Override
+    public void delete(String key) throws IOException {
+        try {
+            call(
+                    key,
+                    () -> client.deleteObject(
+                            delete -> delete.bucket(bucket.name()).key(bucket.prefix() + key)));
+        } catch (NoSuchFileException e) {
+            // some stores report it, unlike S3
+        }
+    }
+
+    /** Failures have no cause, because a store may repeat a key in its answer. */
+    private <T> T call(String key, Supplier<T> request) throws IOException {
+        try {
+            return request.get();
+        } catch (NoSuchKeyException e) {
+            throw new NoSuchFileException(key, null, "not found in " + bucket);
+        } catch (RuntimeException e) {
+            Throwable root = Throwables.getRootCause(e);
+            String reason = e instanceof S3Exception refusal
+                    ? reason(refusal)
+                    : root.getClass().getSimpleName() + ": " + root.getMessage();
+            if (!bucket.accessKey().isEmpty()) {
+                reason = reason.replace(bucket.secretKey(), "***").replace(bucket.accessKey(), "***");
+            }
+            boolean unreachable = root instanceof SocketException
+                    || root instanceof SocketTimeoutException
+                    || root instanceof UnknownHostException
+                    || root instanceof SSLException;
+            throw new IOException("A request to " + bucket + " failed: " + reason
+                    + (unreachable ? ". Check that the store is running, and jofka.tier.endpoint" : ""));
+        }
+    }
+
+    private static String reason(S3Exception refusal) {
+        String code = Objects.toString(refusal.awsErrorDetails().errorCode(), "");
+        String advice = switch (code) {
+            case "NoSuchBucket" -> "Create the bucket, or correct jofka.tier.url";
+            case "InvalidAccessKeyId" -> "Check jofka.tier.access-key";
+            case "SignatureDoesNotMatch" -> "Check jofka.tier.secret-key";
+            case "AccessDenied" ->
+                "The credentials must allow listing the bucket, and getting, putting and deleting objects";
+            case "PermanentRedirect", "AuthorizationHeaderMalformed" -> "Check jofka.tier.region";
+            case "" -> "This is not an S3 response; check jofka.tier.endpoint";
+            default -> refusal.awsErrorDetails().errorMessage();
+        };
+        return ("HTTP " + refusal.statusCode() + " " + code).strip() + ". " + advice;
+    }
+}
