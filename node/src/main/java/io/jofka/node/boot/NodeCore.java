@@ -249,6 +249,7 @@ final class NodeCore implements AutoCloseable {
                         metadata.access(),
                         metadata.tables(),
                         metadata.remoteCommits(),
+                        metadata.restoreSteps(),
                         metadata.history()),
                 partitions.withProduce(live.counted(partitions.produce())),
                 partitions.produce(),

@@ -12,4 +12,5 @@ public record MetadataServices(
         AccessAdmin access,
         TableAdmin tables,
         RemoteCommits remoteCommits,
+        RestoreSteps restoreSteps,
         MetadataHistory history) {}

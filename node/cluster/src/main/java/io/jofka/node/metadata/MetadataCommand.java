@@ -226,6 +226,17 @@ public sealed interface MetadataCommand<A> {
         }
     }
 
+    /**
+     * Adds records of a lost cluster, all or none, if {@link TierTables#RESTORE} still has this revision; the result is
+     * the new one. Partitions keep their leader epoch and, if there are enough brokers, their number of replicas.
+     */
+    record Restore(long revision, List<MetadataRecord> records) implements MetadataCommand<Outcome<Long>> {
+        @Override
+        public String toString() {
+            return "Restore " + revision;
+        }
+    }
+
     /** Raises the level of the metadata, after which nodes of earlier versions cannot join; the result is the level. */
     record RaiseMetadataLevel(int level) implements MetadataCommand<Outcome<Integer>> {}
 

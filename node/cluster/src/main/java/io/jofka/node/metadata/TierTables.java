@@ -14,6 +14,9 @@ public final class TierTables {
     /** The table with a {@link RemoteLog} for each partition that has committed one. */
     public static final String POINTERS = "tier.pointers";
 
+    /** The table with the progress of a restore from the store. */
+    public static final String RESTORE = "tier.restore";
+
     /** Row with the name of the cluster's folder in the store. It exists once a node has started with a store. */
     public static final String GENERATION = "generation";
 

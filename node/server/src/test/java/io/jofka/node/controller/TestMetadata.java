@@ -34,6 +34,7 @@ public final class TestMetadata {
                 (_, _, _, _) -> CompletableFuture.completedFuture(new TopicAdmin.Answer<>(
                         0, List.of(Outcome.refused(Fault.FEATURE_OFF, "The test has no tables.")))),
                 unused(RemoteCommits.class),
+                unused(RestoreSteps.class),
                 new MetadataHistory());
     }
 

@@ -81,6 +81,7 @@ final class AuditEntries {
                     MetadataCommand.AlterIsr _,
                     MetadataCommand.TakeProducerIds _,
                     MetadataCommand.AddSessionKey _,
+                    MetadataCommand.Restore _,
                     MetadataCommand.ChangeTable _,
                     MetadataCommand.CommitRemote _,
                     MetadataCommand.RaiseMetadataLevel _,

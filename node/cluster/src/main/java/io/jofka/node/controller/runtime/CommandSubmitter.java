@@ -122,6 +122,7 @@ public final class CommandSubmitter {
                     MetadataCommand.UnregisterNode _,
                     MetadataCommand.AlterIsr _,
                     MetadataCommand.ElectLeaders _,
+                    MetadataCommand.Restore _,
                     MetadataCommand.ChangeTable _,
                     MetadataCommand.MoveReplicas _ -> false;
         };

@@ -4,10 +4,12 @@ import com.google.protobuf.ByteString;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.RemoteCommits;
+import io.jofka.node.controller.RestoreSteps;
 import io.jofka.node.controller.TableAdmin;
 import io.jofka.node.controller.TopicAdmin.Answer;
 import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.MetadataCommand;
+import io.jofka.node.metadata.MetadataRecord;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +21,7 @@ import java.util.stream.IntStream;
 
 /** Submits commands that have an outcome for each of their items. Thread-safe. */
 record ItemCommands(CommandSubmitter submitter, LocalMetadataImages images, MetadataPropagation propagation)
-        implements TableAdmin, RemoteCommits {
+        implements TableAdmin, RemoteCommits, RestoreSteps {
     /** A shorter timeout would expire before a commit can be expected. */
     private static final int MIN_TIMEOUT_MS = 1_000;
 
@@ -64,6 +66,12 @@ record ItemCommands(CommandSubmitter submitter, LocalMetadataImages images, Meta
     /** Completes when all nodes that answer have applied the change. */
     <V> CompletableFuture<Answer<V>> everywhere(CompletableFuture<Answer<V>> change) {
         return change.thenCompose(answer -> propagation.await(answer.index()).thenApply(_ -> answer));
+    }
+
+    @Override
+    public CompletableFuture<Answer<Long>> restore(long revision, List<MetadataRecord> records, int timeoutMs) {
+        return everywhere(
+                submit(new MetadataCommand.Restore(revision, List.copyOf(records)), 1, false, timeoutMs, List::of));
     }
 
     @Override

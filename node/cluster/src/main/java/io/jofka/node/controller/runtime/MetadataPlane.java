@@ -17,6 +17,7 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.ProducerIdBlocks;
 import io.jofka.node.controller.QuorumAdmin;
 import io.jofka.node.controller.RemoteCommits;
+import io.jofka.node.controller.RestoreSteps;
 import io.jofka.node.controller.TableAdmin;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.controller.UserAdmin;
@@ -260,6 +261,10 @@ public final class MetadataPlane implements AutoCloseable {
     }
 
     public TableAdmin tables() {
+        return commands;
+    }
+
+    public RestoreSteps restoreSteps() {
         return commands;
     }
 

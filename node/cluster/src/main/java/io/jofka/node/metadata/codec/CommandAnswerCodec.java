@@ -126,7 +126,7 @@ public final class CommandAnswerCodec {
                     MetadataCommand.UnregisterNode _ -> only(message, v -> OptionalInt.of(integer(v)));
             case MetadataCommand.RaiseMetadataLevel _, MetadataCommand.AddSessionKey _ ->
                 only(message, CommandAnswerCodec::integer);
-            case MetadataCommand.TakeProducerIds _, MetadataCommand.ChangeTable _ ->
+            case MetadataCommand.TakeProducerIds _, MetadataCommand.Restore _, MetadataCommand.ChangeTable _ ->
                 only(message, VerdictMessage::getNumber);
             case MetadataCommand.NameCluster _ -> only(message, VerdictMessage::getText);
         };

@@ -112,6 +112,7 @@ final class CommandCodec {
             case MetadataCommand.CommitRemote c -> message.setCommitRemote(TableCodec.message(c));
             case MetadataCommand.ChangeTable c ->
                 message.setChangeTable(TableCodec.message(c.table(), c.revision(), c.rows()));
+            case MetadataCommand.Restore c -> message.setRestore(TableCodec.message(c));
             case NameCluster c -> message.setNameCluster(c.clusterId());
         }
         return message.build();
@@ -241,6 +242,7 @@ final class CommandCodec {
             case ADD_SESSION_KEY -> AccessRecordCodec.sessionKey(message.getAddSessionKey());
             case COMMIT_REMOTE -> TableCodec.command(message.getCommitRemote());
             case CHANGE_TABLE -> TableCodec.command(message.getChangeTable());
+            case RESTORE -> TableCodec.command(message.getRestore());
             case NAME_CLUSTER -> new NameCluster(message.getNameCluster());
             case REPAIR_NODE, COMMAND_NOT_SET ->
                 throw new UnreadableMetadata("A command has a kind that this version does not support");

@@ -6,6 +6,7 @@ import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.proto.CommitRemoteMessage;
+import io.jofka.node.metadata.proto.RestoreMessage;
 import io.jofka.node.metadata.proto.TableChangeRecord;
 import io.jofka.node.metadata.proto.TableRow;
 import java.util.HashMap;
@@ -39,6 +40,12 @@ final class TableCodec {
         return message.build();
     }
 
+    static RestoreMessage message(MetadataCommand.Restore command) {
+        RestoreMessage.Builder message = RestoreMessage.newBuilder().setRevision(command.revision());
+        command.records().forEach(record -> message.addRecords(ByteString.copyFrom(RecordCodec.bytes(record))));
+        return message.build();
+    }
+
     static MetadataRecord.TableChange change(TableChangeRecord message) {
         Map<String, Optional<ByteString>> rows = new HashMap<>();
         message.getRowsList()
@@ -54,6 +61,14 @@ final class TableCodec {
                         commit.getLeaderEpoch(),
                         RemoteLog.decode(commit.getFolder(), commit.getPointer())))
                 .toList());
+    }
+
+    static MetadataCommand.Restore command(RestoreMessage message) {
+        return new MetadataCommand.Restore(
+                message.getRevision(),
+                message.getRecordsList().stream()
+                        .map(bytes -> RecordCodec.record(bytes.toByteArray()))
+                        .toList());
     }
 
     static MetadataCommand.ChangeTable command(TableChangeRecord message) {

@@ -35,6 +35,7 @@ import io.jofka.node.metadata.MetadataLimits;
 public final class MetadataMachine {
     private final TopicDecisions topics;
     private final ConfigDecisions configs;
+    private final RestoreDecisions restores;
     private final NodeDecisions nodes;
     private final ReplicaDecisions replicas;
     private final UserDecisions users = new UserDecisions();
@@ -45,6 +46,7 @@ public final class MetadataMachine {
         this.configs = new ConfigDecisions(limits, defaults);
         this.topics = new TopicDecisions(
                 limits, new PartitionDecisions(limits, defaults), configs, defaults.deletionRefusal());
+        this.restores = new RestoreDecisions(limits, topics.partitions());
         this.nodes = new NodeDecisions(limits);
         this.replicas = new ReplicaDecisions(limits);
     }
@@ -74,6 +76,7 @@ public final class MetadataMachine {
             case RaiseMetadataLevel raise -> MetadataLevel.raise(image, raise);
             case MetadataCommand.ChangeTable change -> TableDecisions.change(image, change);
             case MetadataCommand.CommitRemote commit -> TierDecisions.commit(image, commit);
+            case MetadataCommand.Restore restore -> restores.restore(image, restore);
             case NameCluster name -> nodes.nameCluster(image, name);
         };
         return (Decision<A>) decision;

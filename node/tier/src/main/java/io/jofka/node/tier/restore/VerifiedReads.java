@@ -1,0 +1,55 @@
+package io.jofka.node.tier.restore;
+
+import io.jofka.node.tier.store.ObjectStore;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Reads that tell missing and damaged objects from an unreachable store: only the latter fails a future. */
+record VerifiedReads(ObjectStore store) {
+    /** Bytes may also be damaged on their way. */
+    private static final int ATTEMPTS = 3;
+
+    interface Decoder<T> {
+        T decode(byte[] bytes) throws IOException;
+    }
+
+    /** Empty if the object is missing or damaged; {@code damage} is told about the latter. */
+    <T> CompletableFuture<Optional<T>> read(
+            String key, long from, int length, Decoder<T> decoder, Consumer<String> damage) {
+        return read(() -> store.get(key, from, length), decoder, damage, ATTEMPTS)
+                .exceptionallyCompose(failure -> (failure instanceof CompletionException ? failure.getCause() : failure)
+                                instanceof NoSuchFileException
+                        ? CompletableFuture.completedFuture(Optional.empty())
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    private static <T> CompletableFuture<Optional<T>> read(
+            Supplier<CompletableFuture<byte[]>> get, Decoder<T> decoder, Consumer<String> damage, int attempts) {
+        return get.get().thenCompose(bytes -> {
+            try {
+                return CompletableFuture.completedFuture(Optional.of(decoder.decode(bytes)));
+            } catch (IOException e) {
+                if (attempts > 1) {
+                    return read(get, decoder, damage, attempts - 1);
+                }
+                damage.accept(e.getMessage() + ".");
+                return CompletableFuture.completedFuture(Optional.empty());
+            }
+        });
+    }
+
+    /** Visits the objects below a folder that come after a key. */
+    CompletableFuture<Void> list(String folder, String after, Consumer<ObjectStore.Entry> visitor) {
+        return store.list(folder, after).thenCompose(page -> {
+            page.forEach(visitor);
+            return page.isEmpty()
+                    ? CompletableFuture.allOf()
+                    : list(folder, page.getLast().key(), visitor);
+        });
+    }
+}
