@@ -16,9 +16,23 @@ public record RemoteLog(String folder, long logStart, long remoteEnd, ManifestRe
      * @param dataBytes size of the batches in all objects
      * @param lastEpoch leader epoch of the last batch, or -1
      */
-    public record ManifestRef(long version, String key, int crc, long dataBytes, int lastEpoch) {
-        public static final ManifestRef NONE = new ManifestRef(0, "", 0, 0, -1);
+    public record ManifestRef(long version, String key, int crc, long dataBytes, int lastEpoch, Summary summary) {
+        public static final ManifestRef NONE = new ManifestRef(0, "", 0, 0, -1, new Summary(0, 0, 0, 0, -1));
+
+        /** Without a summary; the leader then writes the manifest again. */
+        public ManifestRef(long version, String key, int crc, long dataBytes, int lastEpoch) {
+            this(version, key, crc, dataBytes, lastEpoch, new Summary(-1, 0, 0, Long.MAX_VALUE, -1));
+        }
     }
+
+    /**
+     * What a leader must know of a manifest without asking the store.
+     *
+     * @param firstBytes size of the first object
+     * @param firstMs largest timestamp of the first object
+     * @param newestMs largest timestamp of all objects
+     */
+    public record Summary(long logStart, int firstBytes, long firstMs, long newestMs, long maxProducerId) {}
 
     public boolean hasRecords() {
         return logStart < remoteEnd;
@@ -39,6 +53,11 @@ public record RemoteLog(String folder, long logStart, long remoteEnd, ManifestRe
                 .setCrc(manifest.crc())
                 .setDataBytes(manifest.dataBytes())
                 .setLastEpoch(manifest.lastEpoch())
+                .setManifestStart(manifest.summary().logStart())
+                .setFirstBytes(manifest.summary().firstBytes())
+                .setFirstMs(manifest.summary().firstMs())
+                .setNewestMs(manifest.summary().newestMs())
+                .setMaxProducerId(manifest.summary().maxProducerId())
                 .build()
                 .toByteString();
     }
@@ -51,7 +70,17 @@ public record RemoteLog(String folder, long logStart, long remoteEnd, ManifestRe
                     row.getLogStart(),
                     row.getRemoteEnd(),
                     new ManifestRef(
-                            row.getVersion(), row.getManifest(), row.getCrc(), row.getDataBytes(), row.getLastEpoch()));
+                            row.getVersion(),
+                            row.getManifest(),
+                            row.getCrc(),
+                            row.getDataBytes(),
+                            row.getLastEpoch(),
+                            new Summary(
+                                    row.getManifestStart(),
+                                    row.getFirstBytes(),
+                                    row.getFirstMs(),
+                                    row.getNewestMs(),
+                                    row.getMaxProducerId())));
         } catch (InvalidProtocolBufferException e) {
             throw new UnreadableMetadata("The pointer to " + folder + " is unreadable: " + e);
         }

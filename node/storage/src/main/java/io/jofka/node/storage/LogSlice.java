@@ -16,6 +16,11 @@ public interface LogSlice extends AutoCloseable {
 
     int sizeBytes();
 
+    /** The number of bytes before the slice in its segment file; 0 if it has no file. */
+    default int filePosition() {
+        return 0;
+    }
+
     /** Base offset of the first batch; undefined when empty. */
     long baseOffset();
 

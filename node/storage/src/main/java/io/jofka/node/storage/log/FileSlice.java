@@ -40,6 +40,11 @@ final class FileSlice implements LogSlice {
     }
 
     @Override
+    public int filePosition() {
+        return position;
+    }
+
+    @Override
     public int sizeBytes() {
         return sizeBytes;
     }

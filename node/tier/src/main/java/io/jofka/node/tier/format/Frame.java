@@ -54,8 +54,12 @@ public record Frame<M extends MessageLite>(int type, Parser<M> parser) {
     }
 
     public static int crc(byte[] bytes, int from, int length) {
+        return crc(ByteBuffer.wrap(bytes, from, length));
+    }
+
+    public static int crc(ByteBuffer bytes) {
         CRC32C crc = new CRC32C();
-        crc.update(bytes, from, length);
+        crc.update(bytes.duplicate());
         return (int) crc.getValue();
     }
 }

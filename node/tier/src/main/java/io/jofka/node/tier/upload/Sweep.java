@@ -1,0 +1,200 @@
+package io.jofka.node.tier.upload;
+
+import io.jofka.node.metadata.RemoteLog;
+import io.jofka.node.tier.format.Frame;
+import io.jofka.node.tier.format.ObjectKey;
+import io.jofka.node.tier.proto.Block;
+import io.jofka.node.tier.proto.DataObject;
+import io.jofka.node.tier.proto.Trailer;
+import io.jofka.node.tier.store.ObjectStore;
+import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Compares the folder of a partition with its manifest: finds orphans, and missing or damaged objects. */
+final class Sweep {
+    private static final System.Logger LOG = System.getLogger(Sweep.class.getName());
+
+    final UploadContext.Job job;
+
+    private final UploadContext context;
+    private final Garbage garbage;
+    private final String partition;
+    private final Supplier<RemoteLog> pointer;
+    private final Set<DataObject> damaged = new LinkedHashSet<>();
+    private long dueMs = Long.MAX_VALUE;
+    private long gapMs;
+    private long scrubbedMs;
+    private long undecidedVersion;
+
+    Sweep(UploadContext context, Garbage garbage, String partition, Supplier<RemoteLog> pointer) {
+        this.context = context;
+        this.garbage = garbage;
+        this.partition = partition;
+        this.pointer = pointer;
+        job = context.new Job("check the objects of " + partition);
+        scrubbedMs = context.node.clock().wallMs() - context.settings.sweepMs();
+        runSoon();
+    }
+
+    /** There may be orphans, now or when a late put takes effect: sweeps follow at growing intervals. */
+    void runSoon() {
+        gapMs = Math.max(1, context.settings.deleteDelayMs());
+        dueMs = Math.min(
+                dueMs,
+                context.nowMs() + gapMs + Math.floorMod(context.node.random().nextLong(), gapMs));
+    }
+
+    boolean isDue() {
+        return context.nowMs() >= dueMs && job.isReady();
+    }
+
+    /** Whether there are objects that a late commit could still name. The next manifest makes them orphans. */
+    boolean needsManifest() {
+        return undecidedVersion == pointer.get().manifest().version() + 1;
+    }
+
+    Set<DataObject> damaged() {
+        return damaged;
+    }
+
+    Optional<DataObject> repairable(long logStart, long localStart) {
+        return damaged.stream()
+                .filter(object -> Math.max(object.getBaseOffset(), logStart) >= localStart)
+                .findFirst();
+    }
+
+    /** Returns whether the damage is new. */
+    boolean foundDamage(String key, DataObject object) {
+        boolean added = damaged.add(object);
+        if (added) {
+            String sentence = "Object " + key + " with offsets " + object.getBaseOffset() + " to "
+                    + (object.getEndOffset() - 1) + " of " + partition + " is missing or damaged.";
+            LOG.log(System.Logger.Level.ERROR, sentence);
+            context.node.events().publish("tier.object.damaged", sentence, Map.of("partition", partition, "key", key));
+        }
+        return added;
+    }
+
+    /** @param epoch from the same image as the pointer, so no earlier leader can commit anything after it */
+    void start(int epoch) {
+        RemoteLog log = pointer.get();
+        long wallMs = context.node.clock().wallMs();
+        job.run(() -> context.manifest(log)
+                .thenComposeAsync(
+                        manifest -> {
+                            Map<String, DataObject> named = new LinkedHashMap<>();
+                            manifest.getObjectsList()
+                                    .forEach(object -> named.put(ObjectKey.of(manifest, object), object));
+                            Set<String> listed = new HashSet<>();
+                            return context.list(log.folder(), "", page -> {
+                                        for (ObjectStore.Entry entry : page) {
+                                            if (named.containsKey(entry.key())) {
+                                                listed.add(entry.key());
+                                            } else if (!entry.key()
+                                                    .equals(log.manifest().key())) {
+                                                ObjectKey.parse(entry.key()).ifPresent(key -> unnamed(key, log, epoch));
+                                            }
+                                        }
+                                        return CompletableFuture.allOf();
+                                    })
+                                    .thenComposeAsync(
+                                            _ -> {
+                                                named.entrySet()
+                                                        .removeIf(entry -> (listed.contains(entry.getKey())
+                                                                        || !entry.getKey()
+                                                                                .startsWith(log.folder()))
+                                                                && !isScrubDue(entry.getValue(), wallMs));
+                                                return scrub(named.entrySet().iterator());
+                                            },
+                                            context.executor);
+                        },
+                        context.executor)
+                .thenRunAsync(
+                        () -> {
+                            scrubbedMs = wallMs;
+                            gapMs = Math.min(3 * gapMs, context.settings.sweepMs());
+                            dueMs = context.nowMs() + gapMs;
+                        },
+                        context.executor));
+    }
+
+    private void unnamed(ObjectKey key, RemoteLog log, int epoch) {
+        if (!key.folder().equals(log.folder())) {
+            return;
+        }
+        if (key.version() <= log.manifest().version() || key.leaderEpoch() < epoch) {
+            discard(key.toString());
+        } else if (key.leaderEpoch() == epoch) {
+            undecidedVersion = key.version();
+        }
+    }
+
+    /** Deletes an object that no manifest can name any more. */
+    void discard(String key) {
+        if (!garbage.add(key)) {
+            runSoon();
+        }
+    }
+
+    /** Each object has a fixed time of the week, so that a new leader needs no record of earlier scrubs. */
+    private boolean isScrubDue(DataObject object, long wallMs) {
+        return damaged.contains(object)
+                || Math.floorMod(object.getRandom() - scrubbedMs, context.settings.scrubMs()) < wallMs - scrubbedMs;
+    }
+
+    private CompletableFuture<Void> scrub(Iterator<Map.Entry<String, DataObject>> objects) {
+        if (!objects.hasNext()) {
+            return CompletableFuture.allOf();
+        }
+        Map.Entry<String, DataObject> next = objects.next();
+        DataObject object = next.getValue();
+        return context.trailer(next.getKey(), object)
+                .thenComposeAsync(
+                        trailer -> trailer.map(found -> areIntact(next.getKey(), found, damaged.contains(object)))
+                                .orElseGet(() -> CompletableFuture.completedFuture(false)),
+                        context.executor)
+                .thenComposeAsync(
+                        intact -> {
+                            if (intact) {
+                                damaged.remove(object);
+                                return CompletableFuture.allOf();
+                            }
+                            // it may have been replaced and deleted since the sweep began
+                            return context.manifest(pointer.get())
+                                    .thenAcceptAsync(
+                                            current -> {
+                                                if (current.getObjectsList().contains(object)) {
+                                                    var _ = foundDamage(next.getKey(), object);
+                                                }
+                                            },
+                                            context.executor);
+                        },
+                        context.executor)
+                .thenComposeAsync(_ -> scrub(objects), context.executor);
+    }
+
+    /** Checks all blocks or a random one. */
+    private CompletableFuture<Boolean> areIntact(String key, Trailer trailer, boolean all) {
+        Block random = trailer.getBlocks(context.node.random().nextInt(trailer.getBlocksCount()));
+        CompletableFuture<Boolean> result = CompletableFuture.completedFuture(true);
+        for (Block block : all ? trailer.getBlocksList() : List.of(random)) {
+            Function<byte[], Optional<Block>> check =
+                    bytes -> Optional.of(block).filter(_ -> Frame.crc(ByteBuffer.wrap(bytes)) == block.getCrc());
+            result = result.thenCompose(intact -> intact
+                    ? context.read(key, block.getPosition(), block.getBytes(), check)
+                            .thenApply(Optional::isPresent)
+                    : CompletableFuture.completedFuture(false));
+        }
+        return result;
+    }
+}

@@ -1,0 +1,257 @@
+package io.jofka.node.tier.upload;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.broker.TieredLeader;
+import io.jofka.node.common.NodeContext;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.controller.RemoteCommits;
+import io.jofka.node.controller.TableAdmin;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.MetadataCommand.RemoteCommit;
+import io.jofka.node.metadata.RemoteLog;
+import io.jofka.node.metadata.TierTables;
+import io.jofka.node.tier.proto.Manifest;
+import io.jofka.node.tier.store.ObjectStore;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Uploads the tiered partitions that this node leads, applies their retention, and deletes what is no longer needed
+ * (docs/internals/tiering.md). Thread-safe: all its work runs on the executor.
+ */
+public final class Uploader {
+    private static final int UPLOADS = 4;
+    private static final int EXPIRIES = 4;
+    private static final int SWEEPS = 2;
+    private static final int COMMITS_PER_COMMAND = 1_000;
+
+    private final Cluster cluster;
+    private final UploadContext context;
+    private final Garbage garbage;
+    private final UploadContext.Job committing;
+    private final AtomicBoolean queued = new AtomicBoolean();
+    private final List<UploadContext.Job> uploads = new ArrayList<>();
+    private final List<UploadContext.Job> expiries = new ArrayList<>();
+    private final List<UploadContext.Job> sweeps = new ArrayList<>();
+    private Map<TopicPartition, LedPartition> partitions = Map.of();
+    private long imageIndex = -1;
+    private volatile Status status = new Status(0, 0, 0, 0, 0, 0, 0, Optional.empty());
+
+    public record Cluster(
+            Supplier<ClusterImage> images,
+            Supplier<List<TieredLeader>> leaders,
+            RemoteCommits commits,
+            TableAdmin tables) {}
+
+    /**
+     * The partitions that this node leads, as of the last tick.
+     *
+     * @param pendingBytes not uploaded, without what the settings of topics hold back
+     * @param oldestPendingMs how long the oldest of those records has waited
+     * @param uploadedBytes since the node started, like {@code errors}
+     * @param problem a failure that still persists
+     */
+    public record Status(
+            int partitions,
+            long pendingBytes,
+            long oldestPendingMs,
+            long uploadedBytes,
+            long remoteBytes,
+            long errors,
+            int damagedObjects,
+            Optional<String> problem) {}
+
+    /**
+     * @param manifests loads the manifest of a pointer
+     * @param executor runs one task at a time, and is never interrupted
+     * @param pause blocks the calling thread for some nanoseconds
+     */
+    public Uploader(
+            UploadSettings settings,
+            Cluster cluster,
+            ObjectStore store,
+            Function<RemoteLog, CompletableFuture<Manifest>> manifests,
+            NodeContext node,
+            Executor executor,
+            LongConsumer pause) {
+        this.cluster = cluster;
+        Pace pace = new Pace(node.clock(), settings.bytesPerSecond(), pause);
+        context = new UploadContext(settings, store, manifests, node, executor, pace, this::tick);
+        garbage = new Garbage(context, cluster.tables());
+        committing = context.new Job("commit uploads");
+    }
+
+    /** Starts whatever is due. Call it about twice a second; it does not block. */
+    public void tick() {
+        if (queued.compareAndSet(false, true)) {
+            context.executor.execute(this::step);
+        }
+    }
+
+    public Status status() {
+        return status;
+    }
+
+    private void step() {
+        try {
+            updatePartitions();
+            commit();
+            start(expiries, EXPIRIES, LedPartition::isExpiryDue, led -> led.expiring, LedPartition::startExpiry);
+            start(
+                    uploads,
+                    UPLOADS,
+                    led -> led.isUploadDue() && context.pace.allowsUpload(),
+                    led -> led.uploading,
+                    LedPartition::startUpload);
+            start(sweeps, SWEEPS, led -> led.sweep.isDue(), led -> led.sweep.job, led -> led.sweep.start(led.epoch));
+            garbage.deleteDueObjects();
+            garbage.emptyRetiredFolders(cluster.images());
+            status = measure();
+        } finally {
+            queued.set(false);
+        }
+    }
+
+    private void updatePartitions() {
+        ClusterImage image = cluster.images().get();
+        Map<TopicPartition, LedPartition> current = new LinkedHashMap<>();
+        for (TieredLeader leader : cluster.leaders().get()) {
+            try {
+                update(leader, image)
+                        .filter(_ -> leader.isLeading())
+                        .ifPresent(led -> current.put(leader.partition(), led));
+            } catch (RuntimeException failure) {
+                if (leader.isLeading()) {
+                    var _ = context.failed("read " + leader.partition(), failure);
+                }
+            }
+        }
+        partitions = current;
+        imageIndex = image.index();
+    }
+
+    /** Empty while the image and the replica disagree about the leadership. */
+    private Optional<LedPartition> update(TieredLeader leader, ClusterImage image) {
+        TopicPartition id = leader.partition();
+        PartitionOffsets offsets = leader.offsets();
+        LedPartition led = partitions.get(id);
+        Optional<RemoteLog> log = led != null && image.index() == imageIndex
+                ? Optional.of(led.plan().log())
+                : TierTables.log(image, id);
+        if (log.isEmpty()
+                || image.partition(id)
+                        .filter(partition -> partition.leaderEpoch() == offsets.leaderEpoch())
+                        .isEmpty()) {
+            return Optional.empty();
+        }
+        if (led == null
+                || led.epoch != offsets.leaderEpoch()
+                || !led.leader.isLeading()
+                || !led.plan().log().folder().equals(log.get().folder())) {
+            led = new LedPartition(
+                    context,
+                    garbage,
+                    leader,
+                    image.topic(id.topicId()).orElseThrow().name(),
+                    log.get(),
+                    offsets);
+        }
+        led.update(log.get(), offsets);
+        return Optional.of(led);
+    }
+
+    private void commit() {
+        if (!committing.isReady()) {
+            return;
+        }
+        List<RemoteCommit> commits = new ArrayList<>();
+        for (LedPartition led : partitions.values()) {
+            if (commits.size() < COMMITS_PER_COMMAND) {
+                led.addCommits(commits);
+            }
+        }
+        if (commits.isEmpty()) {
+            committing.clearProblem();
+        } else {
+            committing.run(() -> cluster.commits()
+                    .commit(commits)
+                    .thenAccept(outcomes -> outcomes.forEach(Uploader::requireDecided)));
+        }
+    }
+
+    /** A commit that was fenced is no error: the next image explains it. */
+    private static void requireDecided(Outcome<Long> outcome) {
+        if (outcome instanceof Outcome.Refused<Long> refused
+                && refused.fault() != Fault.NOT_LEADER
+                && refused.fault() != Fault.PRECONDITION_FAILED) {
+            throw new CompletionException(new IOException(refused.detail()));
+        }
+    }
+
+    /** Fills the free slots for one kind of job. Partitions take turns, so that none can starve the others. */
+    private void start(
+            List<UploadContext.Job> running,
+            int slots,
+            Predicate<LedPartition> due,
+            Function<LedPartition, UploadContext.Job> job,
+            Consumer<LedPartition> start) {
+        running.removeIf(one -> !one.isRunning());
+        if (running.size() < slots) {
+            partitions.values().stream()
+                    .filter(due)
+                    .sorted(Comparator.comparingLong(led -> job.apply(led).startedMs()))
+                    .limit(slots - running.size())
+                    .forEach(led -> {
+                        running.add(job.apply(led));
+                        start.accept(led);
+                    });
+        }
+    }
+
+    private Status measure() {
+        long pendingBytes = 0;
+        long oldestMs = 0;
+        long remoteBytes = 0;
+        int damaged = 0;
+        Optional<String> problem = committing.problem();
+        for (LedPartition led : partitions.values()) {
+            TierPlan plan = led.plan();
+            List<TierPlan.Piece> eligible = plan.eligible();
+            pendingBytes += TierPlan.total(eligible);
+            oldestMs = Math.max(
+                    oldestMs,
+                    eligible.isEmpty() ? 0 : plan.nowMs() - plan.pending().sinceMs());
+            remoteBytes += plan.log().manifest().dataBytes();
+            damaged += led.sweep.damaged().size();
+            problem =
+                    problem.or(led.uploading::problem).or(led.expiring::problem).or(led.sweep.job::problem);
+        }
+        problem = problem.or(
+                () -> garbage.jobs().flatMap(job -> job.problem().stream()).findFirst());
+        return new Status(
+                partitions.size(),
+                pendingBytes,
+                oldestMs,
+                context.uploadedBytes,
+                remoteBytes,
+                context.errors,
+                damaged,
+                problem);
+    }
+}
