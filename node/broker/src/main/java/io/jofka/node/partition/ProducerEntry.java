@@ -99,6 +99,22 @@ public record ProducerEntry(
                 latest);
     }
 
+    /** See {@link ProducerState#before}. */
+    ProducerEntry before(long offset) {
+        List<RememberedBatch> kept =
+                batches.stream().filter(batch -> batch.lastOffset() < offset).toList();
+        return new ProducerEntry(
+                producerId,
+                epoch,
+                kept,
+                lastTimestampMs,
+                lastSeenMs,
+                -1,
+                coordinatorEpoch,
+                restarts,
+                NumberedTransaction.NONE);
+    }
+
     /** The state once the coordinator has admitted this transaction to the partition. */
     ProducerEntry admitted(long number) {
         return new ProducerEntry(

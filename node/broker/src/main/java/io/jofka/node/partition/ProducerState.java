@@ -97,6 +97,24 @@ public final class ProducerState {
                         marker.get().outcome() == ControlRecord.Outcome.ABORT));
     }
 
+    /**
+     * A copy without the batches from the offset on, whose replay gives this state again. No transaction is open in it:
+     * those with records in the object store are decided, and the replay opens the ones that have later records.
+     */
+    public ProducerState before(long offset) {
+        ProducerState earlier = new ProducerState(maxProducers);
+        earlier.forgetful = true;
+        entries.values().forEach(entry -> earlier.put(entry.before(offset)));
+        return earlier;
+    }
+
+    /** Adds the producers of an earlier state that have written nothing since. */
+    public void addUnknown(ProducerState earlier) {
+        earlier.entries().stream()
+                .filter(entry -> !entries.containsKey(entry.producerId()))
+                .forEach(this::put);
+    }
+
     /** Adds or replaces the entry of a producer. */
     void put(ProducerEntry entry) {
         if (entries.isEmpty()) {

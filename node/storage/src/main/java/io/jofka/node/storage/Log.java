@@ -136,6 +136,15 @@ public interface Log extends AutoCloseable {
      */
     void writeSnapshot(StateSnapshot snapshot);
 
+    /** Returns what {@link #writeBaseSnapshot} has stored last, unless it is damaged. */
+    Optional<StateSnapshot> baseSnapshot();
+
+    /**
+     * Stores the producer state of records that are in the object store, where no scan finds them. Unlike other
+     * snapshots, it is durable on return, survives truncations, and may be written by any one thread at a time.
+     */
+    void writeBaseSnapshot(StateSnapshot snapshot);
+
     /**
      * What recovery found that an operator should know: truncated bytes, damage, rebuilt indexes. Empty for a clean
      * log.

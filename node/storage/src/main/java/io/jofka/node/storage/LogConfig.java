@@ -1,11 +1,14 @@
 package io.jofka.node.storage;
 
+import java.util.Optional;
+
 /**
  * The topic settings that affect its log files, already validated. Names and defaults are Kafka's. A negative {@code
  * retentionMs} or {@code retentionBytes} means no limit.
  *
  * @param producerExpiryMs compaction keeps the latest batch of a producer, for its sequence number, until it is older
  *     than this ({@code producer.id.expiration.ms}; a node setting)
+ * @param remote present if the topic is tiered; the retention is then the local one
  */
 public record LogConfig(
         long segmentBytes,
@@ -19,4 +22,8 @@ public record LogConfig(
         long minCompactionLagMs,
         long maxCompactionLagMs,
         double minCleanableDirtyRatio,
-        long producerExpiryMs) {}
+        long producerExpiryMs,
+        Optional<Remote> remote) {
+    /** The offsets that are in the object store. Those below them have been deleted; retention keeps those above. */
+    public record Remote(long startOffset, long endOffset) {}
+}

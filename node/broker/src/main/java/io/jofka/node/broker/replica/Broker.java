@@ -11,7 +11,9 @@ import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.broker.ProduceService;
 import io.jofka.node.broker.ProducerIds;
 import io.jofka.node.broker.RecordCheck;
+import io.jofka.node.broker.RemoteReads;
 import io.jofka.node.broker.ReplicaDescriptions;
+import io.jofka.node.broker.TieredLeader;
 import io.jofka.node.broker.TransactionAdmission;
 import io.jofka.node.broker.TransactionMarkers;
 import io.jofka.node.broker.replica.PartitionLookup.Found;
@@ -22,6 +24,7 @@ import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.common.TrafficListener;
 import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.controller.RemoteCommits;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.ConfigKey;
@@ -207,6 +210,16 @@ public final class Broker {
     /** Sets the coordinators that decide which transactional batches the partitions accept. */
     public void admitting(TransactionAdmission coordinators) {
         context.admitting(coordinators);
+    }
+
+    /** Connects the object store; call it before {@link #start}. */
+    public void tiering(RemoteReads reads, RemoteCommits commits) {
+        context.tiering(reads, commits);
+    }
+
+    /** The tiered partitions that this node leads. */
+    public List<TieredLeader> tieredLeaders() {
+        return leaders.tiered();
     }
 
     /** Adds a check before each append; call it before {@link #start}. */

@@ -2,13 +2,17 @@ package io.jofka.node.broker.replica;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.IsrProposals;
+import io.jofka.node.broker.RemoteReads;
 import io.jofka.node.broker.TransactionAdmission;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.EventSink;
 import io.jofka.node.common.NodeContext;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.controller.RemoteCommits;
 import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.OtherBrokerKeys;
 import io.jofka.node.partition.LeaderEvent;
@@ -50,6 +54,11 @@ final class BrokerContext implements LeaderReplica.Context {
     private volatile TransactionAdmission transactions =
             (partition, producer) -> CompletableFuture.completedFuture(new TransactionAdmission.Answer.Refused(
                     Fault.COORDINATOR_NOT_AVAILABLE, "The coordinator of the transaction has not started yet."));
+
+    private volatile RemoteReads remoteReads = new MissingStore();
+    private volatile RemoteCommits remoteCommits = commits -> CompletableFuture.completedFuture(commits.stream()
+            .map(_ -> Outcome.<Long>refused(Fault.REMOTE_UNAVAILABLE, MissingStore.WHY))
+            .toList());
 
     private final Set<LeaderReplica> waiting = ConcurrentHashMap.newKeySet();
 
@@ -137,6 +146,25 @@ final class BrokerContext implements LeaderReplica.Context {
     @Override
     public TransactionAdmission transactions() {
         return transactions;
+    }
+
+    void tiering(RemoteReads reads, RemoteCommits commits) {
+        remoteReads = reads;
+        remoteCommits = commits;
+    }
+
+    @Override
+    public RemoteReads remoteReads() {
+        return remoteReads;
+    }
+
+    @Override
+    public RemoteCommits remoteCommits() {
+        return remoteCommits;
+    }
+
+    boolean clusterHasStore() {
+        return TierTables.generation(images.current()).isPresent();
     }
 
     void admitting(TransactionAdmission coordinators) {

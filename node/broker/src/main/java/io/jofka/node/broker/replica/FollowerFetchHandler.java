@@ -10,6 +10,7 @@ import io.jofka.node.broker.replica.proto.ReplicaFetchRequest;
 import io.jofka.node.broker.replica.proto.ReplicaFetchResponse;
 import io.jofka.node.broker.replica.proto.ReplicaFetchResult;
 import io.jofka.node.broker.replica.proto.ReplicaPosition;
+import io.jofka.node.broker.replica.proto.Restart;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.TopicPartition;
@@ -319,7 +320,12 @@ final class FollowerFetchHandler {
             } else {
                 part.setRefused("this node does not lead the partition or is not ready yet");
             }
-            int size = part.getBatches().size();
+            if (part.hasRestart() && left == 0) {
+                // producer snapshots can be large
+                part.setRefused("the response is full");
+            }
+            int size =
+                    part.getBatches().size() + part.getRestart().getProducers().size();
             left = Math.max(0, left - size);
             boolean refused = part.getOutcomeCase() == ReplicaFetchResult.OutcomeCase.REFUSED;
             something |= size > 0 || (part.getOutcomeCase() != ReplicaFetchResult.OutcomeCase.BATCHES && !refused);
@@ -403,6 +409,10 @@ final class FollowerFetchHandler {
         }
         int largest = room.first() ? Integer.MAX_VALUE : room.left();
         try (LogSlice slice = leader.log().load(position.getOffset(), room.bytes(), offsets.logEndOffset(), largest)) {
+            if (position.getOffset() < leader.localStart()) {
+                // retention has just deleted the offset, and later batches would leave a gap
+                return 0;
+            }
             part.setBatches(UnsafeByteOperations.unsafeWrap(slice.toBuffer()));
             return slice.nextOffset() - position.getOffset();
         }
@@ -423,6 +433,10 @@ final class FollowerFetchHandler {
             return ReplicaFetchResult.newBuilder()
                     .setRefused("the partition is offline or at another leader epoch")
                     .build();
+        }
+        Restart restart = leader.tier().restartOf(position);
+        if (restart != null) {
+            return ReplicaFetchResult.newBuilder().setRestart(restart).build();
         }
         if (position.getLastEpoch() >= 0) {
             EpochEnd end = leader.log().endOffsetFor(position.getLastEpoch());

@@ -69,6 +69,9 @@ final class FollowerLog {
     @GuardedBy("this")
     private long stableAt;
 
+    @GuardedBy("this")
+    private long storedBaseOffset;
+
     private volatile String offline = "";
 
     /** As reported by the leader: all replicas have compacted their logs up to this offset. */
@@ -217,6 +220,7 @@ final class FollowerLog {
     synchronized void truncateTo(long offset) {
         opened().truncateTo(offset);
         ending.truncate(offset);
+        storedBaseOffset = Math.min(storedBaseOffset, offset);
         rebuild();
     }
 
@@ -224,6 +228,33 @@ final class FollowerLog {
     synchronized void restartAt(long offset) {
         opened().advanceStart(offset);
         rebuild();
+    }
+
+    /** Restarts the log empty at the end of the remote records. */
+    synchronized void restartAt(StateSnapshot base) {
+        opened().writeBaseSnapshot(base);
+        storedBaseOffset = base.offset();
+        incomplete = true;
+        BaseSnapshots.restart(opened(), base.offset());
+        ending.truncate(0);
+        rebuild();
+    }
+
+    /** Stores the producer state of the records that local retention may delete, and returns the offset after them. */
+    synchronized long prepareLocalRetention(long highWatermark) {
+        Log now = opened();
+        if (now.logEndOffset() >= settings.remoteEnd() && !settings.continuesRemote(now)) {
+            // without its diverging records, the log would seem fit to lead
+            return 0;
+        }
+        long offset = Math.min(settings.remoteEnd(), highWatermark);
+        if (offset > storedBaseOffset
+                && offset > now.logStartOffset()
+                && !incomplete
+                && BaseSnapshots.store(now, BaseSnapshots.at(offset, producers))) {
+            storedBaseOffset = offset;
+        }
+        return offset;
     }
 
     @GuardedBy("this")

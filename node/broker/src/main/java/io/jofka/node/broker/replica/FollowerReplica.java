@@ -8,6 +8,7 @@ import io.jofka.node.partition.UndecidedIsr;
 import io.jofka.node.storage.DamagedRecords;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.Log.EpochEnd;
+import io.jofka.node.storage.Log.StateSnapshot;
 import io.jofka.node.storage.StorageFailure;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -332,6 +333,16 @@ final class FollowerReplica {
             return now.logEndOffset();
         } catch (DamagedRecords e) {
             return Math.max(from, e.range().fromOffset());
+        }
+    }
+
+    /** Called when the object store has the records that this log lacks, or that the leader cannot compare with it. */
+    synchronized void restart(Position asked, StateSnapshot base) {
+        if (current(asked) != null) {
+            waiting.unknown();
+            kept = Kept.NOTHING;
+            stored.restartAt(base);
+            busy();
         }
     }
 

@@ -29,6 +29,7 @@ final class Housekeeper implements AutoCloseable {
     private static final long MAX_REST_NANOS = 5_000_000_000L;
 
     private static final int MAX_REVIEW_MS = 2_500;
+    private static final int LOCAL_RETENTION_MS = 1_000;
     private static final long MIN_COMPACTION_MS = 100;
     private static final long COMPACTION_STEP_MS = 15_000;
 
@@ -67,6 +68,7 @@ final class Housekeeper implements AutoCloseable {
         every("jofka-isr", Math.min(MAX_REVIEW_MS, Math.max(10, config.replicaLagMs() / 2)), this::review);
         ScheduledExecutorService housekeeper = every("jofka-housekeeper", config.retentionMs(), this::retention);
         schedule(housekeeper, config.checkpointMs(), this::checkpoint);
+        schedule(housekeeper, LOCAL_RETENTION_MS, this::localRetention);
         compactWhenDue(thread("jofka-compaction"), 0);
     }
 
@@ -130,19 +132,45 @@ final class Housekeeper implements AutoCloseable {
     /** Deletes expired segments and forgets idle producers. */
     void retention() {
         long nowMs = context.clock().wallMs();
+        localRetention();
         earlyExpiry.beginPass();
         for (LeaderReplica leader : partitions.get()) {
             if (isEnding()) {
                 return;
             }
-            maintain(leader, (log, highWatermark) -> earlyExpiry.apply(leader, log, nowMs, highWatermark));
+            if (leader.remote().isEmpty()) {
+                maintain(leader, (log, highWatermark) -> earlyExpiry.apply(leader, log, nowMs, highWatermark));
+            }
             leader.expireProducers(nowMs, context.producerExpiryMs());
         }
         for (FollowerReplica replica : followers.all()) {
             if (isEnding()) {
                 return;
             }
-            maintain(replica, (log, highWatermark) -> log.applyRetention(nowMs, highWatermark));
+            if (replica.stored().settings().remote().isEmpty()) {
+                maintain(replica, (log, highWatermark) -> log.applyRetention(nowMs, highWatermark));
+            }
+        }
+    }
+
+    /** Deletes the segments of tiered logs that are uploaded and past the local retention. */
+    void localRetention() {
+        if (!context.clusterHasStore()) {
+            return;
+        }
+        long nowMs = context.clock().wallMs();
+        for (LeaderReplica leader : partitions.get()) {
+            if (leader.remote().isPresent() && !isEnding()) {
+                maintain(leader, (_, _) -> leader.tier().applyLocalRetention(nowMs));
+            }
+        }
+        for (FollowerReplica replica : followers.all()) {
+            FollowerLog stored = replica.stored();
+            if (stored.settings().remote().isPresent() && !isEnding()) {
+                maintain(
+                        replica,
+                        (log, highWatermark) -> log.applyRetention(nowMs, stored.prepareLocalRetention(highWatermark)));
+            }
         }
     }
 

@@ -152,10 +152,17 @@ final class LeaderExecutor {
 
     void configure(PartitionSettings settings) {
         flush();
-        if (!finished && !failed) {
-            log.configure(settings.log());
-            step(new LeaderEvent.RulesChanged<>(settings.rules()));
+        if (finished || failed) {
+            return;
         }
+        if (!settings.continuesRemote(log)) {
+            fail(Fault.LEADER_NOT_AVAILABLE, "The log is being reopened at the end of its remote records.");
+            return;
+        }
+        log.configure(settings.log());
+        step(new LeaderEvent.RulesChanged<>(settings.rules()));
+        step(new LeaderEvent.StartMoved<>(Math.min(leader.tier().logStart(), machine.highWatermark())));
+        leader.tier().follow(settings, machine);
     }
 
     /** Flushes the log and stores the producer state, if anything has changed since the last checkpoint. */
@@ -175,7 +182,7 @@ final class LeaderExecutor {
     void maintenanceEnded() {
         flush();
         if (!finished) {
-            step(new LeaderEvent.StartMoved<>(Math.min(log.logStartOffset(), machine.highWatermark())));
+            step(new LeaderEvent.StartMoved<>(Math.min(leader.tier().logStart(), machine.highWatermark())));
         }
         finishIfIdle();
     }

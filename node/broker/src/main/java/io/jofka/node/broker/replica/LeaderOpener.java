@@ -7,6 +7,7 @@ import io.jofka.api.batch.ControlRecord;
 import io.jofka.api.batch.InflationLimits;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.partition.EndedTransaction;
 import io.jofka.node.partition.LeaderMachine;
 import io.jofka.node.partition.LeaderStart;
@@ -58,25 +59,17 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair) {
             PartitionImage image,
             PartitionSettings settings,
             PreviousRole previous) {
-
-        Log.RecoveryReport report = log.recovery();
-        if (report.damagedAt() >= 0 && !repair.run(partition, log)) {
-            throw new StorageFailure(
-                    StorageFailure.Scope.PARTITION,
-                    "damaged at offset " + report.damagedAt()
-                            + ", before the last flushed offset; the log was not truncated (" + report.detail() + ")");
+        long highWatermark = requireCommitted(partition, log, previous, settings.remoteEnd());
+        boolean restarts = !settings.continuesRemote(log);
+        if (restarts) {
+            BaseSnapshots.restart(log, settings.remoteEnd());
         }
         long end = log.logEndOffset();
-        long knownHighWatermark =
-                Math.max(previous.highWatermark(), log.integrity().highWatermark());
-        if (end < knownHighWatermark) {
-            throw new StorageFailure(
-                    StorageFailure.Scope.PARTITION,
-                    "the log ends at offset " + end + ", but records up to " + knownHighWatermark + " were committed");
-        }
         State state = repairedState(partition, log);
-        List<EndedTransaction> ended =
-                Stream.concat(state.ended().stream(), previous.ended().stream()).toList();
+        List<EndedTransaction> ended = restarts
+                ? List.of()
+                : Stream.concat(state.ended().stream(), previous.ended().stream())
+                        .toList();
         boolean hasMarkers = settings.rules().forcedMarkers() && !ended.isEmpty();
         if ((settings.rules().forced() || hasMarkers) && log.forcedOffset() < end) {
             // records acknowledged before a kill must be readable from the first moment on
@@ -88,10 +81,10 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair) {
                 self,
                 new LeaderStart(
                         image.leaderEpoch(),
-                        log.logStartOffset(),
+                        settings.logStart(log.logStartOffset()),
                         end,
                         log.forcedOffset(),
-                        Math.max(log.logStartOffset(), knownHighWatermark),
+                        Math.clamp(highWatermark, log.logStartOffset(), end),
                         awaitedReplicas(image, previous, mayLackEnd),
                         ended),
                 settings.rules(),
@@ -101,7 +94,31 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair) {
         if (mayLackEnd) {
             leader.compareEndWith(image);
         }
+        leader.tier().follow(settings, machine);
+        if (state.partial()) {
+            settings.remote().filter(RemoteLog::hasRecords).ifPresent(leader.tier()::loadProducers);
+        }
         return leader;
+    }
+
+    /** Returns the offset below which records are known to be committed; throws if some of them are missing. */
+    private long requireCommitted(TopicPartition partition, Log log, PreviousRole previous, long remoteEnd) {
+        Log.RecoveryReport report = log.recovery();
+        if (report.damagedAt() >= 0 && !repair.run(partition, log)) {
+            throw new StorageFailure(
+                    StorageFailure.Scope.PARTITION,
+                    "damaged at offset " + report.damagedAt()
+                            + ", before the last flushed offset; the log was not truncated (" + report.detail() + ")");
+        }
+        long end = log.logEndOffset();
+        long knownHighWatermark =
+                Math.max(previous.highWatermark(), log.integrity().highWatermark());
+        if (Math.max(end, remoteEnd) < knownHighWatermark) {
+            throw new StorageFailure(
+                    StorageFailure.Scope.PARTITION,
+                    "the log ends at offset " + end + ", but records up to " + knownHighWatermark + " were committed");
+        }
+        return Math.max(knownHighWatermark, remoteEnd);
     }
 
     /** The replicas that the high watermark waits for until the in-sync replicas change or are reviewed. */
@@ -116,8 +133,9 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair) {
      *
      * @param snapshotOffset -1 if no stored snapshot was usable
      * @param ended the newest transactions that ended after the snapshot: their markers may not be replicated
+     * @param partial whether the producers of the records before the local log are missing
      */
-    record State(ProducerState producers, long snapshotOffset, List<EndedTransaction> ended) {}
+    record State(ProducerState producers, long snapshotOffset, List<EndedTransaction> ended, boolean partial) {}
 
     /** The {@link #state} of a log that was just opened; damaged batches that it depends on are repaired first. */
     State repairedState(TopicPartition partition, Log log) {
@@ -144,11 +162,23 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair) {
         long first = log.segments().getFirst().baseOffset();
         Optional<StateSnapshot> stored =
                 log.latestSnapshot().filter(s -> s.offset() <= end && s.offset() >= Math.min(first, end));
-        Optional<ProducerState> decoded = stored.flatMap(s ->
-                ProducerSnapshot.decode(s.bytes(), s.offset(), context.config().maxProducers()));
-        ProducerState producers =
-                decoded.orElseGet(() -> new ProducerState(context.config().maxProducers()));
-        long from = decoded.isPresent() ? stored.map(StateSnapshot::offset).orElse(first) : first;
+        Optional<ProducerState> decoded = stored.flatMap(this::decode);
+        long snapshotOffset = decoded.isPresent() ? stored.orElseThrow().offset() : -1;
+        long start = log.logStartOffset();
+        // the files of a tiered log may have gaps below its start, or a snapshot from before it was restarted there
+        Optional<ProducerState> base = start == 0 || snapshotOffset > start
+                ? Optional.empty()
+                : log.baseSnapshot()
+                        .filter(s -> s.offset() >= start)
+                        .flatMap(this::decode)
+                        .map(s -> s.before(start));
+        ProducerState producers = base.or(() -> decoded)
+                .orElseGet(() -> new ProducerState(context.config().maxProducers()));
+        long from = base.isPresent() ? start : Math.max(first, snapshotOffset);
+        boolean partial = first > 0 && base.isEmpty() && decoded.isEmpty();
+        if (partial) {
+            producers.batchesAreGone();
+        }
         Deque<EndedTransaction> ended = new ArrayDeque<>();
         if (from < end) {
             replay(log, producers, from, one -> {
@@ -158,7 +188,12 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair) {
                 ended.add(one);
             });
         }
-        return new State(producers, decoded.isPresent() ? from : -1, List.copyOf(ended));
+        return new State(producers, snapshotOffset, List.copyOf(ended), partial);
+    }
+
+    private Optional<ProducerState> decode(StateSnapshot snapshot) {
+        return ProducerSnapshot.decode(
+                snapshot.bytes(), snapshot.offset(), context.config().maxProducers());
     }
 
     /** Replays the batches of a log from an offset on, and reports the transactions that end there. */

@@ -7,11 +7,14 @@ import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceService.Acks;
 import io.jofka.node.broker.ProduceService.ProduceOptions;
+import io.jofka.node.broker.RemoteReads;
 import io.jofka.node.broker.TransactionAdmission;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.controller.RemoteCommits;
 import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.partition.EndedTransaction;
 import io.jofka.node.partition.LeaderEvent;
 import io.jofka.node.partition.LeaderMachine;
@@ -20,6 +23,7 @@ import io.jofka.node.storage.Log;
 import io.jofka.node.storage.StorageFailure;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -57,6 +61,10 @@ public final class LeaderReplica {
 
         TransactionAdmission transactions();
 
+        RemoteReads remoteReads();
+
+        RemoteCommits remoteCommits();
+
         /**
          * Whether another node may already lead partitions that this node's image assigns to it; producer state may be
          * stale.
@@ -83,6 +91,7 @@ public final class LeaderReplica {
     private final TopicPartition partition;
     private final Log log;
     private final LeaderExecutor owner;
+    private final LeaderTier tier;
     private final FlatCombiner<LeaderCommand> commands;
     private final FetchWaiters waiters = new FetchWaiters();
     private final FollowerPositions followers = new FollowerPositions();
@@ -119,6 +128,7 @@ public final class LeaderReplica {
         this.log = log;
         this.settings = settings;
         this.owner = new LeaderExecutor(this, context, log, machine, snapshotOffset);
+        this.tier = new LeaderTier(this, context);
         this.offsets = owner.positions();
         log.integrity().committed(offsets.highWatermark());
         this.inheritedEnd = offsets.logEndOffset();
@@ -223,6 +233,19 @@ public final class LeaderReplica {
         return settings;
     }
 
+    /** Empty if the partition is not tiered. Read {@link #localStart} first: it rises only after the remote end. */
+    Optional<RemoteLog> remote() {
+        return settings.remote();
+    }
+
+    long localStart() {
+        return log.logStartOffset();
+    }
+
+    LeaderTier tier() {
+        return tier;
+    }
+
     FollowerPositions followers() {
         return followers;
     }
@@ -295,8 +318,13 @@ public final class LeaderReplica {
 
     /** Completes when all in-sync replicas have deleted the records. */
     CompletableFuture<Outcome<Long>> deleteRecords(long beforeOffset) {
-        LeaderCommand.DeleteRecords command =
-                new LeaderCommand.DeleteRecords(beforeOffset, clock.nanos() + DELETION_NANOS);
+        long deadlineNanos = clock.nanos() + DELETION_NANOS;
+        return remote().map(remote -> tier.deleteRecords(remote, beforeOffset, deadlineNanos))
+                .orElseGet(() -> deleteOnReplicas(beforeOffset, deadlineNanos));
+    }
+
+    CompletableFuture<Outcome<Long>> deleteOnReplicas(long beforeOffset, long deadlineNanos) {
+        LeaderCommand.DeleteRecords command = new LeaderCommand.DeleteRecords(beforeOffset, deadlineNanos);
         if (!commands.submit(command)) {
             return CompletableFuture.completedFuture(
                     new Outcome.Refused<>(Fault.OVERLOADED, "The queue of this partition is full."));
@@ -309,7 +337,7 @@ public final class LeaderReplica {
         commands.submitAlways(new LeaderCommand.Step(event));
     }
 
-    private void run(Consumer<LeaderExecutor> action) {
+    void run(Consumer<LeaderExecutor> action) {
         commands.submitAlways(new LeaderCommand.Run(action));
     }
 
@@ -330,7 +358,13 @@ public final class LeaderReplica {
 
     void configure(PartitionSettings newSettings) {
         settings = newSettings;
-        run(executor -> executor.configure(newSettings));
+        LeaderCommand.Run configure = new LeaderCommand.Run(executor -> executor.configure(settings));
+        if (tier.logStart() > localStart()) {
+            // moving the local start flushes a file, which must not delay the next image
+            commands.submitElsewhere(configure);
+        } else {
+            commands.submitAlways(configure);
+        }
     }
 
     /** Flushes the log and stores the producer state. */

@@ -1,9 +1,13 @@
 package io.jofka.node.broker.replica;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.broker.TieredLeader;
 import io.jofka.node.common.EventSink;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.metadata.TopicSettings;
+import io.jofka.node.storage.Log;
 import io.jofka.node.storage.StorageFailure;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -64,6 +68,41 @@ final class LeaderReplicas {
                 .map(LedPartition::leader)
                 .filter(Objects::nonNull)
                 .toList();
+    }
+
+    /** Equal objects stand for the same leadership. */
+    List<TieredLeader> tiered() {
+        return open().stream()
+                .filter(leader -> leader.offline() == null && leader.remote().isPresent())
+                .<TieredLeader>map(leader -> new Tiered(leader, leader.offsets().leaderEpoch()))
+                .toList();
+    }
+
+    private record Tiered(LeaderReplica leader, int epoch) implements TieredLeader {
+        @Override
+        public TopicPartition partition() {
+            return leader.partition();
+        }
+
+        @Override
+        public PartitionOffsets offsets() {
+            return leader.offsets();
+        }
+
+        @Override
+        public Log log() {
+            return leader.log();
+        }
+
+        @Override
+        public TopicSettings topic() {
+            return leader.settings().topic();
+        }
+
+        @Override
+        public boolean isLeading() {
+            return leader.offline() == null && offsets().leaderEpoch() == epoch;
+        }
     }
 
     long offlineCount() {

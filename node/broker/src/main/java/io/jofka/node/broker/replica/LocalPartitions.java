@@ -10,6 +10,7 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.OtherBrokerKeys;
 import io.jofka.node.storage.LogIntegrity;
@@ -111,16 +112,23 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
             return;
         }
         Map<Map<String, String>, PartitionSettings> settings = new HashMap<>();
-        Optional<Set<UUID>> changed =
-                first || nodeConfigsChanged(before, after) || coordinatorsFlush(before) != coordinatorsFlush(after)
-                        ? Optional.empty()
-                        : after.changedTopics(before);
+        Optional<Set<UUID>> changed = first
+                        || tableChanged(before, after, TierTables.STATE)
+                        || nodeConfigsChanged(before, after)
+                        || coordinatorsFlush(before) != coordinatorsFlush(after)
+                ? Optional.empty()
+                : after.changedTopics(before);
         if (changed.isPresent()) {
             for (UUID id : changed.get()) {
                 after.topic(id)
                         .ifPresentOrElse(
                                 topic -> apply(after, topic, settings),
                                 () -> before.topic(id).ifPresent(this::removed));
+            }
+            if (tableChanged(before, after, TierTables.POINTERS)) {
+                TierTables.keys(after, TierTables.TOPIC)
+                        .forEach(id ->
+                                after.topic(UUID.fromString(id)).ifPresent(topic -> apply(after, topic, settings)));
             }
         } else {
             after.topics().forEach(topic -> apply(after, topic, settings));
@@ -132,6 +140,14 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
             reportStrays(after);
             forgetDeleted(after);
         }
+    }
+
+    private static boolean tableChanged(ClusterImage before, ClusterImage after, String table) {
+        return before.table(table).revision() != after.table(table).revision();
+    }
+
+    private static PartitionSettings withPointer(ClusterImage current, TopicPartition id, PartitionSettings ofTopic) {
+        return TierTables.log(current, id).map(ofTopic::tiered).orElse(ofTopic);
     }
 
     private PartitionSettings settings(ClusterImage current, Map<String, String> topicConfigs) {
@@ -156,7 +172,8 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
     private void apply(ClusterImage after, TopicImage topic, Map<Map<String, String>, PartitionSettings> cache) {
         PartitionSettings settings = cache.computeIfAbsent(topic.configs(), own -> settings(after, own));
         for (PartitionImage partition : topic.partitions()) {
-            settle(new TopicPartition(topic.id(), partition.partition()), partition, settings, PreviousRole.NONE);
+            TopicPartition id = new TopicPartition(topic.id(), partition.partition());
+            settle(id, partition, withPointer(after, id, settings), PreviousRole.NONE);
         }
     }
 
@@ -256,8 +273,11 @@ final class LocalPartitions implements PartitionLookup, MetadataImages.Listener 
         if (newest != null && !stopped) {
             newest.topic(id.topicId())
                     .ifPresent(topic -> topic.partition(id.partition())
-                            .ifPresent(
-                                    partition -> settle(id, partition, settings(newest, topic.configs()), previous)));
+                            .ifPresent(partition -> settle(
+                                    id,
+                                    partition,
+                                    withPointer(newest, id, settings(newest, topic.configs())),
+                                    previous)));
         }
     }
 

@@ -5,6 +5,7 @@ import io.jofka.node.broker.ReplicaDescriptions;
 import io.jofka.node.broker.replica.PartitionLookup.Found;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.StorageFailure;
 import java.util.Collection;
@@ -60,7 +61,7 @@ record LocalReplicaDescriptions(
             return new Replica(
                     follower.partition(),
                     new PartitionOffsets(
-                            log.logStartOffset(),
+                            logStart(follower, log),
                             highWatermark,
                             highWatermark,
                             log.logEndOffset(),
@@ -84,6 +85,16 @@ record LocalReplicaDescriptions(
         } catch (StorageFailure e) {
             return notServing(leader.partition(), reason.isEmpty() ? String.valueOf(e.getMessage()) : reason);
         }
+    }
+
+    /** A follower may have restarted beyond the remote end of its own image. */
+    private static long logStart(FollowerReplica follower, Log log) {
+        return follower.stored()
+                .settings()
+                .remote()
+                .filter(RemoteLog::hasRecords)
+                .map(RemoteLog::logStart)
+                .orElseGet(log::logStartOffset);
     }
 
     private static Replica notServing(TopicPartition partition, String reason) {
@@ -156,7 +167,7 @@ record LocalReplicaDescriptions(
             if (partitions.find(partition) instanceof Found.Here here) {
                 Log log = here.leader().log();
                 return Optional.of(new LogEnd(
-                        log.logStartOffset(),
+                        here.leader().offsets().logStartOffset(),
                         log.logEndOffset(),
                         log.latestEpoch(),
                         here.leader().offsets().highWatermark()));
@@ -166,7 +177,7 @@ record LocalReplicaDescriptions(
             return follower == null || log == null
                     ? Optional.empty()
                     : Optional.of(new LogEnd(
-                            log.logStartOffset(), log.logEndOffset(), log.latestEpoch(), follower.highWatermark()));
+                            logStart(follower, log), log.logEndOffset(), log.latestEpoch(), follower.highWatermark()));
         } catch (StorageFailure e) {
             return Optional.empty();
         }

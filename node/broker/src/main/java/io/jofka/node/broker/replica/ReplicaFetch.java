@@ -10,6 +10,7 @@ import io.jofka.node.broker.replica.proto.ReplicaFetchResult;
 import io.jofka.node.broker.replica.proto.ReplicaPosition;
 import io.jofka.node.common.ByteStrings;
 import io.jofka.node.storage.Log.EpochEnd;
+import io.jofka.node.storage.Log.StateSnapshot;
 import io.jofka.node.storage.StorageFailure;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -242,6 +243,14 @@ final class ReplicaFetch {
             }
             case OUT_OF_RANGE -> {
                 replica.outOfRange(one.position(), part.getLogStart(), part.getLogEnd());
+                yield false;
+            }
+            case RESTART -> {
+                replica.restart(
+                        one.position(),
+                        new StateSnapshot(
+                                part.getRestart().getOffset(),
+                                part.getRestart().getProducers().toByteArray()));
                 yield false;
             }
             case REFUSED, OUTCOME_NOT_SET -> false;

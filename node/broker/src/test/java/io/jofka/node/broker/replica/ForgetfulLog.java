@@ -136,6 +136,16 @@ record ForgetfulLog(Log log) implements Log {
     }
 
     @Override
+    public Optional<StateSnapshot> baseSnapshot() {
+        return Optional.empty();
+    }
+
+    @Override
+    public void writeBaseSnapshot(StateSnapshot snapshot) {
+        log.writeBaseSnapshot(snapshot);
+    }
+
+    @Override
     public RecoveryReport recovery() {
         return log.recovery();
     }

@@ -3,10 +3,12 @@ package io.jofka.node.broker.replica;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.IsrProposals;
 import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.broker.RemoteReads;
 import io.jofka.node.broker.TransactionAdmission;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.controller.RemoteCommits;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicSettings;
 import io.jofka.node.sim.PowerCut;
@@ -326,5 +328,15 @@ final class SimPartition implements LeaderReplica.Context {
     @Override
     public void bug(TopicPartition partition, Throwable bug) {
         throw new AssertionError("a bug in the leader", bug);
+    }
+
+    @Override
+    public RemoteReads remoteReads() {
+        return new MissingStore();
+    }
+
+    @Override
+    public RemoteCommits remoteCommits() {
+        throw new AssertionError("the partition is not tiered");
     }
 }

@@ -24,6 +24,7 @@ record LogPaths(LogContext context, TopicPartition partition) {
     static final String TRUNCATED = "truncated";
     static final String ACCEPTED = "accepted";
     static final String ABORTED = "aborted";
+    static final String BASE_SNAPSHOT = "producers";
     static final String JOURNAL_ID = ".journal-id";
 
     /** Suffix of a log directory that is being deleted, and of the empty file that a segment deleted on a full disk leaves. */

@@ -10,7 +10,8 @@ import java.util.List;
 /**
  * Deletes the oldest segments by Kafka's rules: always those entirely below the log start offset; with cleanup policy
  * delete also those whose latest record is too old, and those that exceed the maximum log size. Segments with records
- * at or above the high watermark are never deleted. If all segments are due, an empty one replaces them.
+ * at or above the high watermark are never deleted, nor are those of a tiered log that are not uploaded yet.
+ * If all segments are due, an empty one replaces them.
  *
  * <p>The new log start offset is durable before the first file is deleted, so a crash leaves no gap: recovery removes
  * everything below it.
@@ -57,15 +58,18 @@ final class LogRetention {
     private int due(long nowMs, long highWatermark) {
         Segment[] all = log.segments();
         long excess = Segment.totalBytes(all) - config.retentionBytes();
+        long bound = Math.min(
+                highWatermark, config.remote().map(LogConfig.Remote::endOffset).orElse(Long.MAX_VALUE));
+        long expiredTo = config.remote().map(LogConfig.Remote::startOffset).orElse(-1L);
         int due = 0;
         while (due < all.length) {
             Segment segment = all[due];
             SegmentExtent extent = segment.extent();
             boolean last = due == all.length - 1;
-            if ((last && extent.sizeBytes() == 0) || extent.endOffset() > highWatermark) {
+            if ((last && extent.sizeBytes() == 0) || extent.endOffset() > bound) {
                 break;
             }
-            boolean below = !last && extent.endOffset() <= log.startOffset();
+            boolean below = (!last && extent.endOffset() <= log.startOffset()) || extent.endOffset() <= expiredTo;
             boolean old = config.delete()
                     && config.retentionMs() >= 0
                     && nowMs - newestMs(segment, extent) > config.retentionMs();

@@ -99,7 +99,8 @@ final class ProducerSnapshots {
             if (inline != null) {
                 return Optional.of(new StateSnapshot(candidate.offset, inline.clone()));
             }
-            Optional<StateSnapshot> read = read(candidate.offset);
+            Optional<StateSnapshot> read =
+                    read(path(candidate.offset)).map(content -> snapshot(candidate.offset, content));
             if (read.isPresent()) {
                 return read;
             }
@@ -107,17 +108,33 @@ final class ProducerSnapshots {
         return Optional.empty();
     }
 
-    private Optional<StateSnapshot> read(long offset) {
+    private Optional<ByteBuffer> read(Path file) {
         try {
-            return ChecksummedFile.read(paths.context().disk(), path(offset), KIND, VERSION)
-                    .map(content -> {
-                        byte[] bytes = new byte[content.remaining()];
-                        content.get(bytes);
-                        return new StateSnapshot(offset, bytes);
-                    });
+            return ChecksummedFile.read(paths.context().disk(), file, KIND, VERSION);
         } catch (IOException failure) {
             throw DirectoryHealth.unreadable("a producer-state snapshot of " + paths.partition(), failure);
         }
+    }
+
+    /** The file has the offset, then the state. */
+    void writeBase(StateSnapshot snapshot) {
+        ByteBuffer content = ByteBuffer.allocate(Long.BYTES + snapshot.bytes().length);
+        content.putLong(snapshot.offset()).put(snapshot.bytes()).flip();
+        try {
+            ChecksummedFile.replace(paths.context().disk(), paths.file(LogPaths.BASE_SNAPSHOT), KIND, VERSION, content);
+        } catch (IOException failure) {
+            throw paths.writeFailed("write a producer-state snapshot", failure);
+        }
+    }
+
+    Optional<StateSnapshot> base() {
+        return read(paths.file(LogPaths.BASE_SNAPSHOT)).map(content -> snapshot(content.getLong(), content));
+    }
+
+    private static StateSnapshot snapshot(long offset, ByteBuffer content) {
+        byte[] bytes = new byte[content.remaining()];
+        content.get(bytes);
+        return new StateSnapshot(offset, bytes);
     }
 
     /** Removes snapshots above the offset, including files that are not among the latest two. */

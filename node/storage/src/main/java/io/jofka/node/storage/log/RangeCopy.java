@@ -3,6 +3,7 @@ package io.jofka.node.storage.log;
 import io.jofka.api.batch.BatchFields;
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.node.storage.Log;
+import io.jofka.node.storage.LogConfig;
 import io.jofka.node.storage.LogIntegrity;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -78,8 +79,14 @@ final class RangeCopy {
                 availableFrom = Math.min(availableFrom, copy.get().availableFrom());
             }
         }
+        Optional<LogConfig.Remote> remote = log.config().remote();
+        if (remote.isPresent()) {
+            // a replica that starts beyond the remote end knows of an upload that this node has yet to learn of
+            allAnswered &= deletedBelow <= offset || offset < remote.get().endOffset();
+            deletedBelow = Math.min(remote.get().endOffset(), room.to());
+        }
         if (deletedBelow > offset) {
-            // retention or a client has deleted these records, and this log had not followed yet
+            // these records are in the object store, or have been deleted and this log had not followed yet
             new LogRetention(log).advanceTo(Math.min(deletedBelow, availableFrom));
             return Math.min(deletedBelow, availableFrom);
         }

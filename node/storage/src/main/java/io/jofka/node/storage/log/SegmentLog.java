@@ -289,6 +289,17 @@ final class SegmentLog implements Log {
     }
 
     @Override
+    public Optional<StateSnapshot> baseSnapshot() {
+        return internals.snapshots.base();
+    }
+
+    @Override
+    public void writeBaseSnapshot(StateSnapshot snapshot) {
+        internals.requireWritable();
+        internals.snapshots.writeBase(snapshot);
+    }
+
+    @Override
     public RecoveryReport recovery() {
         return recovery;
     }

@@ -134,6 +134,12 @@ record SegmentLogIntegrity(SegmentLog log, LogInternals internals, IntegrityStat
             append(LostRecords.placeholder(range.toOffset() - 1, epoch));
         }
         var _ = log.force();
+        // the gap must not hide records that the object store has
+        internals
+                .config()
+                .remote()
+                .filter(remote -> remote.endOffset() > range.fromOffset())
+                .ifPresent(remote -> log.advanceStart(remote.endOffset()));
     }
 
     private void append(ByteBuffer batch) {

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,19 @@ public class AppendBench {
     private static final int BATCH_BYTES = 64 << 10;
     private static final long TIME_MS = 1_700_000_000_000L;
     private static final LogConfig CONFIG = new LogConfig(
-            256L << 20, 604_800_000, 4096, -1, -1, true, false, 86_400_000, 0, Long.MAX_VALUE, 0.5, 86_400_000);
+            256L << 20,
+            604_800_000,
+            4096,
+            -1,
+            -1,
+            true,
+            false,
+            86_400_000,
+            0,
+            Long.MAX_VALUE,
+            0.5,
+            86_400_000,
+            Optional.empty());
 
     @Param({"100", "1024"})
     int valueBytes = 100;

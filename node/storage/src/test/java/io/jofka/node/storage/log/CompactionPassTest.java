@@ -20,6 +20,7 @@ import io.jofka.node.storage.StorageFailure;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** How far one pass of compaction gets, and what stops it. */
 class CompactionPassTest {
-    private static final LogConfig COMPACTED =
-            new LogConfig(2_000, 3_600_000, 256, -1, -1, false, true, 1_000, 0, Long.MAX_VALUE, 0.1, 86_400_000);
+    private static final LogConfig COMPACTED = new LogConfig(
+            2_000, 3_600_000, 256, -1, -1, false, true, 1_000, 0, Long.MAX_VALUE, 0.1, 86_400_000, Optional.empty());
 
     private final LogKit kit = new LogKit();
 

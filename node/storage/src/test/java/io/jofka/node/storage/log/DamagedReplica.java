@@ -60,7 +60,8 @@ final class DamagedReplica {
                 0,
                 Long.MAX_VALUE,
                 0,
-                1000);
+                1000,
+                Optional.empty());
         this.log = LogKit.log(directory, config);
     }
 

@@ -11,6 +11,7 @@ import io.jofka.node.storage.StorageConfig;
 import io.jofka.node.storage.StorageFailure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -18,8 +19,8 @@ import org.junit.jupiter.api.Test;
 
 /** The process, or the cache of open files, is at its limit. */
 class DescriptorsTest {
-    private static final LogConfig TINY =
-            new LogConfig(300, 3_600_000, 256, -1, -1, true, false, 86_400_000, 0, Long.MAX_VALUE, 0.5, 86_400_000);
+    private static final LogConfig TINY = new LogConfig(
+            300, 3_600_000, 256, -1, -1, true, false, 86_400_000, 0, Long.MAX_VALUE, 0.5, 86_400_000, Optional.empty());
 
     private final LogKit kit = new LogKit();
 

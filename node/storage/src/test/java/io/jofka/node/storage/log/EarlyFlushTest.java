@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.is;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.LogConfig;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -14,7 +15,19 @@ import org.junit.jupiter.api.Test;
 /** Without threads, background flushes run at the end of the append that requests them. */
 class EarlyFlushTest {
     private static final LogConfig LARGE = new LogConfig(
-            1 << 30, 3_600_000, 4096, -1, -1, true, false, 86_400_000, 0, Long.MAX_VALUE, 0.5, 86_400_000);
+            1 << 30,
+            3_600_000,
+            4096,
+            -1,
+            -1,
+            true,
+            false,
+            86_400_000,
+            0,
+            Long.MAX_VALUE,
+            0.5,
+            86_400_000,
+            Optional.empty());
     private static final String MEBIBYTE = "x".repeat(1 << 20);
 
     private final LogKit kit = new LogKit();

@@ -13,6 +13,7 @@ import io.jofka.node.storage.StorageFailure;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,10 +21,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What frees space works on a disk that has none, or changes nothing. */
 class FullDiskTest {
-    private static final LogConfig COMPACTED =
-            new LogConfig(2_000, 3_600_000, 256, -1, -1, false, true, 1_000, 0, Long.MAX_VALUE, 0.1, 86_400_000);
-    private static final LogConfig DELETED =
-            new LogConfig(2_000, 3_600_000, 256, 1_000, -1, true, false, 1_000, 0, Long.MAX_VALUE, 0.1, 86_400_000);
+    private static final LogConfig COMPACTED = new LogConfig(
+            2_000, 3_600_000, 256, -1, -1, false, true, 1_000, 0, Long.MAX_VALUE, 0.1, 86_400_000, Optional.empty());
+    private static final LogConfig DELETED = new LogConfig(
+            2_000, 3_600_000, 256, 1_000, -1, true, false, 1_000, 0, Long.MAX_VALUE, 0.1, 86_400_000, Optional.empty());
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

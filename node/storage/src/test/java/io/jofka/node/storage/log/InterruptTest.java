@@ -18,6 +18,7 @@ import java.nio.channels.Channels;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -27,10 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Threads are interrupted while they work on real files: the work is done, the flag stays, nothing goes offline. */
 class InterruptTest {
-    private static final LogConfig COMPACTED =
-            new LogConfig(2_000, 3_600_000, 256, 1_000, -1, false, true, 1_000, 0, Long.MAX_VALUE, 0.1, 86_400_000);
-    private static final LogConfig DELETED =
-            new LogConfig(2_000, 3_600_000, 256, 1_000, -1, true, false, 1_000, 0, Long.MAX_VALUE, 0.1, 86_400_000);
+    private static final LogConfig COMPACTED = new LogConfig(
+            2_000, 3_600_000, 256, 1_000, -1, false, true, 1_000, 0, Long.MAX_VALUE, 0.1, 86_400_000, Optional.empty());
+    private static final LogConfig DELETED = new LogConfig(
+            2_000, 3_600_000, 256, 1_000, -1, true, false, 1_000, 0, Long.MAX_VALUE, 0.1, 86_400_000, Optional.empty());
 
     @TempDir
     private Path folder;

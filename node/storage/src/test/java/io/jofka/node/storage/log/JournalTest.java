@@ -26,6 +26,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -35,8 +36,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class JournalTest {
-    private static final LogConfig LARGE =
-            new LogConfig(1 << 20, Long.MAX_VALUE, 256, -1, -1, true, false, 0, 0, Long.MAX_VALUE, 0.5, 0);
+    private static final LogConfig LARGE = new LogConfig(
+            1 << 20, Long.MAX_VALUE, 256, -1, -1, true, false, 0, 0, Long.MAX_VALUE, 0.5, 0, Optional.empty());
     private static final Path FIRST_FILE = LogKit.ROOT.resolve(JournalFile.NAMES.getFirst());
 
     private final LogKit kit = new LogKit();

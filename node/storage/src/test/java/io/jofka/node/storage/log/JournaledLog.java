@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -63,7 +64,8 @@ final class JournaledLog {
                 0,
                 Long.MAX_VALUE,
                 0,
-                0);
+                0,
+                Optional.empty());
         this.log = directory.createLog(partition, config);
     }
 

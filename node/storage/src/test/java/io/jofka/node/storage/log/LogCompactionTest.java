@@ -23,13 +23,14 @@ import io.jofka.node.storage.StorageFailure;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class LogCompactionTest {
-    private static final LogConfig COMPACTED =
-            new LogConfig(2_000, 3_600_000, 256, -1, -1, false, true, 1_000, 0, Long.MAX_VALUE, 0.1, 86_400_000);
+    private static final LogConfig COMPACTED = new LogConfig(
+            2_000, 3_600_000, 256, -1, -1, false, true, 1_000, 0, Long.MAX_VALUE, 0.1, 86_400_000, Optional.empty());
 
     private final LogKit kit = new LogKit();
     private LogDirectory directory = kit.open();
@@ -69,8 +70,20 @@ class LogCompactionTest {
 
     @Test
     void youngSegmentsWaitForTheMinimumLag() {
-        log.configure(
-                new LogConfig(2_000, 3_600_000, 256, -1, -1, false, true, 1_000, 500, Long.MAX_VALUE, 0.1, 86_400_000));
+        log.configure(new LogConfig(
+                2_000,
+                3_600_000,
+                256,
+                -1,
+                -1,
+                false,
+                true,
+                1_000,
+                500,
+                Long.MAX_VALUE,
+                0.1,
+                86_400_000,
+                Optional.empty()));
         for (int i = 0; i < 100; i++) {
             LogKit.append(log, LogKit.keyed(i, 1_000 + i, "k", "v" + i));
         }
@@ -80,7 +93,8 @@ class LogCompactionTest {
 
     @Test
     void littleDirtWaitsForTheRatioOrTheMaximumLag() {
-        log.configure(new LogConfig(2_000, 3_600_000, 256, -1, -1, false, true, 1_000, 0, 10_000, 0.9, 86_400_000));
+        log.configure(new LogConfig(
+                2_000, 3_600_000, 256, -1, -1, false, true, 1_000, 0, 10_000, 0.9, 86_400_000, Optional.empty()));
         for (int i = 0; i < 100; i++) {
             LogKit.append(log, LogKit.keyed(i, 1_000 + i, "k" + i, "v" + i));
         }

@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -213,7 +214,19 @@ class LogDirectoryTest {
 
     private static LogConfig oneSegment() {
         return new LogConfig(
-                1 << 20, 3_600_000, 256, -1, -1, true, false, 86_400_000, 0, Long.MAX_VALUE, 0.5, 86_400_000);
+                1 << 20,
+                3_600_000,
+                256,
+                -1,
+                -1,
+                true,
+                false,
+                86_400_000,
+                0,
+                Long.MAX_VALUE,
+                0.5,
+                86_400_000,
+                Optional.empty());
     }
 
     @Test

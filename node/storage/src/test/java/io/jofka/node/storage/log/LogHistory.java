@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
@@ -97,7 +98,8 @@ final class LogHistory {
                 0,
                 Long.MAX_VALUE,
                 0.1,
-                1_000);
+                1_000,
+                Optional.empty());
     }
 
     // ---------------------------------------------------------------- operations on the log

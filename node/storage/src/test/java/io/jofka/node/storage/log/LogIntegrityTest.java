@@ -30,8 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Damage that {@link DamageSim} does not cause, and what protects logs from it. */
 class LogIntegrityTest {
-    private static final LogConfig COMPACTED =
-            new LogConfig(4096, 3_600_000, 256, -1, -1, false, true, 10, 0, Long.MAX_VALUE, 0, 86_400_000);
+    private static final LogConfig COMPACTED = new LogConfig(
+            4096, 3_600_000, 256, -1, -1, false, true, 10, 0, Long.MAX_VALUE, 0, 86_400_000, Optional.empty());
 
     private final LogKit kit = new LogKit();
     private LogDirectory directory = kit.open();

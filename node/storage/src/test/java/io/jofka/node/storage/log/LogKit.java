@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +30,20 @@ import org.jspecify.annotations.Nullable;
 public final class LogKit {
     static final Path ROOT = Path.of("/data/log");
     public static final TopicPartition PARTITION = new TopicPartition(new UUID(7, 9), 3);
-    public static final LogConfig SMALL =
-            new LogConfig(4096, 3_600_000, 256, -1, -1, true, false, 86_400_000, 0, Long.MAX_VALUE, 0.5, 86_400_000);
+    public static final LogConfig SMALL = new LogConfig(
+            4096,
+            3_600_000,
+            256,
+            -1,
+            -1,
+            true,
+            false,
+            86_400_000,
+            0,
+            Long.MAX_VALUE,
+            0.5,
+            86_400_000,
+            Optional.empty());
 
     final SimulatedClock clock = new SimulatedClock();
     public final SimulatedDisk disk = new SimulatedDisk(clock::wallMs);

@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -83,7 +84,8 @@ final class LogStress {
                 0,
                 Long.MAX_VALUE,
                 0,
-                0);
+                0,
+                Optional.empty());
         this.log = LogKit.log(directory, config);
         this.other = directory.createLog(OTHER, config);
         log.force();

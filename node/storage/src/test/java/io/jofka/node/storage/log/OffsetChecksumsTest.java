@@ -14,14 +14,15 @@ import io.jofka.node.storage.Log;
 import io.jofka.node.storage.LogConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Segments with several spans, which those of {@link DamageSim} are too small for, and seals of earlier versions. */
 class OffsetChecksumsTest {
-    private static final LogConfig CONFIG =
-            new LogConfig(1 << 15, 3_600_000, 256, -1, -1, false, true, 10, 0, Long.MAX_VALUE, 0, 86_400_000);
+    private static final LogConfig CONFIG = new LogConfig(
+            1 << 15, 3_600_000, 256, -1, -1, false, true, 10, 0, Long.MAX_VALUE, 0, 86_400_000, Optional.empty());
     private static final int SEAL = 0x4a464958;
     private static final int BATCH = batch(0).remaining();
 

@@ -7,13 +7,26 @@ import static org.hamcrest.Matchers.is;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.LogConfig;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** How old retention holds records that carry no timestamp. */
 class RecordAgeTest {
     private static final long NONE = -1;
     private static final LogConfig TEN_SECONDS = new LogConfig(
-            4096, 3_600_000, 256, 10_000, -1, true, false, 86_400_000, 0, Long.MAX_VALUE, 0.5, 86_400_000);
+            4096,
+            3_600_000,
+            256,
+            10_000,
+            -1,
+            true,
+            false,
+            86_400_000,
+            0,
+            Long.MAX_VALUE,
+            0.5,
+            86_400_000,
+            Optional.empty());
 
     private final LogKit kit = new LogKit();
     private LogDirectory directory = kit.open();

@@ -19,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,7 +36,19 @@ class RecoveryTest {
 
     private static LogConfig config(int segmentBytes) {
         return new LogConfig(
-                segmentBytes, 3_600_000, 256, -1, -1, true, false, 86_400_000, 0, Long.MAX_VALUE, 0.5, 86_400_000);
+                segmentBytes,
+                3_600_000,
+                256,
+                -1,
+                -1,
+                true,
+                false,
+                86_400_000,
+                0,
+                Long.MAX_VALUE,
+                0.5,
+                86_400_000,
+                Optional.empty());
     }
 
     /** Of one size, and without a run of zeros. */

@@ -53,7 +53,8 @@ final class StorageRun {
                 0,
                 Long.MAX_VALUE,
                 0.5,
-                0);
+                0,
+                Optional.empty());
         directory = kit.open();
         log = LogKit.log(directory, config);
         // otherwise a power failure before the first flush would remove the log's folder

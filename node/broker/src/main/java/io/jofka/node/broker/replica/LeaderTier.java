@@ -1,0 +1,141 @@
+package io.jofka.node.broker.replica;
+
+import com.google.protobuf.UnsafeByteOperations;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.broker.replica.proto.ReplicaPosition;
+import io.jofka.node.broker.replica.proto.Restart;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.metadata.MetadataCommand.RemoteCommit;
+import io.jofka.node.metadata.RemoteLog;
+import io.jofka.node.partition.LeaderMachine;
+import io.jofka.node.partition.ProducerSnapshot;
+import io.jofka.node.storage.Log.StateSnapshot;
+import io.jofka.node.storage.StorageFailure;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** What a leader does besides uploads if its partition is tiered. Never waits for the object store. Thread-safe. */
+final class LeaderTier {
+    private final LeaderReplica leader;
+    private final LeaderReplica.Context context;
+
+    /** The producer state at the remote end; null while that is 0. */
+    private volatile @Nullable StateSnapshot base;
+
+    private volatile long storedBaseOffset;
+
+    LeaderTier(LeaderReplica leader, LeaderReplica.Context context) {
+        this.leader = leader;
+        this.context = context;
+    }
+
+    /** Called by the owner with each pointer. */
+    void follow(PartitionSettings settings, LeaderMachine<?> machine) {
+        long remoteEnd = settings.remoteEnd();
+        base = remoteEnd == 0 ? null : BaseSnapshots.at(remoteEnd, machine.producers());
+        try {
+            settings.remote()
+                    .ifPresent(
+                            remote -> leader.log().advanceStart(Math.min(remote.logStart(), machine.highWatermark())));
+        } catch (StorageFailure e) {
+            // on a full disk, retention deletes the segments below the pointer's start
+            if (e.scope() != StorageFailure.Scope.FULL) {
+                throw e;
+            }
+        }
+    }
+
+    /** The start of the whole log. */
+    long logStart() {
+        long localStart = leader.localStart();
+        return leader.settings().logStart(localStart);
+    }
+
+    /** Called during maintenance. */
+    void applyLocalRetention(long nowMs) {
+        StateSnapshot now = base;
+        if (now != null) {
+            if (now.offset() != storedBaseOffset && BaseSnapshots.store(leader.log(), now)) {
+                storedBaseOffset = now.offset();
+            }
+            leader.log().applyRetention(nowMs, now.offset());
+        }
+    }
+
+    /** For a leader whose disk lacks the producers of remote records. Until they arrive, they count as expired. */
+    void loadProducers(RemoteLog remote) {
+        var _ = context.remoteReads()
+                .producers(remote)
+                .thenAccept(found -> found.flatMap(s -> ProducerSnapshot.decode(
+                                s.bytes(), s.offset(), context.config().maxProducers()))
+                        .ifPresent(state -> leader.run(owner -> {
+                            owner.machine().producers().addUnknown(state.before(remote.remoteEnd()));
+                            storedBaseOffset = 0;
+                            owner.configure(leader.settings());
+                        })));
+    }
+
+    /** Raises the log start in the pointer, and then on the replicas. */
+    CompletableFuture<Outcome<Long>> deleteRecords(RemoteLog remote, long beforeOffset, long deadlineNanos) {
+        PartitionOffsets offsets = leader.offsets();
+        long to = beforeOffset == -1 ? offsets.highWatermark() : beforeOffset;
+        if (to > offsets.highWatermark()) {
+            return CompletableFuture.completedFuture(Outcome.refused(
+                    Fault.OFFSET_OUT_OF_RANGE,
+                    "Records before " + to + " cannot be deleted: the high watermark is " + offsets.highWatermark()
+                            + "."));
+        }
+        if (to <= remote.logStart() || leader.offline() != null) {
+            return leader.deleteOnReplicas(to, deadlineNanos);
+        }
+        return context.remoteCommits()
+                .commit(List.of(RemoteCommit.start(leader.partition(), offsets.leaderEpoch(), remote.folder(), to)))
+                .thenComposeAsync(
+                        outcomes -> outcomes.getFirst() instanceof Outcome.Refused<Long> refused
+                                ? CompletableFuture.completedFuture(retriable(refused))
+                                : leader.deleteOnReplicas(to, deadlineNanos),
+                        context.limits().handOver());
+    }
+
+    /** A failed precondition means that this leader's image is stale. */
+    private static Outcome<Long> retriable(Outcome.Refused<Long> refused) {
+        return refused.fault() == Fault.PRECONDITION_FAILED
+                ? Outcome.refused(Fault.LEADER_NOT_AVAILABLE, refused.detail())
+                : refused;
+    }
+
+    /** Where a follower has to restart with an empty log; null if it continues its own. */
+    @Nullable
+    Restart restartOf(ReplicaPosition follower) {
+        long localStart = leader.localStart();
+        StateSnapshot now = base;
+        RemoteLog remote = leader.remote().orElse(null);
+        if (now == null || remote == null || localStart > now.offset()) {
+            return null;
+        }
+        boolean restarts = follower.getLastEpoch() < 0
+                ? follower.getOffset() < now.offset()
+                : follower.getOffset() < localStart || mayDivergeBelow(localStart, follower, remote);
+        return restarts
+                ? Restart.newBuilder()
+                        .setOffset(now.offset())
+                        .setProducers(UnsafeByteOperations.unsafeWrap(now.bytes()))
+                        .build()
+                : null;
+    }
+
+    /** This log has no epochs below its start, so only the pointer can confirm a follower whose last epoch ends there. */
+    private boolean mayDivergeBelow(long localStart, ReplicaPosition follower, RemoteLog remote) {
+        int epoch = follower.getLastEpoch();
+        if (localStart <= remote.logStart()
+                || epoch == follower.getLeaderEpoch()
+                || leader.log().endOffsetFor(epoch).endOffset() > localStart) {
+            return false;
+        }
+        int remoteEpoch = remote.manifest().lastEpoch();
+        // a longer log of a later epoch is truncated first, unless it has records that this one has lost
+        return epoch < remoteEpoch || (epoch > remoteEpoch && follower.getOffset() == localStart);
+    }
+}
