@@ -2543,6 +2543,9 @@ components:
         logEndOffset: {type: integer, format: int64}
         sizeBytes: {type: integer, format: int64}
         offlineReason: {type: string, description: Why the replica on this node is offline}
+        localStartOffset: {type: integer, format: int64, description: First offset on the leader's disk. Absent unless the topic is tiered}
+        remoteEndOffset: {type: integer, format: int64, description: Offset after the last record in the object store. Absent unless the topic is tiered}
+        remoteBytes: {type: integer, format: int64, description: Size of the records in the object store. Absent unless the topic is tiered}
     Replica:
       type: object
       required: [node, inSync]

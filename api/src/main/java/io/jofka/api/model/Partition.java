@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A partition. Offsets and size are those of the leader. If the leader does not respond, they are those of the replica
  * on the node that does, and absent if it has none. {@code adding} and {@code removing} are absent unless replicas are
- * being moved.
+ * being moved. The last three components are absent unless the topic is tiered.
  */
 public record Partition(
         String topic,
@@ -24,4 +24,7 @@ public record Partition(
         @Nullable Long highWatermark,
         @Nullable Long logEndOffset,
         @Nullable Long sizeBytes,
-        @Nullable String offlineReason) {}
+        @Nullable String offlineReason,
+        @Nullable Long localStartOffset,
+        @Nullable Long remoteEndOffset,
+        @Nullable Long remoteBytes) {}

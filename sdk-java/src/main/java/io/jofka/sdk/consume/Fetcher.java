@@ -216,8 +216,11 @@ public final class Fetcher implements AutoCloseable {
         Instant sent = Instant.now();
         try {
             parts = partsOf(lane.node(), orders);
-            if (parts.stream().anyMatch(part -> part.problem().isPresent())) {
-                // do not repeat a rejected fetch immediately
+            if (parts.stream().anyMatch(part -> part.problem().isPresent())
+                    && parts.stream()
+                            .noneMatch(part ->
+                                    part.problem().isEmpty() && part.bytes().hasRemaining())) {
+                // do not repeat a rejected fetch immediately, unless other partitions have records
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
             }
         } catch (IOException | RuntimeException e) {

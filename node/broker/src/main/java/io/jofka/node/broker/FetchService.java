@@ -6,18 +6,63 @@ import io.jofka.node.storage.Log.AbortedTransaction;
 import io.jofka.node.storage.Log.EpochEnd;
 import io.jofka.node.storage.LogSlice;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Reads whole batches below the high watermark or the last stable offset. Thread-safe; call on virtual threads. */
 public interface FetchService {
+    /** How long a caller that needs remote records waits for the object store; less than the SDK waits for a response. */
+    int REMOTE_WAIT_MS = 4_000;
+
     /**
      * Reads all positions in order. Waits up to {@code maxWaitMs} until {@code minBytes} are available, a position is
      * rejected, or the caller is interrupted. Returns one outcome per position, in the same order. The caller must
      * close every slice.
      *
      * <p>A position is rejected with {@code NOT_ENOUGH_REPLICAS} if no records can be returned and the leader does not
-     * know where the partition ends. The fetch then waits as it does at the end of a partition.
+     * know where the partition ends. The fetch then waits as it does at the end of a partition. The same goes for
+     * {@code REMOTE_UNAVAILABLE} while records {@linkplain FetchOutcome#isLoading are loaded} from the object store.
      */
     List<FetchOutcome> fetch(FetchRequest request);
+
+    /**
+     * Like {@link #fetch}, but remote records behave like local ones: if there is nothing else to return, it waits for
+     * them beyond {@code maxWaitMs}. Otherwise their slice is empty, as if they did not fit.
+     */
+    default List<FetchOutcome> fetchLoaded(FetchRequest request) {
+        List<FetchOutcome> outcomes = fetch(request);
+        if (!FetchOutcome.anyLoading(outcomes)) {
+            return outcomes;
+        }
+        if (!hasAnswer(outcomes) && request.maxWaitMs() < REMOTE_WAIT_MS) {
+            outcomes = fetch(new FetchRequest(
+                    request.positions(),
+                    1,
+                    request.maxBytes(),
+                    REMOTE_WAIT_MS - request.maxWaitMs(),
+                    request.isolation()));
+        }
+        return hasAnswer(outcomes) ? loadingAsEmpty(request, outcomes) : outcomes;
+    }
+
+    /** Like {@link #fetch}, with an empty slice for records that are being loaded. For callers that come back. */
+    default List<FetchOutcome> fetchReady(FetchRequest request) {
+        List<FetchOutcome> outcomes = fetch(request);
+        return FetchOutcome.anyLoading(outcomes) ? loadingAsEmpty(request, outcomes) : outcomes;
+    }
+
+    private static boolean hasAnswer(List<FetchOutcome> outcomes) {
+        return outcomes.stream()
+                .anyMatch(one -> one instanceof FetchOutcome.Data ? one.hasRecords() : !one.needsStore());
+    }
+
+    private static List<FetchOutcome> loadingAsEmpty(FetchRequest request, List<FetchOutcome> outcomes) {
+        return IntStream.range(0, outcomes.size())
+                .mapToObj(i -> outcomes.get(i) instanceof FetchOutcome.Refused refused && refused.isLoading()
+                        ? new FetchOutcome.Data(
+                                LogSlice.empty(request.positions().get(i).offset()), refused.offsets(), List.of())
+                        : outcomes.get(i))
+                .toList();
+    }
 
     /** Like {@link #fetch}, but reads only the replicas on this node, whether they lead or follow. */
     default List<FetchOutcome> fetchHere(FetchRequest request) {
@@ -42,6 +87,36 @@ public interface FetchService {
 
     /** Result for one position. */
     sealed interface FetchOutcome {
+        /** Other nodes recognize a running load by this detail. */
+        String LOADING = "The records are still being loaded from the object store.";
+
+        /** A rejection, so that no caller can take it for a gap or the end. */
+        static FetchOutcome loading(PartitionOffsets offsets) {
+            return new Refused(Fault.REMOTE_UNAVAILABLE, LOADING, offsets);
+        }
+
+        static boolean anyLoading(List<FetchOutcome> outcomes) {
+            for (FetchOutcome outcome : outcomes) {
+                if (outcome.isLoading()) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        default boolean isLoading() {
+            return this instanceof Refused refused && refused.detail().equals(LOADING);
+        }
+
+        /** Whether a load from the object store is running or has failed. */
+        default boolean needsStore() {
+            return this instanceof Refused refused && refused.fault() == Fault.REMOTE_UNAVAILABLE;
+        }
+
+        default boolean hasRecords() {
+            return this instanceof Data data && !data.slice().isEmpty();
+        }
+
         /** Releases the slices of outcomes that are not passed on. */
         static void close(List<FetchOutcome> outcomes) {
             for (FetchOutcome outcome : outcomes) {

@@ -38,6 +38,13 @@ public interface OffsetService {
 
         record MaxTimestamp() implements Query {}
 
+        /** Only for tiered partitions, which nodes of earlier versions do not lead. The names are sent to other nodes. */
+        enum Tiered implements Query {
+            EARLIEST_LOCAL,
+            LATEST_REMOTE,
+            EARLIEST_PENDING
+        }
+
         /** The first record at or after this time, in milliseconds since 1970. */
         record AtTime(long timestampMs) implements Query {}
     }

@@ -38,7 +38,17 @@ public interface ReplicaDescriptions {
     CompletableFuture<Optional<LogEnd>> logEnd(int node, TopicPartition partition);
 
     /** A partition as its leader sees it; {@code offlineReason} is empty while it serves. */
-    record Led(PartitionOffsets offsets, long sizeBytes, String offlineReason, List<Follower> followers) {}
+    record Led(
+            PartitionOffsets offsets,
+            long sizeBytes,
+            String offlineReason,
+            List<Follower> followers,
+            long localStartOffset) {
+        /** With an unknown local start. */
+        public Led(PartitionOffsets offsets, long sizeBytes, String offlineReason, List<Follower> followers) {
+            this(offsets, sizeBytes, offlineReason, followers, -1);
+        }
+    }
 
     /** A follower as of its last fetch: it has everything below {@code endOffset}. */
     record Follower(int node, long endOffset, long fetchedMsAgo) {}

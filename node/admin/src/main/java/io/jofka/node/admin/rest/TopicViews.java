@@ -12,6 +12,8 @@ import io.jofka.node.broker.ReplicaDescriptions.Led;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.EffectiveConfig;
 import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.metadata.RemoteLog;
+import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
@@ -89,14 +91,21 @@ record TopicViews(Platform platform) {
             PartitionImage image = images.get(i);
             Optional<Led> leaders = led.get(i);
             int holder = leaders.isPresent() ? image.leader() : platform.nodeId();
-            views.add(view(topic, image, holder, leaders.orElseGet(() -> here(id, image.leader()))));
+            views.add(view(
+                    topic,
+                    image,
+                    holder,
+                    leaders.orElseGet(() -> here(id, image.leader())),
+                    TierTables.log(platform.images().current(), id)));
         }
         return views;
     }
 
     /** Replica placement as this node knows it, without a request to other nodes. */
     static List<Partition> placed(TopicImage topic, List<PartitionImage> images) {
-        return images.stream().map(image -> view(topic, image, -1, NOTHING)).toList();
+        return images.stream()
+                .map(image -> view(topic, image, -1, NOTHING, Optional.empty()))
+                .toList();
     }
 
     /** State of the local replica, used if the leader does not answer. Never contacts another node. */
@@ -122,7 +131,8 @@ record TopicViews(Platform platform) {
     }
 
     /** @param holder the node whose replica {@code led} describes */
-    private static Partition view(TopicImage topic, PartitionImage image, int holder, Led led) {
+    private static Partition view(
+            TopicImage topic, PartitionImage image, int holder, Led led, Optional<RemoteLog> remote) {
         PartitionOffsets offsets = led.offsets();
         return new Partition(
                 topic.name(),
@@ -142,7 +152,10 @@ record TopicViews(Platform platform) {
                 nullIfUnknown(offsets.highWatermark()),
                 nullIfUnknown(offsets.logEndOffset()),
                 nullIfUnknown(led.sizeBytes()),
-                led.offlineReason().isEmpty() ? null : led.offlineReason());
+                led.offlineReason().isEmpty() ? null : led.offlineReason(),
+                remote.isPresent() ? nullIfUnknown(led.localStartOffset()) : null,
+                remote.map(RemoteLog::remoteEnd).orElse(null),
+                remote.map(log -> log.manifest().dataBytes()).orElse(null));
     }
 
     static Replica replica(PartitionImage image, int node, int holder, Led led) {

@@ -43,6 +43,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
  * Answers calls that other nodes forward to this leader. Thread-safe.
@@ -184,6 +185,11 @@ record ForwardedCallHandler(
             case LATEST -> new Query.Latest();
             case MAX_TIMESTAMP -> new Query.MaxTimestamp();
             case AT_TIME -> new Query.AtTime(find.getAtTime());
+            case TIERED ->
+                Stream.of(Query.Tiered.values())
+                        .filter(one -> one.name().equals(find.getTiered()))
+                        .findAny()
+                        .orElseThrow(() -> new Network.Rejected("unknown query"));
             case QUERY_NOT_SET -> throw new Network.Rejected("the request has no query");
         };
     }

@@ -63,7 +63,7 @@ record ForwardingFetch(FetchService local, LeaderLookup leaders, Network net, Ex
             List<FetchOutcome> outcomes = round(request, waitMs);
             boolean moving =
                     mayChange(request, outcomes) || (leaders.left(staleLeaderNanos) > 0 && isBeyond(request, outcomes));
-            boolean enough = !moving && isEnough(outcomes, request);
+            boolean enough = !moving && isEnough(outcomes, request, waitMs > 0);
             long until = moving ? patienceNanos : deadlineNanos;
             if (enough || leaders.left(until) == 0 || Thread.currentThread().isInterrupted()) {
                 return outcomes;
@@ -197,9 +197,13 @@ record ForwardingFetch(FetchService local, LeaderLookup leaders, Network net, Ex
         return false;
     }
 
-    private static boolean isEnough(List<FetchOutcome> outcomes, FetchRequest request) {
+    /** A failure of the object store counts only after a wait, so that callers do not spin. */
+    private static boolean isEnough(List<FetchOutcome> outcomes, FetchRequest request, boolean hasWaited) {
+        boolean awaitsStore = !hasWaited || FetchOutcome.anyLoading(outcomes);
         return bytes(outcomes) >= request.minBytes()
-                || outcomes.stream().anyMatch(outcome -> !(outcome instanceof FetchOutcome.Data));
+                || outcomes.stream()
+                        .anyMatch(outcome ->
+                                !(outcome instanceof FetchOutcome.Data) && !(awaitsStore && outcome.needsStore()));
     }
 
     private static long bytes(List<FetchOutcome> outcomes) {

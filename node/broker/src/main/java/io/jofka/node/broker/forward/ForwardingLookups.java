@@ -52,6 +52,7 @@ record ForwardingLookups(OffsetService local, LeaderLookup leaders, Network net,
             case Query.Latest l -> find.setLatest(Nothing.getDefaultInstance());
             case Query.MaxTimestamp m -> find.setMaxTimestamp(Nothing.getDefaultInstance());
             case Query.AtTime at -> find.setAtTime(at.timestampMs());
+            case Query.Tiered tiered -> find.setTiered(tiered.name());
         }
         LookupRequest request =
                 about(partition, currentLeaderEpoch).setFind(find).build();

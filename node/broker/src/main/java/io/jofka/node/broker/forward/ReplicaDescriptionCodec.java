@@ -21,6 +21,7 @@ final class ReplicaDescriptionCodec {
         described.ifPresent(led -> {
             message.setOffsets(ForwardCodec.of(led.offsets()))
                     .setSizeBytes(led.sizeBytes())
+                    .setLocalStart(led.localStartOffset())
                     .setOfflineReason(led.offlineReason());
             led.followers()
                     .forEach(follower -> message.addFollowers(FollowerEnd.newBuilder()
@@ -39,7 +40,8 @@ final class ReplicaDescriptionCodec {
                         message.getOfflineReason(),
                         message.getFollowersList().stream()
                                 .map(f -> new Follower(f.getNode(), f.getEnd(), f.getFetchedMsAgo()))
-                                .toList()))
+                                .toList(),
+                        message.getLocalStart()))
                 : Optional.empty();
     }
 

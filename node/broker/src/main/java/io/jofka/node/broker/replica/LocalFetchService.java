@@ -5,6 +5,7 @@ import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.Clock;
 import io.jofka.node.storage.DamagedRecords;
+import io.jofka.node.storage.Log;
 import io.jofka.node.storage.Log.AbortedTransaction;
 import io.jofka.node.storage.Log.EpochEnd;
 import io.jofka.node.storage.LogSlice;
@@ -12,10 +13,13 @@ import io.jofka.node.storage.StorageFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +35,8 @@ final class LocalFetchService implements FetchService {
     private final BrokerMetrics metrics;
     /** One permit per waiting fetch; a fetch without a permit returns the data available. */
     private final Semaphore waiting;
+    /** Memory for remote records in responses. */
+    private final AtomicLong remoteBytes = new AtomicLong(Runtime.getRuntime().maxMemory() / 8);
 
     LocalFetchService(PartitionLookup partitions, LeaderReplica.Context context, BrokerMetrics metrics) {
         this.partitions = partitions;
@@ -62,20 +68,24 @@ final class LocalFetchService implements FetchService {
     public List<FetchOutcome> fetch(FetchRequest request) {
         metrics.fetches.increment();
         int waitMs = Math.clamp(request.maxWaitMs(), 0, context.config().maxWaitMs());
-        long deadlineNanos = clock.nanos() + waitMs * NANOS_PER_MS;
+        long startNanos = clock.nanos();
+        long deadlineNanos = startNanos + waitMs * NANOS_PER_MS;
         List<Reading> readings = new ArrayList<>(request.positions().size());
         for (FetchPosition position : request.positions()) {
             readings.add(new Reading(position));
         }
-        boolean enough = read(request, readings, deadlineNanos);
+        RemoteFetch remote = new RemoteFetch(remoteBytes);
+        boolean enough = read(request, readings, remote, deadlineNanos);
         if (!enough && waitMs > 0 && waiting.tryAcquire()) {
             try {
                 while (!enough
                         && deadlineNanos - clock.nanos() > 0
                         && !Thread.currentThread().isInterrupted()) {
-                    awaitMove(readings, deadlineNanos);
+                    awaitMove(readings, remote, deadlineNanos);
                     closeAll(readings);
-                    enough = read(request, readings, deadlineNanos);
+                    remote = new RemoteFetch(remoteBytes);
+                    enough = read(request, readings, remote, deadlineNanos)
+                            || remote.endsWait(clock.nanos() - startNanos);
                 }
             } finally {
                 waiting.release();
@@ -91,7 +101,7 @@ final class LocalFetchService implements FetchService {
         return outcomes;
     }
 
-    private void awaitMove(List<Reading> readings, long deadlineNanos) {
+    private void awaitMove(List<Reading> readings, RemoteFetch remote, long deadlineNanos) {
         metrics.fetchWaits.increment();
         FetchWaiter waiter = new FetchWaiter();
         try {
@@ -104,7 +114,7 @@ final class LocalFetchService implements FetchService {
                     }
                 }
             }
-            waiter.await(deadlineNanos - clock.nanos());
+            remote.await(waiter, deadlineNanos - clock.nanos());
         } finally {
             for (Reading reading : readings) {
                 LeaderReplica leader = reading.leader;
@@ -116,13 +126,13 @@ final class LocalFetchService implements FetchService {
     }
 
     /** Reads all positions once; returns true if the response should be sent. */
-    private boolean read(FetchRequest request, List<Reading> readings, long deadlineNanos) {
+    private boolean read(FetchRequest request, List<Reading> readings, RemoteFetch remote, long deadlineNanos) {
         long bytes = 0;
         boolean enough = readings.isEmpty();
         try {
             for (Reading reading : readings) {
                 long left = Math.max(0, request.maxBytes() - bytes);
-                enough |= readOne(reading, (int) left, bytes == 0, request.isolation(), deadlineNanos);
+                enough |= readOne(reading, remote, (int) left, bytes == 0, request.isolation(), deadlineNanos);
                 if (reading.outcome instanceof FetchOutcome.Data data) {
                     bytes += data.slice().sizeBytes();
                 }
@@ -146,7 +156,12 @@ final class LocalFetchService implements FetchService {
 
     /** Reads one position; returns true if its outcome alone requires a response. */
     private boolean readOne(
-            Reading reading, int bytesLeft, boolean nothingYet, Isolation isolation, long deadlineNanos) {
+            Reading reading,
+            RemoteFetch remote,
+            int bytesLeft,
+            boolean nothingYet,
+            Isolation isolation,
+            long deadlineNanos) {
         PartitionLookup.Found found = partitions.find(reading.position.partition());
         if (found instanceof PartitionLookup.Found.Opening opening) {
             found = opened(opening, deadlineNanos);
@@ -167,13 +182,13 @@ final class LocalFetchService implements FetchService {
         PartitionOffsets offsets = leader.offsets();
         reading.leader = leader;
         reading.seen = offsets;
-        Optional<FetchOutcome> objection = objection(reading.position, leader, offsets);
+        Optional<FetchOutcome> objection = objection(reading.position, leader, offsets, remote);
         if (objection.isPresent()) {
             reading.outcome = objection.get();
-            return true;
+            return !reading.outcome.needsStore();
         }
         try {
-            return readData(reading, leader, offsets, bytesLeft, nothingYet, isolation);
+            return readData(reading, remote, leader, offsets, bytesLeft, nothingYet, isolation);
         } catch (DamagedRecords e) {
             DamageRefusal why = DamageRefusal.of(e, offsets.highWatermark());
             reading.outcome = new FetchOutcome.Refused(why.fault(), why.detail(), offsets);
@@ -206,7 +221,8 @@ final class LocalFetchService implements FetchService {
         return opening;
     }
 
-    private Optional<FetchOutcome> objection(FetchPosition position, LeaderReplica leader, PartitionOffsets offsets) {
+    private Optional<FetchOutcome> objection(
+            FetchPosition position, LeaderReplica leader, PartitionOffsets offsets, RemoteFetch remote) {
         LeaderReplica.Offline why = leader.offline();
         if (why != null) {
             return Optional.of(new FetchOutcome.Refused(why.fault(), why.detail(), offsets));
@@ -221,7 +237,11 @@ final class LocalFetchService implements FetchService {
             return Optional.of(UnsettledLeader.fetchRejected(offsets));
         }
         if (position.lastFetchedEpoch() >= 0) {
-            EpochEnd end = leader.log().endOffsetFor(position.lastFetchedEpoch());
+            CompletableFuture<EpochEnd> lookup = RemotePart.endOffsetFor(leader, context, position.lastFetchedEpoch());
+            if (lookup.state() != Future.State.SUCCESS) {
+                return Optional.of(remote.unfinished(lookup, offsets));
+            }
+            EpochEnd end = lookup.resultNow();
             if (end.epoch() < 0) {
                 return Optional.of(outOfRange(position, offsets));
             }
@@ -252,8 +272,9 @@ final class LocalFetchService implements FetchService {
                 offsets);
     }
 
-    private static boolean readData(
+    private boolean readData(
             Reading reading,
+            RemoteFetch remote,
             LeaderReplica leader,
             PartitionOffsets offsets,
             int bytesLeft,
@@ -273,17 +294,60 @@ final class LocalFetchService implements FetchService {
             reading.outcome = new FetchOutcome.Data(LogSlice.empty(position.offset()), offsets, List.of());
             return false;
         }
-        LogSlice slice = leader.log().read(position.offset(), bytes, end, nothingYet);
+        long from = position.offset();
+        while (true) {
+            if (from >= leader.localStart()) {
+                reading.outcome = readLocal(leader.log(), from, end, bytes, nothingYet, isolation, offsets);
+                // retention may have deleted the segment or its aborted transactions meanwhile
+                if (from >= leader.localStart()) {
+                    break;
+                }
+                closeAll(List.of(reading));
+            }
+            RemotePart part = RemotePart.of(leader, context);
+            long start = part == null ? leader.localStart() : part.log().logStart();
+            if (part == null || from < start) {
+                reading.outcome = outOfRange(
+                        position,
+                        new PartitionOffsets(
+                                start,
+                                offsets.lastStableOffset(),
+                                offsets.highWatermark(),
+                                offsets.logEndOffset(),
+                                offsets.leaderEpoch()));
+                return true;
+            }
+            reading.outcome = remote.read(part, from, end, bytes, nothingYet, isolation, offsets);
+            from = part.log().remoteEnd();
+            if (!(reading.outcome instanceof FetchOutcome.Data gap
+                    && gap.slice().isEmpty()
+                    && gap.slice().nextOffset() == from)) {
+                break;
+            }
+        }
+        // a slice ends with its segment or object: the next one already has more, so waiting gains nothing
+        return reading.outcome instanceof FetchOutcome.Data data
+                && data.hasRecords()
+                && data.slice().nextOffset() < end;
+    }
+
+    private static FetchOutcome readLocal(
+            Log log,
+            long from,
+            long end,
+            int bytes,
+            boolean nothingYet,
+            Isolation isolation,
+            PartitionOffsets offsets) {
+        LogSlice slice = log.read(from, bytes, end, nothingYet);
         try {
             List<AbortedTransaction> aborted = isolation == Isolation.READ_COMMITTED && !slice.isEmpty()
-                    ? leader.log().abortedIn(slice.baseOffset(), slice.nextOffset())
+                    ? log.abortedIn(slice.baseOffset(), slice.nextOffset())
                     : List.of();
-            reading.outcome = new FetchOutcome.Data(slice, offsets, aborted);
+            return new FetchOutcome.Data(slice, offsets, aborted);
         } catch (RuntimeException e) {
             slice.close();
             throw e;
         }
-        // a slice ends with its segment: the next segment already has more, so waiting gains nothing
-        return !slice.isEmpty() && slice.nextOffset() < end;
     }
 }

@@ -1,13 +1,15 @@
 package io.jofka.node.broker.replica;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.OffsetService;
 import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.Outcome;
+import io.jofka.node.common.Timeouts;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.storage.DamagedRecords;
-import io.jofka.node.storage.Log;
 import io.jofka.node.storage.Log.EpochEnd;
 import io.jofka.node.storage.Log.TimestampedOffset;
 import io.jofka.node.storage.StorageFailure;
@@ -40,24 +42,66 @@ record LocalOffsetService(PartitionLookup partitions, LeaderReplica.Context cont
             TopicPartition partition, Query query, Isolation isolation, int currentLeaderEpoch) {
         return with(partition, currentLeaderEpoch, (leader, offsets) -> {
             long end = isolation == Isolation.READ_COMMITTED ? offsets.lastStableOffset() : offsets.highWatermark();
-            TimestampedOffset found = switch (query) {
-                case Query.Earliest q ->
-                    new TimestampedOffset(offsets.logStartOffset(), -1, epochAtStart(leader.log(), offsets));
-                case Query.Latest q -> new TimestampedOffset(end, -1, offsets.leaderEpoch());
-                case Query.MaxTimestamp q -> leader.log().maxTimestamp(end).orElse(NONE);
-                case Query.AtTime q ->
-                    leader.log().findByTimestamp(q.timestampMs(), end).orElse(NONE);
-            };
+            Outcome<TimestampedOffset> outcome = await(find(leader, query, offsets, end));
             boolean dependsOnEnd = switch (query) {
-                case Query.Earliest q -> false;
-                case Query.Latest q -> true;
-                case Query.MaxTimestamp q -> true;
-                case Query.AtTime q -> found.offset() < 0;
+                case Query.Earliest _, Query.Tiered _ -> false;
+                case Query.Latest _, Query.MaxTimestamp _ -> true;
+                case Query.AtTime _ ->
+                    outcome instanceof Outcome.Ok<TimestampedOffset>(var found) && found.offset() < 0;
             };
-            return dependsOnEnd && !leader.isSettled(offsets)
-                    ? UnsettledLeader.lookupRejected()
-                    : new Outcome.Ok<>(found);
+            return dependsOnEnd && !leader.isSettled(offsets) ? UnsettledLeader.lookupRejected() : outcome;
         });
+    }
+
+    private CompletableFuture<TimestampedOffset> find(
+            LeaderReplica leader, Query query, PartitionOffsets offsets, long end) {
+        TimestampedOffset local = switch (query) {
+            case Query.Earliest _ -> withEpoch(leader, offsets.logStartOffset());
+            case Query.Latest _ -> new TimestampedOffset(end, -1, offsets.leaderEpoch());
+            case Query.MaxTimestamp _ -> leader.log().maxTimestamp(end).orElse(NONE);
+            case Query.AtTime at ->
+                leader.log().findByTimestamp(at.timestampMs(), end).orElse(NONE);
+            case Query.Tiered.EARLIEST_LOCAL ->
+                withEpoch(leader, Math.max(leader.localStart(), offsets.logStartOffset()));
+            case Query.Tiered.LATEST_REMOTE ->
+                leader.remote()
+                        .filter(RemoteLog::hasRecords)
+                        .map(log -> new TimestampedOffset(
+                                log.remoteEnd() - 1, -1, log.manifest().lastEpoch()))
+                        .orElse(NONE);
+            case Query.Tiered.EARLIEST_PENDING ->
+                leader.remote()
+                        .map(log -> withEpoch(leader, Math.max(log.remoteEnd(), offsets.logStartOffset())))
+                        .orElse(NONE);
+        };
+        RemotePart remote = RemotePart.of(leader, context);
+        if (remote == null) {
+            return CompletableFuture.completedFuture(local);
+        }
+        return switch (query) {
+            case Query.Earliest _ ->
+                CompletableFuture.completedFuture(
+                        new TimestampedOffset(remote.log().logStart(), -1, remote.epochAtStart()));
+            case Query.MaxTimestamp _ -> remote.maxTimestamp(end, local);
+            case Query.AtTime at -> remote.findByTimestamp(at.timestampMs(), end, local);
+            case Query.Latest _, Query.Tiered _ -> CompletableFuture.completedFuture(local);
+        };
+    }
+
+    /** Only lookups that need the object store have to wait, or can fail. */
+    private <T> Outcome<T> await(CompletableFuture<T> lookup) {
+        try {
+            int waitMs = Math.min(FetchService.REMOTE_WAIT_MS, context.config().maxWaitMs());
+            Timeouts.await(lookup, TimeUnit.MILLISECONDS.toNanos(waitMs));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return switch (lookup.state()) {
+            case SUCCESS -> new Outcome.Ok<>(lookup.resultNow());
+            case FAILED -> new Outcome.Refused<>(Fault.REMOTE_UNAVAILABLE, RemotePart.detail(lookup));
+            case RUNNING, CANCELLED ->
+                new Outcome.Refused<>(Fault.REMOTE_UNAVAILABLE, FetchService.FetchOutcome.LOADING);
+        };
     }
 
     @Override
@@ -73,14 +117,14 @@ record LocalOffsetService(PartitionLookup partitions, LeaderReplica.Context cont
         ends.forEach((leader, end) -> leader.awaitHighWatermark(end, deadlineNanos));
     }
 
-    /** Leader epoch of the batch at the start of the log, or the current one if there is none. */
-    private static int epochAtStart(Log log, PartitionOffsets offsets) {
-        AtomicInteger epoch = new AtomicInteger(offsets.leaderEpoch());
-        log.scan(offsets.logStartOffset(), header -> {
+    /** Adds the leader epoch of the local batch at an offset, or the current one if there is none. */
+    private static TimestampedOffset withEpoch(LeaderReplica leader, long offset) {
+        AtomicInteger epoch = new AtomicInteger(leader.offsets().leaderEpoch());
+        leader.log().scan(offset, header -> {
             epoch.set(header.leaderEpoch());
             return false;
         });
-        return epoch.get();
+        return new TimestampedOffset(offset, -1, epoch.get());
     }
 
     @Override
@@ -90,10 +134,9 @@ record LocalOffsetService(PartitionLookup partitions, LeaderReplica.Context cont
                 currentLeaderEpoch,
                 (leader, offsets) -> leader.awaitsComparison()
                         ? UnsettledLeader.lookupRejected()
-                        : new Outcome.Ok<>(
-                                leaderEpoch > offsets.leaderEpoch()
-                                        ? new EpochEnd(-1, -1)
-                                        : leader.log().endOffsetFor(leaderEpoch)));
+                        : leaderEpoch > offsets.leaderEpoch()
+                                ? new Outcome.Ok<>(new EpochEnd(-1, -1))
+                                : await(RemotePart.endOffsetFor(leader, context, leaderEpoch)));
     }
 
     @Override

@@ -154,7 +154,8 @@ record LocalReplicaDescriptions(
                 leader.offsets(),
                 size,
                 why == null ? "" : why.detail(),
-                leader.followers().all(clock.nanos())));
+                leader.followers().all(clock.nanos()),
+                Math.max(leader.localStart(), leader.offsets().logStartOffset())));
     }
 
     @Override

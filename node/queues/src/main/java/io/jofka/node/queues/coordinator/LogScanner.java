@@ -47,7 +47,7 @@ record LogScanner(FetchService log) {
                 ? FetchService.Isolation.READ_COMMITTED
                 : FetchService.Isolation.READ_UNCOMMITTED;
         List<FetchOutcome> outcomes =
-                log.fetch(new FetchService.FetchRequest(positions, 1, MAX_BYTES, scan.getWaitMs(), isolation));
+                log.fetchReady(new FetchService.FetchRequest(positions, 1, MAX_BYTES, scan.getWaitMs(), isolation));
         try {
             ScanResult.Builder result = ScanResult.newBuilder();
             for (int i = 0; i < asked.size(); i++) {

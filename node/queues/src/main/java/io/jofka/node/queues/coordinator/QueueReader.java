@@ -171,7 +171,7 @@ public final class QueueReader {
     public static FetchOutcome fetch(FetchService log, TopicPartition partition, long offset, int maxBytes) {
         List<FetchService.FetchPosition> position =
                 List.of(new FetchService.FetchPosition(partition, offset, maxBytes));
-        return log.fetch(new FetchService.FetchRequest(
+        return log.fetchLoaded(new FetchService.FetchRequest(
                         position, 0, maxBytes, 0, FetchService.Isolation.READ_UNCOMMITTED))
                 .getFirst();
     }
@@ -186,7 +186,7 @@ public final class QueueReader {
             return false;
         }
         long end = Undelivered.last(range) + 1;
-        List<FetchOutcome> outcomes = log.fetch(new FetchService.FetchRequest(
+        List<FetchOutcome> outcomes = log.fetchLoaded(new FetchService.FetchRequest(
                 List.of(new FetchService.FetchPosition(Ids.of(range.getPartition()), end, -1, range.getMaxEpoch(), 0)),
                 0,
                 0,

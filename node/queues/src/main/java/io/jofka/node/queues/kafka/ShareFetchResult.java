@@ -16,7 +16,9 @@ import io.jofka.node.queues.proto.Partition;
 import io.jofka.node.queues.proto.Range;
 import io.jofka.node.server.Platform;
 import io.jofka.node.storage.LogSlice;
+import io.jofka.node.storage.MemorySlice;
 import io.jofka.node.storage.StorageFailure;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -167,13 +169,32 @@ final class ShareFetchResult {
     private void attach(PartitionData data, List<LogSlice> read, List<Range> ranges, Undelivered undelivered) {
         try {
             if (!read.isEmpty()) {
-                slices.add(new SliceRecords(JoinedSlice.of(read)));
+                slices.add(new SliceRecords(join(read)));
                 data.setRecords(slices.getLast());
             }
         } catch (StorageFailure unreadable) {
             data.acquiredRecords().clear();
             QueueReader.Found why = new QueueReader.Found.Unavailable(Fault.STORAGE_OFFLINE, "");
             ranges.forEach(range -> undelivered.absent(range, range.getFirst(), why));
+        }
+    }
+
+    /** Takes over the slices. A single one is returned as it is, so that it is sent from its file. */
+    private static LogSlice join(List<LogSlice> slices) {
+        if (slices.size() == 1) {
+            return slices.getFirst();
+        }
+        try {
+            ByteBuffer all = ByteBuffer.allocate(
+                    slices.stream().mapToInt(LogSlice::sizeBytes).sum());
+            slices.forEach(slice -> all.put(slice.toBuffer()));
+            return new MemorySlice(
+                    List.of(all.flip()),
+                    slices.getFirst().baseOffset(),
+                    slices.getLast().nextOffset(),
+                    () -> {});
+        } finally {
+            slices.forEach(LogSlice::close);
         }
     }
 

@@ -36,6 +36,7 @@ final class FetchResponseBuilder {
     private final BrokerEndpoints endpoints;
     private final FetchResponseData response = new FetchResponseData();
     private final List<SliceRecords> slices = new ArrayList<>();
+    private boolean hasRecords;
 
     /** A partition of the request: the index of its outcome, or -1 and the fault found before the fetch. */
     record Slot(int topicIndex, FetchTopic topic, FetchPartition partition, int outcome, FetchOutcome refusal) {
@@ -96,6 +97,9 @@ final class FetchResponseBuilder {
     }
 
     private void build(List<Slot> slots, List<FetchOutcome> outcomes) {
+        for (FetchOutcome outcome : outcomes) {
+            hasRecords |= outcome.hasRecords();
+        }
         int currentTopic = -1;
         List<PartitionData> current = new ArrayList<>();
         for (Slot slot : slots) {
@@ -145,7 +149,9 @@ final class FetchResponseBuilder {
             }
             // As in Kafka. This can last long, and an error keeps some consumers from reading their other partitions.
             case FetchOutcome.Refused refused
-            when refused.fault() == Fault.NOT_ENOUGH_REPLICAS -> positions(answer, refused.offsets());
+            when refused.fault() == Fault.NOT_ENOUGH_REPLICAS
+                    || refused.isLoading()
+                    || (refused.needsStore() && hasRecords) -> positions(answer, refused.offsets());
             case FetchOutcome.Refused refused -> {
                 Errors error = KafkaErrors.forFetch(refused.fault());
                 positions(answer, PartitionOffsets.UNKNOWN).setErrorCode(error.code());

@@ -5,6 +5,7 @@ import io.jofka.node.access.ResourceType;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.OffsetService;
 import io.jofka.node.broker.OffsetService.Query;
+import io.jofka.node.broker.ParallelLookups;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
@@ -13,6 +14,7 @@ import io.jofka.node.kafka.RequestContext;
 import io.jofka.node.kafka.handler.KafkaErrors;
 import io.jofka.node.kafka.handler.RequestedPartitions;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.storage.Log.TimestampedOffset;
 import java.util.HashMap;
@@ -37,6 +39,13 @@ record ListOffsetsHandler(OffsetService service, MetadataImages images) {
     private static final long NONE = -1;
     private static final List<Long> SPECIAL = List.of(-1L, -2L, -3L, -4L, -5L, -6L);
     private static final List<Integer> SPECIAL_SINCE = List.of(0, 0, 7, 8, 9, 11);
+    private static final Map<Long, Query> TIERED = Map.of(
+            ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP,
+            Query.Tiered.EARLIEST_LOCAL,
+            ListOffsetsRequest.LATEST_TIERED_TIMESTAMP,
+            Query.Tiered.LATEST_REMOTE,
+            ListOffsetsRequest.EARLIEST_PENDING_UPLOAD_TIMESTAMP,
+            Query.Tiered.EARLIEST_PENDING);
 
     HandlerReply handle(ListOffsetsRequestData request, RequestContext call) {
         ClusterImage image = images.current();
@@ -55,15 +64,18 @@ record ListOffsetsHandler(OffsetService service, MetadataImages images) {
             boolean permitted = call.permits(ResourceType.TOPIC, topic.name());
             ListOffsetsTopicResponse answers = new ListOffsetsTopicResponse().setName(topic.name());
             response.topics().add(answers);
-            for (ListOffsetsPartition partition : topic.partitions()) {
-                String key = partition.partitionIndex() + " " + topic.name();
-                ListOffsetsPartitionResponse first = answered.get(key);
-                if (first == null) {
-                    ListOffsetsPartitionResponse answer = permitted
+            for (ListOffsetsPartitionResponse answer : ParallelLookups.map(
+                    isTiered(known),
+                    topic.partitions(),
+                    partition -> permitted
                             ? answer(known, partition, isolation, call.version())
                             : new ListOffsetsPartitionResponse()
                                     .setPartitionIndex(partition.partitionIndex())
-                                    .setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
+                                    .setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code()))) {
+                String key = answer.partitionIndex() + " " + topic.name();
+                ListOffsetsPartitionResponse first = answered.get(key);
+                if (first == null) {
+
                     answered.put(key, answer);
                     answers.partitions().add(answer);
                 } else if (permitted) {
@@ -92,7 +104,7 @@ record ListOffsetsHandler(OffsetService service, MetadataImages images) {
             return answer.setErrorCode(
                     KafkaErrors.forFetch(Fault.UNKNOWN_TOPIC_OR_PARTITION).code());
         }
-        Optional<Query> query = query(partition.timestamp());
+        Optional<Query> query = query(partition.timestamp(), isTiered(topic));
         int epoch = Math.max(-1, partition.currentLeaderEpoch());
         switch (service.find(where.get(), query.orElseGet(Query.Earliest::new), isolation.get(), epoch)) {
             case Outcome.Ok<TimestampedOffset> _ when query.isEmpty() -> {}
@@ -112,13 +124,22 @@ record ListOffsetsHandler(OffsetService service, MetadataImages images) {
         return switch (query) {
             case Query.Earliest earliest -> NONE;
             case Query.Latest latest -> NONE;
+            case Query.Tiered tiered -> NONE;
             case Query.MaxTimestamp max -> found.timestampMs();
             case Query.AtTime at -> found.timestampMs();
         };
     }
 
+    private boolean isTiered(Optional<TopicImage> topic) {
+        return topic.flatMap(known -> TierTables.activation(images.current(), known.id()))
+                .isPresent();
+    }
+
     /** Empty for queries that have no result without tiered storage. */
-    private static Optional<Query> query(long timestamp) {
+    private static Optional<Query> query(long timestamp, boolean isTiered) {
+        if (isTiered && TIERED.containsKey(timestamp)) {
+            return Optional.of(TIERED.get(timestamp));
+        }
         if (timestamp == ListOffsetsRequest.LATEST_TIERED_TIMESTAMP
                 || timestamp == ListOffsetsRequest.EARLIEST_PENDING_UPLOAD_TIMESTAMP) {
             return Optional.empty();

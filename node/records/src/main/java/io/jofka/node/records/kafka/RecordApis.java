@@ -59,7 +59,7 @@ public final class RecordApis {
                         ListOffsetsRequestData::new,
                         listOffsets::handle,
                         true,
-                        "no tiered storage: timestamp -4 returns the earliest offset, -5 and -6 return none"),
+                        "waits up to 4 s for the object store, whatever the timeout of the request"),
                 new ServedApi<OffsetForLeaderEpochRequestData>(
                         ApiKeys.OFFSET_FOR_LEADER_EPOCH,
                         needs(TOPIC, DESCRIBE, CLUSTER_ACTION),

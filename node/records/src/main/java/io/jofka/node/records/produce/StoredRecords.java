@@ -35,7 +35,8 @@ record StoredRecords(FetchService log) {
     Optional<long[]> timestamps(TopicPartition partition, Appended original, ByteBuffer sent) {
         List<LogRecord> expected = records(sent, 0, Long.MAX_VALUE);
         FetchPosition position = new FetchPosition(partition, original.baseOffset(), 1);
-        FetchOutcome outcome = log.fetch(new FetchRequest(List.of(position), 1, 1, WAIT_MS, Isolation.READ_UNCOMMITTED))
+        FetchOutcome outcome = log.fetchLoaded(
+                        new FetchRequest(List.of(position), 1, 1, WAIT_MS, Isolation.READ_UNCOMMITTED))
                 .getFirst();
         if (!(outcome instanceof FetchOutcome.Data data)) {
             return outcome instanceof FetchOutcome.Refused refused && refused.fault() == Fault.OFFSET_OUT_OF_RANGE

@@ -86,7 +86,7 @@ record BinaryFetchResponse(MetadataImages images, FetchService log, ResponseSend
         int waitMs = requested.size() == wanted.size() ? options.waitMs() : 0;
         List<FetchOutcome> outcomes = requested.isEmpty()
                 ? List.of()
-                : log.fetch(new FetchRequest(
+                : log.fetchLoaded(new FetchRequest(
                         requested, waitMs > 0 ? 1 : 0, options.maxBytes(), waitMs, options.isolation()));
         try {
             if (waitMs > 0) {

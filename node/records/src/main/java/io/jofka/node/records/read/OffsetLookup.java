@@ -6,6 +6,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.OffsetService;
 import io.jofka.node.broker.OffsetService.Query;
+import io.jofka.node.broker.ParallelLookups;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
@@ -38,6 +39,10 @@ record OffsetLookup(OffsetService offsets, ResponseSender answers) {
         offsets.awaitAcknowledged(topic.partitions().stream()
                 .map(one -> new TopicPartition(topic.id(), one.partition()))
                 .toList());
+        List<Outcome<TimestampedOffset>> outcomes = ParallelLookups.map(
+                query instanceof Query.AtTime || query instanceof Query.MaxTimestamp,
+                topic.partitions(),
+                one -> offsets.find(new TopicPartition(topic.id(), one.partition()), query, isolation, -1));
         JsonOut out = new JsonOut(64 + 64 * topic.partitions().size());
         out.ascii("{\"topic\":").string(topic.name()).ascii(",\"at\":").string(at);
         out.ascii(",\"offsets\":[");
@@ -46,8 +51,7 @@ record OffsetLookup(OffsetService offsets, ResponseSender answers) {
                 out.raw(',');
             }
             out.ascii("{\"partition\":").number(partition.partition());
-            TopicPartition where = new TopicPartition(topic.id(), partition.partition());
-            switch (offsets.find(where, query, isolation, -1)) {
+            switch (outcomes.get(partition.partition())) {
                 case Outcome.Ok<TimestampedOffset>(TimestampedOffset found) -> found(out, found);
                 case Outcome.Refused<TimestampedOffset>(Fault fault, String detail, String _) -> {
                     out.ascii(",\"problem\":");

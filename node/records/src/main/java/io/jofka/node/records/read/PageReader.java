@@ -73,7 +73,9 @@ final class PageReader {
                     || Thread.currentThread().isInterrupted();
             // The caller continues after deleted records without waiting for the other partitions.
             boolean gap = scanner.records() == 0 && positions.stream().anyMatch(Position::isBeforeStart);
-            boolean atEnd = fetched == 0 || isAtEnd(open, options);
+            // A rejection ends a fetch at once, even if the records of other partitions are still being loaded.
+            boolean atEnd =
+                    (fetched == 0 && open.stream().allMatch(p -> p.refused() == null)) || isAtEnd(open, options);
             if (done || gap || (atEnd && (scanner.records() > 0 || leftMs(deadline) == 0))) {
                 break;
             }
@@ -122,8 +124,8 @@ final class PageReader {
         for (Position position : open) {
             requested.add(new FetchPosition(position.partition(), position.next(), Math.min(share, maxBytes)));
         }
-        List<FetchOutcome> outcomes =
-                log.fetch(new FetchRequest(requested, waitMs > 0 ? 1 : 0, maxBytes, waitMs, options.isolation()));
+        FetchRequest request = new FetchRequest(requested, waitMs > 0 ? 1 : 0, maxBytes, waitMs, options.isolation());
+        List<FetchOutcome> outcomes = scanner.records() > 0 ? log.fetchReady(request) : log.fetchLoaded(request);
         long bytes = 0;
         try {
             if (waitMs > 0) {

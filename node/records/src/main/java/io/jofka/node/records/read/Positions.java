@@ -3,6 +3,7 @@ package io.jofka.node.records.read;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.OffsetService;
+import io.jofka.node.broker.ParallelLookups;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.TopicImage;
@@ -26,8 +27,12 @@ public final class Positions {
     /** Adds all partitions of a topic, starting at {@code from}. */
     void addTopic(TopicImage topic, OffsetSpec from, Isolation isolation) {
         OfTopic added = new OfTopic(topic.id(), topic.name(), true, new ArrayList<>());
-        for (int p = 0; p < topic.partitions().size(); p++) {
-            add(added, p, from.resolve(offsets, new TopicPartition(topic.id(), p), isolation));
+        List<Long> starts = ParallelLookups.map(
+                from instanceof OffsetSpec.AtTime,
+                topic.partitions(),
+                one -> from.resolve(offsets, new TopicPartition(topic.id(), one.partition()), isolation));
+        for (int p = 0; p < starts.size(); p++) {
+            add(added, p, starts.get(p));
         }
         topics.add(added);
     }

@@ -21,7 +21,7 @@ public record RecordTimes(FetchService log) {
     /** Timestamp of the first record at or after an offset, in ms since 1970; empty if there is none to read now. */
     public OptionalLong from(TopicPartition partition, long offset) {
         List<FetchPosition> requested = List.of(new FetchPosition(partition, offset, 1));
-        FetchOutcome outcome = log.fetch(new FetchRequest(requested, 0, 1, 0, Isolation.READ_COMMITTED))
+        FetchOutcome outcome = log.fetchLoaded(new FetchRequest(requested, 0, 1, 0, Isolation.READ_COMMITTED))
                 .getFirst();
         if (!(outcome instanceof FetchOutcome.Data data)) {
             return OptionalLong.empty();

@@ -55,7 +55,7 @@ record StoredBatches(DataContext context, FetchService log, OffsetService offset
             FetchPosition position = new FetchPosition(partition, start, maxBytes);
             FetchRequest requested =
                     new FetchRequest(List.of(position), waitMs > 0 ? 1 : 0, maxBytes, waitMs, isolation);
-            switch (log.fetch(requested).getFirst()) {
+            switch (log.fetchLoaded(requested).getFirst()) {
                 case FetchOutcome.Data data -> {
                     try (LogSlice slice = data.slice()) {
                         CallerAccess.current().requireValid();

@@ -86,7 +86,7 @@ final class OldestFirst implements ScanOrder {
                 .toList();
         scanner.budget.pause();
         List<FetchOutcome> outcomes =
-                node.log().fetch().fetch(new FetchRequest(wanted, waitMs > 0 ? 1 : 0, 1, waitMs, isolation));
+                node.log().fetch().fetchReady(new FetchRequest(wanted, waitMs > 0 ? 1 : 0, 1, waitMs, isolation));
         FetchOutcome.close(outcomes);
         for (int i = 0; i < outcomes.size(); i++) {
             Position position = open.get(i);

@@ -119,7 +119,7 @@ final class WindowScanner {
             FetchOutcome.close(here);
         }
         budget.check();
-        return dataOf(position, node.log().fetch().fetch(request).getFirst());
+        return dataOf(position, node.log().fetch().fetchLoaded(request).getFirst());
     }
 
     /** Marks the position and returns null if its fetch was rejected. */
