@@ -233,6 +233,7 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
         every(800 * MS, housekeeper::compaction);
         every(100 * MS, failed::look);
         every(100 * MS, new FullDiskHandover(node.id, store, partitions, this, context)::look);
+        world.feature.ifPresent(feature -> feature.started(this, context, leaders, housekeeper));
         if (world.hasDamage) {
             RepairCalls.repairAndScrub(this, repairs, () -> MaintainedLog.all(leaders, followers));
         }
@@ -315,7 +316,9 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
     private void shutDown(Runnable closed, int tries) {
         boolean leads = false;
         for (int p = 0; p < world.checks.partitions(); p++) {
-            leads |= ReplicaController.partition(image, p).leader() == node.id;
+            leads |= image.partition(ReplicaController.id(p))
+                    .filter(state -> state.leader() == node.id)
+                    .isPresent();
         }
         if (tries > 0 && (leads || followers.hasOrphanedAppends())) {
             schedule(20 * MS, () -> shutDown(closed, tries - 1));
@@ -368,8 +371,8 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
             }
         };
         byte[] request = world.planted == Planted.IN_SYNC_BEFORE_CAUGHT_UP
-                ? claimCaughtUp(round.request(incarnation, 0, store.hasRoom()), leader)
-                : withSmallLimits(round.request(incarnation, 0, store.hasRoom()));
+                ? new AlteredFetches(world).claimCaughtUp(round.request(incarnation, 0, store.hasRoom()), leader)
+                : new AlteredFetches(world).withSmallLimits(round.request(incarnation, 0, store.hasRoom()));
         world.send(node.id, leader, () -> {
             ReplicaBroker target =
                     Objects.requireNonNull(world.nodes.get(leader)).broker();
@@ -384,33 +387,6 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
             }
         });
         schedule(120 * MS, () -> next.accept(SHORT_MS));
-    }
-
-    /** Lowers the size limits, so that batches exceed them. */
-    private byte[] withSmallLimits(byte[] request) {
-        try {
-            return ReplicaFetchRequest.parseFrom(request).toBuilder()
-                    .setMaxPartitionBytes(world.fetchBytes)
-                    .setMaxBytes(world.fetchBytes)
-                    .build()
-                    .toByteArray();
-        } catch (InvalidProtocolBufferException e) {
-            throw new AssertionError(e);
-        }
-    }
-
-    /** Claims to have caught up with the leader. */
-    private byte[] claimCaughtUp(byte[] request, int leader) {
-        try {
-            ReplicaFetchRequest.Builder builder = ReplicaFetchRequest.parseFrom(request).toBuilder();
-            builder.getPositionsBuilderList()
-                    .forEach(position -> position.setOffset(Math.max(
-                            position.getOffset(),
-                            Objects.requireNonNull(world.nodes.get(leader)).logEnd(position.getPartition()))));
-            return builder.build().toByteArray();
-        } catch (InvalidProtocolBufferException e) {
-            throw new AssertionError(e);
-        }
     }
 
     private void take(ReplicaFetch round, byte[] request, byte[] answer, IntConsumer next) {
@@ -446,6 +422,7 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
         for (int i = 0; i < parts.size(); i++) {
             ReplicaFetchResult part = parts.get(i);
             int partition = positions.get(i).getPartition();
+            world.feature.ifPresent(feature -> feature.fetched(node.id, partition, part));
             boolean behind = part.getOutcomeCase() == ReplicaFetchResult.OutcomeCase.BATCHES
                     && part.getBatches().isEmpty()
                     && positions.get(i).getOffset() < part.getLogEnd();

@@ -49,6 +49,8 @@ public abstract class ReplicaController {
     final ReplicaWorld world;
     final int partitions;
     private MetadataImage image = MetadataImage.empty();
+    /** The last image before the topic was deleted, or the current one. */
+    private MetadataImage withTopic = image;
     /** The node whose loss the controller has not noticed yet, or 0. Until then, a second fault would lose records. */
     int lost;
 
@@ -66,7 +68,7 @@ public abstract class ReplicaController {
     }
 
     public final PartitionImage partition(int partition) {
-        return partition(image, partition);
+        return partition(withTopic, partition);
     }
 
     static PartitionImage partition(MetadataImage image, int partition) {
@@ -81,7 +83,12 @@ public abstract class ReplicaController {
     final void commit(MetadataImage next) {
         MetadataImage before = image;
         image = next;
-        if (before.topic(TOPIC).isPresent()) {
+        if (next.topic(TOPIC).isPresent()) {
+            withTopic = next;
+        }
+        if (world.feature.isPresent()) {
+            world.feature.get().committed(before, next);
+        } else if (before.topic(TOPIC).isPresent()) {
             for (int p = 0; p < partitions; p++) {
                 world.checks.changed(partition(before, p), partition(image, p));
             }
@@ -214,7 +221,7 @@ public abstract class ReplicaController {
      * commands can be lost, and earlier ones can arrive late.
      */
     final void continueWithoutLostNode() {
-        Map<String, String> configs = image.topic(TOPIC).orElseThrow().configs();
+        Map<String, String> configs = withTopic.topic(TOPIC).orElseThrow().configs();
         for (Map.Entry<String, String> wanted : WITHOUT_LOST_NODE.entrySet()) {
             if (!wanted.getValue().equals(configs.get(wanted.getKey()))) {
                 set(wanted.getKey(), wanted.getValue());

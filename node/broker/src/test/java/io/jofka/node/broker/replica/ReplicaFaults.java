@@ -57,6 +57,7 @@ public final class ReplicaFaults {
             }
         }
         kinds.removeIf(kind -> world.hasDamage && !kind.keepsFiles());
+        kinds.removeIf(kind -> world.feature.isPresent() && kind == Kind.RECONFIGURE);
         next();
     }
 

@@ -50,7 +50,9 @@ public final class ReplicaNode implements Clock {
     }
 
     NodeImage registration() {
-        return new NodeImage(id, incarnation, true, true, true, "", Map.of(), List.of(new UUID(disks, id)));
+        Map<String, NodeImage.Endpoint> endpoints =
+                world.feature.isPresent() ? NodeImage.withLevel(Map.of()) : Map.of();
+        return new NodeImage(id, incarnation, true, true, true, "", endpoints, List.of(new UUID(disks, id)));
     }
 
     SimulatedDisk disk() {

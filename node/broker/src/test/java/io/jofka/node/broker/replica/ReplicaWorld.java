@@ -8,11 +8,13 @@ import io.jofka.node.storage.Log;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -110,6 +112,7 @@ public final class ReplicaWorld {
     public final Map<Integer, ReplicaNode> nodes = new TreeMap<>();
     public final ReplicaController controller;
     public final ReplicaChecks checks;
+    final Optional<ReplicaFeature> feature;
     /** Whether the topic is {@code durability=forced}. */
     final boolean forced;
 
@@ -142,6 +145,15 @@ public final class ReplicaWorld {
     }
 
     public ReplicaWorld(long seed, Planted planted, boolean quorum, boolean hasDamage) {
+        this(seed, planted, quorum, hasDamage, _ -> Optional.empty());
+    }
+
+    ReplicaWorld(
+            long seed,
+            Planted planted,
+            boolean quorum,
+            boolean hasDamage,
+            Function<ReplicaWorld, Optional<ReplicaFeature>> features) {
         this.hasDamage = hasDamage;
         random = new SplittableRandom(seed);
         this.planted = planted;
@@ -157,6 +169,7 @@ public final class ReplicaWorld {
         for (int id = 1; id <= count; id++) {
             nodes.put(id, new ReplicaNode(this, id));
         }
+        feature = features.apply(this);
         controller.begin(1 + random.nextInt(2));
     }
 
@@ -179,12 +192,21 @@ public final class ReplicaWorld {
                 Event next = queue.remove();
                 hash = (hash ^ now ^ ((long) next.node << 56)) * 0x100000001b3L;
                 next.run.run();
-                checks.checkNode(next.node);
+                check(next.node);
             }
             queueNanos = ownNext();
             controllerNanos = controller.nextNanos();
         }
         now = end;
+    }
+
+    private void check(int id) {
+        ReplicaNode node = nodes.get(id);
+        if (feature.isEmpty()) {
+            checks.checkNode(id);
+        } else if (node != null) {
+            feature.get().stepped(node);
+        }
     }
 
     private long ownNext() {
