@@ -1,0 +1,128 @@
+package io.jofka.node.tier.store;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.endsWith;
+import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.nullValue;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.sun.net.httpserver.HttpServer;
+import io.jofka.node.tier.store.ObjectStore.Content;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Stores that hang or answer nonsense. */
+final class StoreFaultsTest {
+    private static S3Store s3(int port, Duration silence) {
+        return new S3Store(new Bucket("records", "", "http://127.0.0.1:" + port, "", "testkey", "testsecret"), silence);
+    }
+
+    private static String failureOfRead(int status, String body, int missingBytes) throws IOException {
+        HttpServer server =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", exchange -> {
+                    exchange.sendResponseHeaders(status, (long) body.length() + missingBytes);
+                    exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
+                    exchange.getResponseBody().flush();
+                    exchange.close();
+                });
+        server.start();
+        try {
+            IOException failure = assertThrows(
+                    IOException.class,
+                    () -> s3(server.getAddress().getPort(), Duration.ofMinutes(1))
+                            .get("a", 0, 100));
+            assertThat(failure.getCause(), nullValue());
+            return failure.toString();
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @Test
+    void keysThatAStoreRepeatsAreHidden() throws IOException {
+        assertThat(
+                failureOfRead(403, "<Error><Code>Odd</Code><Message>not testkey, testsecret</Message></Error>", 0),
+                endsWith("HTTP 403 Odd. not ***, ***"));
+    }
+
+    @Test
+    void anotherKindOfServerIsNamed() throws IOException {
+        assertThat(failureOfRead(404, "<html>Not found</html>", 0), containsString("not an S3 response"));
+    }
+
+    @Test
+    void aCutResponseIsNoShortObject() throws IOException {
+        assertThat(failureOfRead(206, "half", 4), containsString("failed"));
+    }
+
+    @Test
+    void aServerThatNeitherReadsNorAnswersFailsEachCall() throws IOException, InterruptedException {
+        try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            S3Store store = s3(silent.getLocalPort(), Duration.ofMillis(300));
+            assertThat(
+                    assertThrows(IOException.class, () -> store.get("a", 0, 1)).getMessage(),
+                    containsString("jofka.tier.endpoint"));
+            List<Thread> senders = new CopyOnWriteArrayList<>();
+            Content large = new Content(32 << 20, Content.of(new byte[0]).md5(), () -> {
+                senders.add(Thread.currentThread());
+                return new ByteArrayInputStream(new byte[32 << 20]);
+            });
+            // on a busy machine, the limit may pass before the first byte
+            while (senders.isEmpty()) {
+                assertThat(
+                        assertThrows(IOException.class, () -> store.put("a", large))
+                                .getMessage(),
+                        containsString("no progress"));
+            }
+            assertThat(senders.getFirst().join(Duration.ofMinutes(1)), is(true));
+        }
+    }
+
+    @Test
+    void aCallThatHangsFailsWithoutAnInterrupt(@TempDir Path folder) {
+        CompletableFuture<Boolean> release = new CompletableFuture<>();
+        CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
+        ObjectStore store = new PooledStore(
+                () -> {
+                    release.join();
+                    interrupted.complete(Thread.interrupted());
+                    return new FolderStore(folder);
+                },
+                Duration.ofMillis(10),
+                new SimpleMeterRegistry());
+        assertThat(
+                assertThrows(CompletionException.class, store.get("a", 0, 1)::join)
+                        .getMessage(),
+                containsString("within 10 ms"));
+        release.complete(true);
+        assertThat(interrupted.join(), is(false));
+    }
+
+    @Test
+    void aFolderDropsAbandonedUploadsAndKeepsKeysInside(@TempDir Path folder) throws IOException {
+        Path uploads = Files.createDirectories(folder.resolve("store/.uploads"));
+        Path old = Files.setLastModifiedTime(Files.createFile(uploads.resolve("old")), FileTime.fromMillis(0));
+        Path running = Files.createFile(uploads.resolve("running"));
+        FolderStore store = new FolderStore(folder.resolve("store"));
+        store.put("a", Content.of(new byte[1]));
+        assertThat(List.of(Files.exists(old), Files.exists(running)), contains(false, true));
+        assertThat(
+                assertThrows(IOException.class, () -> store.delete("../a")).getMessage(), containsString("leads out"));
+    }
+}
