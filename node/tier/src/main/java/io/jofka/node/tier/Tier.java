@@ -1,6 +1,6 @@
 package io.jofka.node.tier;
 
-import io.jofka.node.common.Meters;
+import io.jofka.node.broker.replica.BrokerConfig;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.PeriodicThread;
 import io.jofka.node.metadata.TierTables;
@@ -9,15 +9,22 @@ import io.jofka.node.server.FeatureContext;
 import io.jofka.node.server.FeatureType;
 import io.jofka.node.server.NodeFeature;
 import io.jofka.node.server.Platform;
+import io.jofka.node.tier.read.StoreReads;
 import io.jofka.node.tier.store.CheckedStore;
 import io.jofka.node.tier.store.PooledStore;
-import io.micrometer.core.instrument.MeterRegistry;
+import io.jofka.node.tier.upload.UploadSettings;
+import io.jofka.node.tier.upload.Uploader;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 
 /** Tiered storage. Its threads start once the cluster has a store. */
 public final class Tier implements NodeFeature {
@@ -31,6 +38,14 @@ public final class Tier implements NodeFeature {
     private final TierSettings settings;
     private final CheckedStore store;
     private final List<PeriodicThread> threads = new ArrayList<>();
+    private final ExecutorService uploads = new ThreadPoolExecutor(
+            1,
+            1,
+            0,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            Thread.ofPlatform().name("jofka-tier-upload").daemon().factory(),
+            new ThreadPoolExecutor.DiscardPolicy());
     private final AtomicBoolean running = new AtomicBoolean();
 
     private Tier(FeatureContext context) {
@@ -44,7 +59,33 @@ public final class Tier implements NodeFeature {
                 platform.images(),
                 platform.metadata().tables());
         repeat("jofka-tier-check", store::check);
-        serve(context.extensions(), new TierReport(platform, settings.url(), store, () -> 0));
+        StoreReads reads = new StoreReads(
+                store, node, work -> Thread.ofVirtual().name("jofka-tier-read").start(work), settings.cacheBytes());
+        context.broker().tiering(reads, platform.metadata().remoteCommits());
+        Uploader uploader = uploader(context, reads);
+        repeat("jofka-tier-tick", uploader::tick);
+        TierMetrics.register(platform, store, uploader, settings.intervalMs());
+        serve(context.extensions(), new TierReport(platform, settings.url(), store, uploader));
+    }
+
+    private Uploader uploader(FeatureContext context, StoreReads reads) {
+        return new Uploader(
+                UploadSettings.of(
+                        settings.intervalMs(),
+                        settings.deleteDelayMs(),
+                        settings.uploadRate(),
+                        BrokerConfig.defaults().maxProducers(),
+                        context.settings().number("jofka.log.producer-expiry")),
+                new Uploader.Cluster(
+                        platform.images()::current,
+                        context.broker()::tieredLeaders,
+                        platform.metadata().remoteCommits(),
+                        platform.metadata().tables()),
+                store,
+                reads::manifest,
+                platform.node(),
+                uploads,
+                LockSupport::parkNanos);
     }
 
     private void repeat(String name, Runnable step) {
@@ -60,19 +101,6 @@ public final class Tier implements NodeFeature {
                         TierReport.CALL,
                         (_, _) -> CompletableFuture.completedFuture(report.own().toByteArray()));
         extensions.resources(() -> List.of(new TierResource(report)));
-        MeterRegistry metrics = platform.node().metrics();
-        Meters.gauge(
-                metrics,
-                "jofka.tier.store.failing",
-                "1 while this node cannot use the cluster's object store",
-                store,
-                checked -> checked.problem().isPresent() ? 1 : 0);
-        Meters.gauge(
-                metrics,
-                "jofka.tier.remote.bytes",
-                "Size of the cluster's records in the object store",
-                platform.images(),
-                images -> (double) TierReport.remoteBytes(images.current()));
     }
 
     @Override
@@ -103,5 +131,6 @@ public final class Tier implements NodeFeature {
     @Override
     public void close() {
         threads.forEach(PeriodicThread::close);
+        uploads.shutdown();
     }
 }

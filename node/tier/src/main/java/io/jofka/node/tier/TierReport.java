@@ -11,27 +11,27 @@ import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.server.Platform;
 import io.jofka.node.tier.proto.StoreReport;
 import io.jofka.node.tier.store.CheckedStore;
+import io.jofka.node.tier.upload.Uploader;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** Collects the state of tiered storage from the metadata, the store and all nodes. */
-record TierReport(Platform platform, String url, CheckedStore store, LongSupplier pendingBytes) {
+record TierReport(Platform platform, String url, CheckedStore store, Uploader uploader) {
     static final Network.Call CALL = new Network.Call("TIER_STATUS", Network.Lane.CONTROL);
     private static final int WAIT_MS = 3_000;
     private static final int MAX_PREFIXES = 1_000;
 
     StoreReport own() {
-        Optional<String> problem = store.problem();
+        Optional<String> problem = store.problem().or(uploader.status()::problem);
         String state = problem.isPresent() ? "failing" : store.isReady() ? "ready" : "checking";
         StoreReport.Builder report = StoreReport.newBuilder()
                 .setState(url.isEmpty() ? "unconfigured" : state)
-                .setPendingBytes(pendingBytes.getAsLong());
+                .setPendingBytes(uploader.status().pendingBytes());
         problem.ifPresent(report::setProblem);
         return report.build();
     }
