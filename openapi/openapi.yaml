@@ -1248,6 +1248,63 @@ paths:
       responses:
         '204': {description: Cancelled, headers: {Jofka-Metadata-Index: {$ref: '#/components/headers/MetadataIndex'}}}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/balance:
+    parameters: [{$ref: '#/components/parameters/MinMetadataIndex'}]
+    get:
+      operationId: getBalance
+      x-right: describe cluster
+      tags: [Reassignments]
+      summary: Get the balancer's state and its proposed moves
+      responses:
+        '200': {description: The state on the active controller, content: {application/json: {schema: {$ref: '#/components/schemas/BalanceStatus'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      operationId: setBalanceMode
+      x-right: alter cluster
+      tags: [Reassignments]
+      summary: Set the balancer's mode
+      description: The mode is stored in the cluster metadata and overrides jofka.balance.mode. Ongoing moves continue.
+      parameters: [{$ref: '#/components/parameters/TimeoutMs'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BalanceSpec'}}}}
+      responses:
+        '204': {description: Set, headers: {Jofka-Metadata-Index: {$ref: '#/components/headers/MetadataIndex'}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/balance/pins:
+    parameters: [{$ref: '#/components/parameters/MinMetadataIndex'}]
+    get:
+      operationId: listPins
+      x-right: describe cluster
+      tags: [Reassignments]
+      summary: List pinned partitions
+      parameters: [{$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/PageToken'}]
+      responses:
+        '200': {description: A page of topics with pinned partitions, content: {application/json: {schema: {$ref: '#/components/schemas/TopicPinsPage'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/balance/pins/{topic}:
+    parameters: [{$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/MinMetadataIndex'}]
+    put:
+      operationId: pinPartitions
+      x-right: alter cluster
+      tags: [Reassignments]
+      summary: Pin partitions, so that the balancer does not move them
+      description: An explicit assignment, a move to given nodes and a cancellation also pin their partition.
+      parameters:
+        - {name: partition, in: query, description: Only this partition. Defaults to all current partitions, schema: {type: integer, format: int32, minimum: 0}}
+        - {$ref: '#/components/parameters/TimeoutMs'}
+      responses:
+        '204': {description: Pinned, headers: {Jofka-Metadata-Index: {$ref: '#/components/headers/MetadataIndex'}}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: releasePins
+      x-right: alter cluster
+      tags: [Reassignments]
+      summary: Release pinned partitions to the balancer
+      parameters:
+        - {name: partition, in: query, description: Only this partition. Defaults to all current partitions, schema: {type: integer, format: int32, minimum: 0}}
+        - {$ref: '#/components/parameters/TimeoutMs'}
+      responses:
+        '204': {description: Released, headers: {Jofka-Metadata-Index: {$ref: '#/components/headers/MetadataIndex'}}}
+        default: {$ref: '#/components/responses/Problem'}
   # ---------------------------------------------------------------- security
   /api/v1/acls:
     get:
@@ -3493,11 +3550,53 @@ components:
         nextPageToken: {type: string}
         total: {type: integer, format: int32}
         throttleBytesPerSecond: {type: integer, format: int64, description: Maximum rate at which each node fetches data for new replicas. Absent if there is no limit}
+    BalanceStatus:
+      type: object
+      required: [mode, state, moving, pinned, proposed, proposals]
+      properties:
+        mode: {type: string, enum: [auto, propose, 'off']}
+        state: {type: string, enum: [balanced, moving, waiting, proposed, 'off'], description: "waiting: see waitsFor. proposed: there are moves that the mode propose does not start"}
+        waitsFor: {type: string, description: "What holds moves back, as a sentence. Absent if nothing does"}
+        moving: {type: integer, format: int32, description: "Number of ongoing reassignments, including those of operators"}
+        pinned: {type: integer, format: int32, description: Number of pinned partitions}
+        proposed: {type: integer, format: int32, description: Number of planned moves that have not started}
+        proposals: {type: array, items: {$ref: '#/components/schemas/ProposedMove'}, description: "The first 100 planned moves, the most urgent first"}
+      example: {mode: propose, state: proposed, moving: 0, pinned: 0, proposed: 1, proposals: [{topic: orders, partition: 3, replicas: [4, 2], adding: [4], removing: [1], reason: spread}]}
+    ProposedMove:
+      type: object
+      required: [topic, partition, replicas, adding, removing, reason]
+      properties:
+        topic: {type: string}
+        partition: {type: integer, format: int32}
+        replicas: {type: array, items: {type: integer, format: int32}, description: "Nodes after the move, preferred leader first"}
+        adding: {type: array, items: {type: integer, format: int32}}
+        removing: {type: array, items: {type: integer, format: int32}}
+        reason: {type: string, enum: [replace, rack, spread, leader], description: "replace: a node is gone. rack: the partition can span more racks. spread: replicas are uneven. leader: only the preferred leader changes"}
+    BalanceSpec:
+      type: object
+      required: [mode]
+      properties:
+        mode: {type: string, enum: [auto, propose, 'off', default], description: "auto: plans and starts moves. propose: only plans them. default: jofka.balance.mode applies again"}
+      example: {mode: propose}
+    TopicPins:
+      type: object
+      required: [topic, partitions]
+      properties:
+        topic: {type: string}
+        partitions: {type: array, items: {type: integer, format: int32}}
+      example: {topic: orders, partitions: [0, 3]}
+    TopicPinsPage:
+      type: object
+      required: [items, total]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/TopicPins'}}
+        nextPageToken: {type: string}
+        total: {type: integer, format: int32}
     ReassignmentSpec:
       type: object
       description: Set either moves or strategy.
       properties:
-        strategy: {type: string, enum: [balance], description: "balance: distributes replicas and leaders evenly over the nodes with few moves"}
+        strategy: {type: string, enum: [balance], description: "balance: spreads the replicas and preferred leaders of each topic, and then the totals, evenly over the nodes. Pinned partitions stay"}
         topics: {type: array, minItems: 1, maxItems: 1000, items: {type: string}, description: Move only these topics. Defaults to all topics}
         maxMoves: {type: integer, format: int32, minimum: 1, maximum: 10000, default: 1000, description: Maximum number of partitions that the strategy changes}
         moves: {type: array, minItems: 1, maxItems: 10000, items: {$ref: '#/components/schemas/ReplicaMove'}}
