@@ -5,7 +5,9 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.storage.Log.AbortedTransaction;
 import io.jofka.node.storage.Log.EpochEnd;
 import io.jofka.node.storage.LogSlice;
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /** Reads whole batches below the high watermark or the last stable offset. Thread-safe; call on virtual threads. */
@@ -67,6 +69,24 @@ public interface FetchService {
     /** Like {@link #fetch}, but reads only the replicas on this node, whether they lead or follow. */
     default List<FetchOutcome> fetchHere(FetchRequest request) {
         return fetch(request);
+    }
+
+    /**
+     * Like {@link #fetch}, for a consumer that follows redirects to the nodes of its rack (KIP-392). Offsets that come
+     * from a follower may be slightly behind the leader's.
+     */
+    default List<FetchOutcome> fetchNear(FetchRequest request, IntPredicate near) {
+        return fetch(request);
+    }
+
+    /** Whether this node has an in-sync follower that starts at or before the offset. */
+    default boolean hasCopy(TopicPartition partition, long offset) {
+        return false;
+    }
+
+    /** Batches of that follower, possibly none. They need not be committed: the caller compares them with the leader's. */
+    default ByteBuffer readCopy(TopicPartition partition, long offset, long endOffset, int maxBytes) {
+        return ByteBuffer.allocate(0);
     }
 
     enum Isolation {
@@ -133,7 +153,14 @@ public interface FetchService {
         /** The caller's log diverges from this one and must be truncated (KIP-595). */
         record Diverged(EpochEnd end, PartitionOffsets offsets) implements FetchOutcome {}
 
-        /** {@code offsets} is {@link PartitionOffsets#UNKNOWN} if the partition is not on this node. */
-        record Refused(Fault fault, String detail, PartitionOffsets offsets) implements FetchOutcome {}
+        /**
+         * @param offsets {@link PartitionOffsets#UNKNOWN} if the partition is not on this node
+         * @param readReplica the node to which {@link #fetchNear} redirects the consumer, or -1
+         */
+        record Refused(Fault fault, String detail, PartitionOffsets offsets, int readReplica) implements FetchOutcome {
+            public Refused(Fault fault, String detail, PartitionOffsets offsets) {
+                this(fault, detail, offsets, -1);
+            }
+        }
     }
 }

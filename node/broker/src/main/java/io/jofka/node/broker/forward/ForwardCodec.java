@@ -8,6 +8,7 @@ import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.forward.proto.Aborted;
 import io.jofka.node.broker.forward.proto.Appended;
 import io.jofka.node.broker.forward.proto.Data;
+import io.jofka.node.broker.forward.proto.Digest;
 import io.jofka.node.broker.forward.proto.EpochEnd;
 import io.jofka.node.broker.forward.proto.FetchResult;
 import io.jofka.node.broker.forward.proto.ForwardedProduceResponse;
@@ -16,7 +17,9 @@ import io.jofka.node.broker.forward.proto.RecordError;
 import io.jofka.node.broker.forward.proto.Refusal;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.LogSlice;
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.zip.CRC32;
 
 /** Converts between the values of the broker's services and the messages that nodes exchange. */
 final class ForwardCodec {
@@ -114,13 +117,15 @@ final class ForwardCodec {
     }
 
     /** Copies the bytes of the slice; the caller closes it. */
-    static FetchResult of(FetchOutcome outcome) {
+    static FetchResult of(FetchOutcome outcome, boolean digestOnly) {
         FetchResult.Builder result = FetchResult.newBuilder();
         switch (outcome) {
             case FetchOutcome.Data(LogSlice slice, PartitionOffsets offsets, List<Log.AbortedTransaction> aborted) -> {
                 Data.Builder data =
                         Data.newBuilder().setBaseOffset(slice.baseOffset()).setNextOffset(slice.nextOffset());
-                if (!slice.isEmpty()) {
+                if (!slice.isEmpty() && digestOnly) {
+                    data.setDigest(digest(slice.toBuffer()));
+                } else if (!slice.isEmpty()) {
                     data.setBatches(ByteString.copyFrom(slice.toBuffer()));
                 }
                 aborted.forEach(a -> data.addAborted(Aborted.newBuilder()
@@ -135,6 +140,15 @@ final class ForwardCodec {
                 result.setRefused(refusal(r.fault(), r.detail())).setOffsets(of(r.offsets()));
         }
         return result.build();
+    }
+
+    static Digest digest(ByteBuffer batches) {
+        CRC32 crc = new CRC32();
+        crc.update(batches.duplicate());
+        return Digest.newBuilder()
+                .setSize(batches.remaining())
+                .setCrc((int) crc.getValue())
+                .build();
     }
 
     static FetchOutcome of(FetchResult result) {

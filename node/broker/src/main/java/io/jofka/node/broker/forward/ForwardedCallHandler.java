@@ -128,7 +128,10 @@ record ForwardedCallHandler(
                 request.getCommitted() ? Isolation.READ_COMMITTED : Isolation.READ_UNCOMMITTED));
         ForwardedFetchResponse.Builder answer = ForwardedFetchResponse.newBuilder();
         try {
-            outcomes.forEach(outcome -> answer.addResults(ForwardCodec.of(outcome)));
+            for (int i = 0; i < outcomes.size(); i++) {
+                answer.addResults(
+                        ForwardCodec.of(outcomes.get(i), request.getPositions(i).getHasCopy()));
+            }
         } finally {
             FetchOutcome.close(outcomes);
         }

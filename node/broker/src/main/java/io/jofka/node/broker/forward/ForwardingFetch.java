@@ -1,15 +1,19 @@
 package io.jofka.node.broker.forward;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UnsafeByteOperations;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.broker.forward.proto.Data;
+import io.jofka.node.broker.forward.proto.FetchResult;
 import io.jofka.node.broker.forward.proto.ForwardedFetchRequest;
 import io.jofka.node.broker.forward.proto.ForwardedFetchResponse;
 import io.jofka.node.broker.forward.proto.Position;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.ProtoIds;
 import io.jofka.node.common.Timeouts;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -20,6 +24,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
+import java.util.function.IntPredicate;
 
 /**
  * Fetches from any partition of the cluster, with one request to each leader at a time. Leaders wait for records only
@@ -39,13 +44,19 @@ record ForwardingFetch(FetchService local, LeaderLookup leaders, Network net, Ex
     @Override
     public List<FetchOutcome> fetch(FetchRequest request) {
         boolean allHere = request.positions().stream().allMatch(p -> leaders.isSelf(leaders.of(p.partition())));
-        if (allHere) {
-            List<FetchOutcome> outcomes = local.fetch(request);
-            if (!mayChange(request, outcomes) && !isBeyond(request, outcomes)) {
-                return outcomes;
-            }
-            FetchOutcome.close(outcomes);
+        return allHere ? orForwarded(request, local.fetch(request)) : rounds(request);
+    }
+
+    @Override
+    public List<FetchOutcome> fetchNear(FetchRequest request, IntPredicate near) {
+        return orForwarded(request, local.fetchNear(request, near));
+    }
+
+    private List<FetchOutcome> orForwarded(FetchRequest request, List<FetchOutcome> outcomes) {
+        if (!mayChange(request, outcomes) && !isBeyond(request, outcomes)) {
+            return outcomes;
         }
+        FetchOutcome.close(outcomes);
         return rounds(request);
     }
 
@@ -117,8 +128,59 @@ record ForwardingFetch(FetchService local, LeaderLookup leaders, Network net, Ex
         if (leaders.isSelf(leader)) {
             return CompletableFuture.supplyAsync(() -> local.fetch(request), threads);
         }
-        return net.call(leader, Network.Call.FETCH, encode(request), request.maxWaitMs() + GRACE_MS)
+        return call(leader, request, true)
+                .thenCompose(results ->
+                        results.stream().anyMatch(result -> result.getData().hasDigest())
+                                ? CompletableFuture.supplyAsync(() -> withBatches(leader, request, results), threads)
+                                : CompletableFuture.completedFuture(results))
+                .thenApply(results -> results.stream().map(ForwardCodec::of).toList());
+    }
+
+    private CompletableFuture<List<FetchResult>> call(int leader, FetchRequest request, boolean useCopies) {
+        return net.call(leader, Network.Call.FETCH, encode(request, useCopies), request.maxWaitMs() + GRACE_MS)
                 .thenApply(bytes -> decode(bytes, request.positions().size()));
+    }
+
+    /**
+     * Replaces digests with the same bytes from this node's replicas, so that the result is exactly the leader's. Where
+     * they differ, because replicas roll and compact their segments independently, the leader sends its batches.
+     */
+    private List<FetchResult> withBatches(int leader, FetchRequest request, List<FetchResult> results) {
+        List<FetchResult> filled = new ArrayList<>(results);
+        List<Integer> different = new ArrayList<>();
+        for (int i = 0; i < results.size(); i++) {
+            Data data = results.get(i).getData();
+            if (data.hasDigest()) {
+                FetchPosition at = request.positions().get(i);
+                ByteBuffer copy = local.readCopy(
+                        at.partition(),
+                        at.offset(),
+                        data.getNextOffset(),
+                        data.getDigest().getSize());
+                if (ForwardCodec.digest(copy).equals(data.getDigest())) {
+                    filled.set(
+                            i,
+                            results.get(i).toBuilder()
+                                    .setData(data.toBuilder().setBatches(UnsafeByteOperations.unsafeWrap(copy)))
+                                    .build());
+                } else {
+                    different.add(i);
+                }
+            }
+        }
+        if (!different.isEmpty()) {
+            int bytes = different.stream()
+                    .mapToInt(i -> results.get(i).getData().getDigest().getSize())
+                    .sum();
+            List<FetchPosition> again =
+                    different.stream().map(request.positions()::get).toList();
+            List<FetchResult> sent = call(leader, new FetchRequest(again, 0, bytes, 0, request.isolation()), false)
+                    .join();
+            for (int i = 0; i < sent.size(); i++) {
+                filled.set(different.get(i), sent.get(i));
+            }
+        }
+        return filled;
     }
 
     private static List<FetchOutcome> await(
@@ -142,7 +204,7 @@ record ForwardingFetch(FetchService local, LeaderLookup leaders, Network net, Ex
                 count, new FetchOutcome.Refused(Fault.LEADER_NOT_AVAILABLE, detail, PartitionOffsets.UNKNOWN));
     }
 
-    private static byte[] encode(FetchRequest request) {
+    private byte[] encode(FetchRequest request, boolean useCopies) {
         ForwardedFetchRequest.Builder message = ForwardedFetchRequest.newBuilder()
                 .setMinBytes(request.minBytes())
                 .setMaxBytes(request.maxBytes())
@@ -154,19 +216,20 @@ record ForwardingFetch(FetchService local, LeaderLookup leaders, Network net, Ex
                     .setOffset(position.offset())
                     .setLeaderEpoch(position.currentLeaderEpoch())
                     .setLastEpoch(position.lastFetchedEpoch())
+                    .setHasCopy(useCopies && local.hasCopy(position.partition(), position.offset()))
                     .setMaxBytes(position.maxBytes()));
         }
         return message.build().toByteArray();
     }
 
-    private static List<FetchOutcome> decode(byte[] bytes, int count) {
+    private static List<FetchResult> decode(byte[] bytes, int count) {
         try {
             ForwardedFetchResponse answer = ForwardedFetchResponse.parseFrom(bytes);
             if (answer.getResultsCount() != count) {
                 throw new CompletionException(
                         new Network.Rejected(answer.getResultsCount() + " results for " + count + " positions"));
             }
-            return answer.getResultsList().stream().map(ForwardCodec::of).toList();
+            return answer.getResultsList();
         } catch (InvalidProtocolBufferException e) {
             throw new CompletionException(new Network.Rejected("the leader's response cannot be read"));
         }
@@ -187,6 +250,7 @@ record ForwardingFetch(FetchService local, LeaderLookup leaders, Network net, Ex
     private boolean mayChange(FetchRequest request, List<FetchOutcome> outcomes) {
         for (int i = 0; i < outcomes.size(); i++) {
             if (outcomes.get(i) instanceof FetchOutcome.Refused refused
+                    && refused.readReplica() < 0
                     && (LeaderLookup.isTransient(refused.fault())
                             || (refused.fault() == Fault.STORAGE_OFFLINE
                                     && leaders.canFailOver(

@@ -125,7 +125,14 @@ public final class Broker {
                 metrics);
         this.markers = new LocalTransactionMarkers(partitions, clock);
         this.openTransactions = new LocalOpenTransactions(partitions, this::leaders, clock);
-        this.fetch = new ReplicaReads(new LocalFetchService(partitions, context, metrics), followers);
+        this.fetch = new ReplicaReads(
+                nodeId,
+                new LocalFetchService(partitions, context, metrics),
+                partitions,
+                followers,
+                images,
+                clock,
+                metrics);
         this.offsets = new LocalOffsetService(partitions, context);
         this.replicas = new LocalReplicaDescriptions(partitions, leaders, followers, store, clock);
         this.producerIds = new BlockProducerIds(controller.producerIds());

@@ -14,6 +14,7 @@ final class BrokerMetrics {
     final LongAdder refusedProduces;
     final LongAdder unknownProduces;
     final LongAdder fetchedBytes;
+    final LongAdder followerBytes;
     final LongAdder fetches;
     final LongAdder fetchWaits;
     final LongAdder expiredRecords;
@@ -27,6 +28,8 @@ final class BrokerMetrics {
         unknownProduces = counter(
                 registry, "jofka.broker.produce.unknown", "Produce requests with an unknown outcome, per partition");
         fetchedBytes = counter(registry, "jofka.broker.fetched.bytes", "Bytes returned by fetches");
+        followerBytes = counter(
+                registry, "jofka.broker.follower.read.bytes", "Bytes read for clients from replicas that follow");
         fetches = counter(registry, "jofka.broker.fetches", "Fetches");
         fetchWaits = counter(registry, "jofka.broker.fetch.waits", "Fetches that waited for data");
         expiredRecords = counter(

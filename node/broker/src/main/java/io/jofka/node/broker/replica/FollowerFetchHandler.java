@@ -160,6 +160,10 @@ final class FollowerFetchHandler {
             // earlier versions do not report how far they have compacted, and are not waited for
             long compactedTo = position.hasCompactedTo() ? position.getCompactedTo() : Long.MAX_VALUE;
             leader.followers().fetched(from, position.getOffset(), compactedTo, clock.nanos());
+            leader.followers()
+                    .readableFrom(
+                            from,
+                            position.hasReadable() ? position.getReadable().getStart() : Long.MAX_VALUE);
             // a throttled replica must not count as in sync: acknowledgements would wait for it
             if (!isLimited(from, leader.partition()) || throttle.available(clock.nanos()) > 0) {
                 leader.step(fetched(from, incarnation, position, position.getOffset(), mayJoin));
@@ -298,6 +302,7 @@ final class FollowerFetchHandler {
         boolean everything = true;
         int most = Math.min(request.getMaxBytes(), MAX_BYTES);
         int left = most;
+        boolean hasRack = !rack(from).isEmpty();
         for (ReplicaPosition position : request.getPositionsList()) {
             ReplicaFetchResult.Builder part = ReplicaFetchResult.newBuilder();
             if (partitions.find(partition(position)) instanceof PartitionLookup.Found.Here(LeaderReplica leader)
@@ -316,6 +321,7 @@ final class FollowerFetchHandler {
                 if (limited) {
                     throttle.took(part.getBatches().size(), clock.nanos());
                 }
+                something |= hasRack && allowReads(from, position, leader, part);
                 everything &= position.getOffset() + sent >= part.getLogEnd();
             } else {
                 part.setRefused("this node does not lead the partition or is not ready yet");
@@ -339,6 +345,29 @@ final class FollowerFetchHandler {
                         || answer.getPartsList().stream()
                                 .allMatch(part -> part.getOutcomeCase() == ReplicaFetchResult.OutcomeCase.REFUSED),
                 everything);
+    }
+
+    private String rack(int node) {
+        return images.current().node(node).map(NodeImage::rack).orElse("");
+    }
+
+    /** Lets the follower serve its rack; returns whether it has yet to learn the high watermark. */
+    private boolean allowReads(
+            int from, ReplicaPosition position, LeaderReplica leader, ReplicaFetchResult.Builder part) {
+        PartitionOffsets offsets = leader.offsets();
+        boolean wanted = images.current()
+                .partition(leader.partition())
+                .filter(image -> image.isr().contains(from) && !rack(from).equals(rack(image.leader())))
+                .isPresent();
+        if (!wanted
+                || !part.hasBatches()
+                || offsets.leaderEpoch() != position.getLeaderEpoch()
+                || !leader.isSettled(offsets)
+                || context.isDoubtful()) {
+            return false;
+        }
+        part.setHighWatermark(offsets.highWatermark()).setLastStable(offsets.lastStableOffset());
+        return position.hasReadable() && position.getReadable().getEnd() < offsets.highWatermark();
     }
 
     /**

@@ -104,6 +104,11 @@ final class FollowerLog {
         return closed || !offline.isEmpty() ? null : log;
     }
 
+    /** Whether the index of aborted transactions covers the whole log. */
+    synchronized boolean isComplete() {
+        return !incomplete;
+    }
+
     synchronized boolean isClosed() {
         return closed;
     }

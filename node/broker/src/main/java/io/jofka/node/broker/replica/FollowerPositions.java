@@ -14,6 +14,7 @@ final class FollowerPositions {
         private volatile long end;
         private volatile long atNanos;
         private volatile long compactedTo;
+        private volatile long readableFrom = Long.MAX_VALUE;
     }
 
     private volatile Map<Integer, Seen> followers = Map.of();
@@ -26,6 +27,20 @@ final class FollowerPositions {
         seen.end = end;
         seen.compactedTo = compactedTo;
         seen.atNanos = nowNanos;
+    }
+
+    /** Called after {@link #fetched} with the first offset that the follower serves to consumers. */
+    void readableFrom(int node, long offset) {
+        Seen seen = followers.get(node);
+        if (seen != null) {
+            seen.readableFrom = offset;
+        }
+    }
+
+    /** Whether a consumer at this offset can read from the follower. */
+    boolean serves(int node, long offset, long nowNanos) {
+        Seen seen = followers.get(node);
+        return seen != null && offset >= seen.readableFrom && !isSilent(node, nowNanos, FollowerView.SILENT_NANOS);
     }
 
     private synchronized Seen add(int node) {

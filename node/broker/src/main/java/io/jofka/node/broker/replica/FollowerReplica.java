@@ -39,6 +39,7 @@ final class FollowerReplica {
     private final TopicPartition partition;
     private final LeaderOpener opener;
     private final FollowerLog stored;
+    private final FollowerView view;
 
     private PartitionImage image;
     private final OrphanedAppends waiting = new OrphanedAppends();
@@ -58,6 +59,11 @@ final class FollowerReplica {
         this.stored = new FollowerLog(partition, settings, opener);
         this.busyNanos = opener.nowNanos();
         this.servedNanos = busyNanos;
+        this.view = new FollowerView(this, opener::nowNanos);
+    }
+
+    FollowerView view() {
+        return view;
     }
 
     TopicPartition partition() {
@@ -181,6 +187,7 @@ final class FollowerReplica {
         boolean moved = newImage.leaderEpoch() != image.leaderEpoch();
         if (moved) {
             waiting.leaderChanged();
+            view.clear();
             kept = Kept.NOTHING;
         }
         boolean wakes = moved || (resting && newImage.isMoving());
@@ -407,6 +414,7 @@ final class FollowerReplica {
 
     private synchronized boolean stopFollowing() {
         boolean first = stored.beginClose();
+        view.clear();
         if (first) {
             waiting.unknown();
         }

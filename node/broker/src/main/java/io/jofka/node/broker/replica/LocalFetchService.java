@@ -49,6 +49,9 @@ final class LocalFetchService implements FetchService {
     /** One position of a request in progress. */
     private static final class Reading {
         final FetchPosition position;
+        final ReplicaReads.Routing routing;
+
+        ReplicaReads.@Nullable Routed routed;
 
         @Nullable
         LeaderReplica leader;
@@ -58,7 +61,8 @@ final class LocalFetchService implements FetchService {
 
         FetchOutcome outcome;
 
-        Reading(FetchPosition position) {
+        Reading(FetchPosition position, ReplicaReads.Routing routing) {
+            this.routing = routing;
             this.position = position;
             this.outcome = new FetchOutcome.Refused(Fault.NOT_LEADER, "", PartitionOffsets.UNKNOWN);
         }
@@ -66,13 +70,17 @@ final class LocalFetchService implements FetchService {
 
     @Override
     public List<FetchOutcome> fetch(FetchRequest request) {
+        return fetch(request, ReplicaReads.Routing.LEADERS);
+    }
+
+    List<FetchOutcome> fetch(FetchRequest request, ReplicaReads.Routing routing) {
         metrics.fetches.increment();
         int waitMs = Math.clamp(request.maxWaitMs(), 0, context.config().maxWaitMs());
         long startNanos = clock.nanos();
         long deadlineNanos = startNanos + waitMs * NANOS_PER_MS;
         List<Reading> readings = new ArrayList<>(request.positions().size());
         for (FetchPosition position : request.positions()) {
-            readings.add(new Reading(position));
+            readings.add(new Reading(position, routing));
         }
         RemoteFetch remote = new RemoteFetch(remoteBytes);
         boolean enough = read(request, readings, remote, deadlineNanos);
@@ -106,6 +114,9 @@ final class LocalFetchService implements FetchService {
         FetchWaiter waiter = new FetchWaiter();
         try {
             for (Reading reading : readings) {
+                if (reading.routed != null) {
+                    reading.routed.register(waiter);
+                }
                 LeaderReplica leader = reading.leader;
                 if (leader != null) {
                     leader.register(waiter);
@@ -117,6 +128,9 @@ final class LocalFetchService implements FetchService {
             remote.await(waiter, deadlineNanos - clock.nanos());
         } finally {
             for (Reading reading : readings) {
+                if (reading.routed != null) {
+                    reading.routed.unregister(waiter);
+                }
                 LeaderReplica leader = reading.leader;
                 if (leader != null) {
                     leader.unregister(waiter);
@@ -162,6 +176,13 @@ final class LocalFetchService implements FetchService {
             boolean nothingYet,
             Isolation isolation,
             long deadlineNanos) {
+        reading.routed =
+                reading.routing.read(reading.position, Math.min(bytesLeft, reading.position.maxBytes()), nothingYet);
+        if (reading.routed != null) {
+            reading.leader = null;
+            reading.outcome = reading.routed.outcome();
+            return reading.routed.isFinal(isolation);
+        }
         PartitionLookup.Found found = partitions.find(reading.position.partition());
         if (found instanceof PartitionLookup.Found.Opening opening) {
             found = opened(opening, deadlineNanos);

@@ -141,6 +141,7 @@ final class ReplicaFetch {
         FollowerReplica.Position at = one.position();
         ReplicaPosition.Builder position = ReplicaPosition.newBuilder();
         one.replica().stored().compactedTo().ifPresent(position::setCompactedTo);
+        one.replica().view().announce().ifPresent(position::setReadable);
         return position.setTopicHigh(one.replica().partition().topicId().getMostSignificantBits())
                 .setTopicLow(one.replica().partition().topicId().getLeastSignificantBits())
                 .setPartition(one.replica().partition().partition())
@@ -213,6 +214,9 @@ final class ReplicaFetch {
         if (part.hasBatches()) {
             replica.stored().allCompactedTo(part.hasCompactedTo() ? part.getCompactedTo() : Long.MAX_VALUE);
         }
+        if (!part.hasBatches()) {
+            replica.view().clear();
+        }
         if (part.hasAgreedEpoch()) {
             replica.agreed(one.position(), part.getAgreedEpoch());
         }
@@ -228,6 +232,7 @@ final class ReplicaFetch {
                         part.getHighWatermark(),
                         part.getLogStart());
                 replica.leaderEndsAt(one.position(), part.getLogEnd());
+                replica.view().reported(one.position().leaderEpoch(), part);
                 yield appended;
             }
             case DIVERGED -> {

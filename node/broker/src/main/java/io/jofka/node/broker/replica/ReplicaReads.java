@@ -3,105 +3,219 @@ package io.jofka.node.broker.replica;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.common.Clock;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.storage.DamagedRecords;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.LogSlice;
 import io.jofka.node.storage.StorageFailure;
-import java.util.ArrayList;
+import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Serves callers that compare the replicas of a partition: a replica on this node returns its own records, even if it
- * follows. All other reads go to leaders. Thread-safe.
- */
-record ReplicaReads(FetchService led, FollowerReplicas followers) implements FetchService {
+/** Reads from the replicas on this node, whether they lead or follow. Thread-safe. */
+record ReplicaReads(
+        int self,
+        LocalFetchService led,
+        PartitionLookup partitions,
+        FollowerReplicas followers,
+        MetadataImages images,
+        Clock clock,
+        BrokerMetrics metrics)
+        implements FetchService {
+    private static final FetchOutcome ASK_LEADER = new FetchOutcome.Refused(
+            Fault.NOT_LEADER, "The replica on this node cannot serve the offset.", PartitionOffsets.UNKNOWN);
+
+    /** Answers the positions of a fetch that are not read from a leader on this node. */
+    interface Routing {
+        Routing LEADERS = (_, _, _) -> null;
+
+        /** Null if the leader is to be read. */
+        @Nullable
+        Routed read(FetchPosition position, int maxBytes, boolean nothingYet);
+    }
+
+    /** @param view wakes the fetch when its offsets are no longer those of the outcome */
+    record Routed(FetchOutcome outcome, @Nullable FollowerView view) {
+        /** Whether waiting gains nothing. */
+        boolean isFinal(Isolation isolation) {
+            return !(outcome instanceof FetchOutcome.Data data)
+                    || (!data.slice().isEmpty() && data.slice().nextOffset() < end(data.offsets(), isolation));
+        }
+
+        void register(FetchWaiter waiter) {
+            if (view != null && outcome instanceof FetchOutcome.Data data) {
+                view.waiters.add(waiter);
+                if (!data.offsets().equals(view.offsets())) {
+                    waiter.wake();
+                }
+            }
+        }
+
+        void unregister(FetchWaiter waiter) {
+            if (view != null) {
+                view.waiters.remove(waiter);
+            }
+        }
+    }
+
     @Override
     public List<FetchOutcome> fetch(FetchRequest request) {
         return led.fetch(request);
     }
 
-    /**
-     * A follower does not wake readers: if there is nothing new, this method waits for the full time and reads once
-     * more.
-     */
     @Override
     public List<FetchOutcome> fetchHere(FetchRequest request) {
-        if (request.positions().stream().allMatch(position -> followers.get(position.partition()) == null)) {
-            return led.fetch(request);
-        }
-        List<FetchOutcome> outcomes = read(request);
-        boolean nothing = outcomes.stream()
-                .allMatch(outcome -> outcome instanceof FetchOutcome.Data data
-                        && data.slice().isEmpty());
-        if (!nothing || request.maxWaitMs() == 0) {
-            return outcomes;
-        }
-        FetchOutcome.close(outcomes);
-        try {
-            TimeUnit.MILLISECONDS.sleep(request.maxWaitMs());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        return read(request);
+        return led.fetch(request, (position, maxBytes, nothingYet) -> {
+            FollowerReplica follower = followers.get(position.partition());
+            return follower == null ? null : new Routed(compared(position, follower, maxBytes, nothingYet), null);
+        });
     }
 
-    private List<FetchOutcome> read(FetchRequest request) {
-        List<FetchOutcome> outcomes = new ArrayList<>(request.positions().size());
-        int left = request.maxBytes();
-        try {
-            for (FetchPosition position : request.positions()) {
-                FetchOutcome outcome = read(position, left, left == request.maxBytes(), request.isolation());
-                outcomes.add(outcome);
-                left -= outcome instanceof FetchOutcome.Data data
-                        ? Math.min(left, data.slice().sizeBytes())
-                        : 0;
+    @Override
+    public List<FetchOutcome> fetchNear(FetchRequest request, IntPredicate near) {
+        if (!near.test(self)) {
+            return led.fetch(request, (position, _, _) -> toFollower(position, near));
+        }
+        return led.fetch(request, (position, maxBytes, nothingYet) -> {
+            int leader = images.current()
+                    .partition(position.partition())
+                    .map(PartitionImage::leader)
+                    .orElse(-1);
+            return leader < 0 || leader == self
+                    ? null
+                    : followed(position, leader, maxBytes, nothingYet, request.isolation());
+        });
+    }
+
+    private @Nullable Routed toFollower(FetchPosition position, IntPredicate near) {
+        if (!(partitions.find(position.partition()) instanceof PartitionLookup.Found.Here(LeaderReplica leader))) {
+            return null;
+        }
+        PartitionOffsets offsets = leader.offsets();
+        if (leader.offline() != null || !isPlainRead(position, offsets)) {
+            return null;
+        }
+        for (int node : images.current()
+                .partition(position.partition())
+                .map(PartitionImage::isr)
+                .orElse(List.of())) {
+            if (near.test(node) && leader.followers().serves(node, position.offset(), clock.nanos())) {
+                return redirect(node, offsets);
             }
-            return outcomes;
-        } catch (RuntimeException e) {
-            FetchOutcome.close(outcomes);
-            throw e;
+        }
+        return null;
+    }
+
+    /** Everything else needs the leader, which alone may reset or truncate a consumer. */
+    private static boolean isPlainRead(FetchPosition position, PartitionOffsets offsets) {
+        return position.offset() >= offsets.logStartOffset()
+                && position.offset() <= offsets.highWatermark()
+                && position.lastFetchedEpoch() < 0
+                && EpochFence.check(position.currentLeaderEpoch(), offsets.leaderEpoch())
+                        .isEmpty();
+    }
+
+    /** Returns a consumer to the leader only if the leader will keep it. Otherwise the caller forwards the fetch. */
+    private Routed followed(FetchPosition position, int leader, int maxBytes, boolean nothingYet, Isolation isolation) {
+        FollowerReplica follower = followers.get(position.partition());
+        Log log = follower == null ? null : follower.stored().writable();
+        PartitionOffsets offsets = follower == null ? null : follower.view().offsets();
+        if (follower == null
+                || log == null
+                || offsets == null
+                || position.offset() < follower.view().announcedStart()) {
+            return redirect(leader, PartitionOffsets.UNKNOWN);
+        }
+        if (isPlainRead(position, offsets)
+                && read(log, position.offset(), offsets, maxBytes, nothingYet, isolation)
+                        instanceof FetchOutcome.Data data) {
+            // checked last: retention may have deleted the offset, and its aborted transactions, during the read
+            if (position.offset() >= log.logStartOffset()) {
+                metrics.followerBytes.add(data.slice().sizeBytes());
+                return new Routed(data, follower.view());
+            }
+            data.slice().close();
+        }
+        return new Routed(ASK_LEADER, null);
+    }
+
+    private static Routed redirect(int node, PartitionOffsets offsets) {
+        return new Routed(new FetchOutcome.Refused(Fault.NOT_LEADER, "", offsets, node), null);
+    }
+
+    @Override
+    public boolean hasCopy(TopicPartition partition, long offset) {
+        Log log = followedLog(partition);
+        return log != null
+                && offset >= log.logStartOffset()
+                && images.current()
+                        .partition(partition)
+                        .filter(image -> image.isr().contains(self))
+                        .isPresent();
+    }
+
+    @Override
+    public ByteBuffer readCopy(TopicPartition partition, long offset, long endOffset, int maxBytes) {
+        Log log = followedLog(partition);
+        if (log == null) {
+            return ByteBuffer.allocate(0);
+        }
+        try (LogSlice slice = log.load(offset, maxBytes, endOffset, maxBytes)) {
+            metrics.followerBytes.add(slice.sizeBytes());
+            return slice.toBuffer();
+        } catch (StorageFailure e) {
+            // the caller reads from the leader; the log has noted any damage for repair
+            return ByteBuffer.allocate(0);
         }
     }
 
-    private FetchOutcome read(FetchPosition position, int left, boolean nothingYet, Isolation isolation) {
-        FollowerReplica follower = followers.get(position.partition());
-        return follower == null
-                ? led.fetch(new FetchRequest(List.of(position), 0, left, 0, isolation))
-                        .getFirst()
-                : followed(position, follower, Math.min(left, position.maxBytes()), nothingYet);
+    private @Nullable Log followedLog(TopicPartition partition) {
+        FollowerReplica follower = followers.get(partition);
+        return follower == null ? null : follower.stored().writable();
     }
 
     /** Reads below the high watermark, since a follower may truncate anything above it at any time. */
-    private static FetchOutcome followed(
-            FetchPosition position, FollowerReplica follower, int maxBytes, boolean nothingYet) {
-        Log log = follower.log();
-        if (log == null || !follower.offline().isEmpty()) {
+    static FetchOutcome compared(FetchPosition position, FollowerReplica follower, int maxBytes, boolean nothingYet) {
+        Log log = follower.stored().writable();
+        if (log == null) {
             return new FetchOutcome.Refused(
                     Fault.LEADER_NOT_AVAILABLE, "The replica is not following the leader.", PartitionOffsets.UNKNOWN);
         }
-        try {
-            long end = follower.highWatermark();
-            PartitionOffsets offsets =
-                    new PartitionOffsets(log.logStartOffset(), end, end, log.logEndOffset(), follower.leaderEpoch());
-            if (position.offset() < offsets.logStartOffset() || position.offset() > offsets.logEndOffset()) {
-                return new FetchOutcome.Refused(
-                        Fault.OFFSET_OUT_OF_RANGE,
-                        "The replica does not have offset " + position.offset() + ".",
-                        offsets);
-            }
-            boolean some = position.offset() < end && (maxBytes > 0 || nothingYet);
-            return new FetchOutcome.Data(
-                    some ? log.read(position.offset(), maxBytes, end, nothingYet) : LogSlice.empty(position.offset()),
-                    offsets,
-                    List.of());
-        } catch (DamagedRecords e) {
-            DamageRefusal why = DamageRefusal.of(e, follower.highWatermark());
-            return new FetchOutcome.Refused(why.fault(), why.detail(), PartitionOffsets.UNKNOWN);
-        } catch (StorageFailure e) {
+        long end = follower.highWatermark();
+        PartitionOffsets offsets =
+                new PartitionOffsets(log.logStartOffset(), end, end, log.logEndOffset(), follower.leaderEpoch());
+        if (position.offset() < offsets.logStartOffset() || position.offset() > offsets.logEndOffset()) {
             return new FetchOutcome.Refused(
-                    Fault.STORAGE_OFFLINE, Optional.ofNullable(e.getMessage()).orElse(""), PartitionOffsets.UNKNOWN);
+                    Fault.OFFSET_OUT_OF_RANGE, "The replica does not have offset " + position.offset() + ".", offsets);
+        }
+        return read(log, position.offset(), offsets, maxBytes, nothingYet, Isolation.READ_UNCOMMITTED);
+    }
+
+    private static long end(PartitionOffsets offsets, Isolation isolation) {
+        return isolation == Isolation.READ_COMMITTED ? offsets.lastStableOffset() : offsets.highWatermark();
+    }
+
+    private static FetchOutcome read(
+            Log log, long offset, PartitionOffsets offsets, int maxBytes, boolean nothingYet, Isolation isolation) {
+        long end = end(offsets, isolation);
+        LogSlice slice = LogSlice.empty(offset);
+        try {
+            if (offset < end && (maxBytes > 0 || nothingYet)) {
+                slice = log.read(offset, maxBytes, end, nothingYet);
+            }
+            boolean filtered = isolation == Isolation.READ_COMMITTED && !slice.isEmpty();
+            return new FetchOutcome.Data(
+                    slice, offsets, filtered ? log.abortedIn(slice.baseOffset(), slice.nextOffset()) : List.of());
+        } catch (StorageFailure e) {
+            slice.close();
+            DamageRefusal why = e instanceof DamagedRecords damage
+                    ? DamageRefusal.of(damage, offsets.highWatermark())
+                    : new DamageRefusal(Fault.STORAGE_OFFLINE, String.valueOf(e.getMessage()));
+            return new FetchOutcome.Refused(why.fault(), why.detail(), PartitionOffsets.UNKNOWN);
         }
     }
 }

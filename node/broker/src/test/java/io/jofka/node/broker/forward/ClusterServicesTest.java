@@ -343,6 +343,21 @@ final class ClusterServicesTest {
         assertThat(here.fetched, is(List.of(position(1))));
     }
 
+    @Test
+    void localCopiesAreUsedOnlyIfTheyEqualTheLeadersBatches() {
+        images.leaders(2, 2, 2);
+        List<FetchPosition> all = List.of(position(0), position(1), position(2));
+        List<String> batches = all.stream().map(at -> "batch " + at.partition()).toList();
+        here.copies.put(LedByTwo.partition(0), batches.get(0));
+        here.copies.put(LedByTwo.partition(1), batches.get(1).replace("batch", "other"));
+        here.copies.put(LedByTwo.partition(2), "");
+        List<FetchOutcome> outcomes =
+                node.fetch().fetch(new FetchRequest(all, 1, 1 << 20, 0, Isolation.READ_COMMITTED));
+        assertThat(outcomes.stream().map(ClusterServicesTest::text).toList(), is(batches));
+        assertThat(((FetchOutcome.Data) outcomes.getFirst()).offsets(), is(ScriptedNode.OFFSETS));
+        assertThat(there.fetched, contains(position(0), position(1), position(2), position(1), position(2)));
+    }
+
     private static FetchPosition position(int partition) {
         return new FetchPosition(LedByTwo.partition(partition), 20 + partition, 1 << 20);
     }

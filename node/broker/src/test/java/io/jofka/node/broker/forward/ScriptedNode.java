@@ -13,10 +13,13 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.storage.Log.EpochEnd;
 import io.jofka.node.storage.Log.TimestampedOffset;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -31,6 +34,18 @@ final class ScriptedNode implements ProduceService, FetchService, OffsetService,
     final List<Transaction> transactions = new ArrayList<>();
     final List<FetchPosition> fetched = new ArrayList<>();
     long deletedBefore = -2;
+    /** What the followers on this node have. */
+    final Map<TopicPartition, String> copies = new HashMap<>();
+
+    @Override
+    public boolean hasCopy(TopicPartition partition, long offset) {
+        return copies.containsKey(partition);
+    }
+
+    @Override
+    public ByteBuffer readCopy(TopicPartition partition, long offset, long endOffset, int maxBytes) {
+        return StandardCharsets.UTF_8.encode(copies.getOrDefault(partition, ""));
+    }
 
     @Override
     public synchronized CompletableFuture<ProduceOutcome> produce(

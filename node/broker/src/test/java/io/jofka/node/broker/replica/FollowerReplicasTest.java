@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -95,18 +96,10 @@ final class FollowerReplicasTest {
         opening.forEach(Runnable::run);
         FollowerReplica replica = java.util.Objects.requireNonNull(followers.get(P));
         replica.append(replica.position().orElseThrow(), Batches.of(1_000, "a", "b"), 2, 0);
-        FetchService reads = new ReplicaReads(
-                request -> {
-                    throw new AssertionError("the leader is not asked");
-                },
-                followers);
-        var request = new FetchService.FetchRequest(
-                List.of(new FetchService.FetchPosition(P, 0, 1_000), new FetchService.FetchPosition(P, 3, 1_000)),
-                1,
-                1_000,
-                0,
-                FetchService.Isolation.READ_UNCOMMITTED);
-        List<FetchService.FetchOutcome> outcomes = reads.fetchHere(request);
+        List<FetchService.FetchOutcome> outcomes = Stream.of(0, 3)
+                .map(offset ->
+                        ReplicaReads.compared(new FetchService.FetchPosition(P, offset, 1_000), replica, 1_000, true))
+                .toList();
         try (LogSlice slice = ((FetchService.FetchOutcome.Data) outcomes.getFirst()).slice()) {
             assertThat(Batches.values(slice.toBuffer()), contains("a", "b"));
         }

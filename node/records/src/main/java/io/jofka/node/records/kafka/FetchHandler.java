@@ -94,8 +94,7 @@ record FetchHandler(
         List<FetchOutcome> outcomes = positions.isEmpty()
                 ? List.of()
                 : call.client()
-                        .interruptibly(
-                                () -> comparesReplicas(request) ? service.fetchHere(wanted) : service.fetch(wanted));
+                        .interruptibly(() -> read(wanted, request, call.client().listener()));
         if (waitMs > 0 && !readable.stream().allMatch(name -> call.permits(ResourceType.TOPIC, name))) {
             // a right has ended during the wait
             FetchResponseBuilder.closeRest(outcomes, 0);
@@ -109,6 +108,22 @@ record FetchHandler(
                 call.version(),
                 new BrokerEndpoints(image, call.client().listener()),
                 last);
+    }
+
+    private List<FetchOutcome> read(FetchRequest wanted, FetchRequestData request, String listener) {
+        if (comparesReplicas(request)) {
+            return service.fetchHere(wanted);
+        }
+        if (request.rackId().isEmpty()) {
+            return service.fetch(wanted);
+        }
+        return service.fetchNear(
+                wanted,
+                id -> images.current()
+                        .node(id)
+                        .filter(node -> node.rack().equals(request.rackId())
+                                && node.endpoints().containsKey(listener))
+                        .isPresent());
     }
 
     private void count(List<FetchPosition> positions, List<FetchOutcome> outcomes, String client) {

@@ -147,6 +147,10 @@ final class FetchResponseBuilder {
                             .setEndOffset(diverged.end().endOffset()));
                 }
             }
+            // Also back to the leader: after an error, older versions of librdkafka stay with the follower.
+            case FetchOutcome.Refused refused
+            when endpoints.leaderError(refused.readReplica()) == Errors.NONE ->
+                positions(answer, refused.offsets()).setPreferredReadReplica(refused.readReplica());
             // As in Kafka. This can last long, and an error keeps some consumers from reading their other partitions.
             case FetchOutcome.Refused refused
             when refused.fault() == Fault.NOT_ENOUGH_REPLICAS

@@ -45,13 +45,14 @@ final class FetchSession {
 
         /** Whether the consumer needs this data. Remembers the values as sent. */
         boolean takes(PartitionData sent) {
-            boolean failed = sent.errorCode() != 0 || sent.divergingEpoch().epoch() >= 0;
+            boolean failed =
+                    sent.errorCode() != 0 || sent.divergingEpoch().epoch() >= 0 || sent.preferredReadReplica() >= 0;
             boolean changed = failed
                     || (sent.records() != null && sent.records().sizeInBytes() > 0)
                     || sent.highWatermark() != highWatermark
                     || sent.lastStableOffset() != lastStableOffset
                     || sent.logStartOffset() != logStartOffset;
-            // After an error, the next successful response must be sent, too.
+            // After an error or a redirect, the next successful response must be sent, too.
             highWatermark = failed ? UNSENT : sent.highWatermark();
             lastStableOffset = sent.lastStableOffset();
             logStartOffset = sent.logStartOffset();

@@ -52,7 +52,7 @@ public final class RecordApis {
                         FetchRequestData::new,
                         fetch::handle,
                         true,
-                        "fetch sessions for 20 or more partitions; no replica fetches; no rack awareness"),
+                        "fetch sessions for 20 or more partitions; no replica fetches; `client.rack` reads from followers"),
                 new ServedApi<ListOffsetsRequestData>(
                         ApiKeys.LIST_OFFSETS,
                         needs(TOPIC, DESCRIBE),
