@@ -61,10 +61,14 @@ record TierPlan(
 
     /** The log start, as far as it can be decided without the store. */
     long logStart() {
+        if (offsets.logStartOffset() > log.remoteEnd()) {
+            // these records were deleted before the topic was tiered
+            return offsets.logStartOffset();
+        }
         return log.hasRecords()
                 ? retained(List.of(
                         new Piece(log.remoteEnd(), 0, log.manifest().summary().newestMs(), true)))
-                : Math.max(retained(List.of()), offsets.logStartOffset());
+                : retained(List.of());
     }
 
     /** Whether {@link #logStart(Manifest)} may be higher. */

@@ -111,7 +111,8 @@ final class UploadContext {
     String failed(String action, Throwable failure) {
         Throwable cause = cause(failure);
         boolean expected = cause instanceof IOException || cause instanceof StorageFailure;
-        String problem = "Cannot " + action + ": " + (expected ? cause.getMessage() : cause);
+        String problem = "Cannot " + action + ": " + (expected ? cause.getMessage() : cause)
+                + (cause instanceof NoSuchFileException ? " is missing" : "");
         errors++;
         if (nowMs() >= nextWarningMs) {
             nextWarningMs = nowMs() + WARNING_INTERVAL_MS;
