@@ -93,11 +93,8 @@ final class LedPartition {
             return;
         }
         nextCommitMs = context.nowMs() + context.settings.retryMs(1);
-        commits.add(
-                uncommitted == null
-                        ? RemoteCommit.start(leader.partition(), epoch, log.folder(), expiredTo)
-                        : new RemoteCommit(
-                                leader.partition(), epoch, uncommitted.log().startingAt(expiredTo)));
+        RemoteLog next = uncommitted == null ? log : uncommitted.log();
+        commits.add(new RemoteCommit(leader.partition(), epoch, next.startingAt(expiredTo)));
     }
 
     boolean isExpiryDue() {

@@ -26,7 +26,7 @@ final class Pace {
     }
 
     synchronized boolean allowsUpload() {
-        return clock.nanos() >= nextUploadNanos - CREDIT_NANOS;
+        return clock.nanos() + CREDIT_NANOS >= nextUploadNanos;
     }
 
     void rest() {
