@@ -1107,6 +1107,41 @@ paths:
       responses:
         '200': {description: The state, content: {application/json: {schema: {$ref: '#/components/schemas/TierStatus'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/tier/generations:
+    get:
+      operationId: listGenerations
+      x-right: describe cluster
+      tags: [Tiering]
+      summary: List the clusters that have snapshots in the object store
+      responses:
+        '200': {description: "The generations, newest first", content: {application/json: {schema: {$ref: '#/components/schemas/TierGenerations'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/tier/restore:
+    post:
+      operationId: restoreCluster
+      x-right: alter cluster
+      tags: [Tiering]
+      summary: Restore a lost cluster from the object store
+      description: |
+        Needs a super user, and a cluster that no client has used. Copies no records, and changes nothing in the folder of
+        the lost cluster. If the request fails, repeat it: it continues where it stopped.
+      parameters: [{$ref: '#/components/parameters/DryRun'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RestoreSpec'}}}}
+      responses:
+        '200': {description: What is restored and what is lost, content: {application/json: {schema: {$ref: '#/components/schemas/RestoreReport'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/tier/adopt:
+    post:
+      operationId: adoptGenerations
+      x-right: alter cluster
+      tags: [Tiering]
+      summary: Take over the objects of the restored cluster
+      description: Needs a super user. From then on, this cluster deletes those objects when it does not need them.
+      parameters:
+        - {name: force, in: query, description: Even if another cluster seems to use the objects, schema: {type: boolean, default: false}}
+      responses:
+        '204': {description: Adopted}
+        default: {$ref: '#/components/responses/Problem'}
   /api/v1/raft:
     get:
       operationId: getRaft
@@ -3451,6 +3486,53 @@ components:
         nodes: {type: array, items: {$ref: '#/components/schemas/TierNode'}}
         waitingTopics: {type: array, items: {type: string}, description: Topics that got remote.storage.enable=true before the cluster had a store. They are tiered once it is set again}
         unknownPrefixes: {type: array, items: {type: string}, description: "Up to 1,000 folders in the store that this cluster neither uses nor deletes; absent if the store could not be listed"}
+    TierGenerations:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/TierGeneration'}}
+    TierGeneration:
+      type: object
+      description: The folder of one cluster in the object store
+      required: [id, role, savedAtMs, ancestors]
+      properties:
+        id: {type: string}
+        role: {type: string, description: "For this cluster: own, restoring, restored, adopted or other"}
+        savedAtMs: {type: integer, format: int64, description: Time of its last snapshot}
+        cluster: {type: string, description: The name of the cluster; absent without an intact snapshot}
+        topics: {type: integer, format: int32, description: Absent without an intact snapshot}
+        ancestors: {type: array, items: {type: string}, description: "The generations from which it was restored, directly or not"}
+    RestoreSpec:
+      type: object
+      required: [url]
+      properties:
+        url: {type: string, description: Must be the jofka.tier.url of the node}
+        generation: {type: string, description: Required if several generations have topics}
+        acceptLoss: {type: boolean, description: Restore although objects are missing or damaged}
+      example: {url: "s3://bucket/prefix"}
+    RestoreReport:
+      type: object
+      required: [generation, metadataSavedAtMs, users, groups, partitions, damage, notes]
+      properties:
+        generation: {type: string}
+        metadataSavedAtMs: {type: integer, format: int64, description: "Later changes of topics, settings, rights and schemas are lost"}
+        offsetsSavedAtMs: {type: integer, format: int64, description: Later progress of groups and queues is lost; absent if all is}
+        users: {type: integer, format: int32}
+        groups: {type: integer, format: int32}
+        partitions: {type: array, items: {$ref: '#/components/schemas/RestoredPartition'}}
+        damage: {type: array, items: {type: string}, description: What is missing or damaged in the store}
+        notes: {type: array, items: {type: string}, description: What else differs from the lost cluster}
+    RestoredPartition:
+      type: object
+      required: [topic, partition, tiered, startOffset, endOffset, knownEndOffset, cutTransactions]
+      properties:
+        topic: {type: string}
+        partition: {type: integer, format: int32}
+        tiered: {type: boolean, description: "If not, all its records are lost"}
+        startOffset: {type: integer, format: int64}
+        endOffset: {type: integer, format: int64, description: The records from here on are lost}
+        knownEndOffset: {type: integer, format: int64, description: The partition had reached at least this offset}
+        cutTransactions: {type: integer, format: int32, description: Committed transactions that may have had records from endOffset on}
     TierNode:
       type: object
       description: A node's access to the object store

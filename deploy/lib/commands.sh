@@ -41,6 +41,7 @@ Work with a running node or cluster (docs/use/cli.md; each command has --help):
   user, acl, quota                    manage users, what they may do, and how much
   events                              show the events of the cluster
   backup, restore                     save topics, schemas and groups in a folder, and restore them
+  tier                                show tiered storage, and adopt the objects of a restored cluster
   perf                                measure write and read performance
   completion                          print a shell completion script
 
@@ -128,7 +129,7 @@ certificates() { run_tool boot.CertificateCommand '' "$@"; }
 
 is_cli_command() {
   case $1 in
-    topic|produce|consume|search|get|schema|group|queue|transaction|transactions|streams|node|raft|config|user|acl|quota|events|perf|completion|backup|restore|import) return 0 ;;
+    topic|produce|consume|search|get|schema|group|queue|transaction|transactions|streams|node|raft|config|user|acl|quota|events|perf|completion|backup|restore|tier|import) return 0 ;;
   esac
   return 1
 }

@@ -123,6 +123,7 @@ final class OptionSamples {
             Map.entry("produce --message", "TypedCommandsIT"),
             Map.entry("consume --raw", "TypedCommandsIT"),
             Map.entry("queue work --raw", "TypedCommandsIT"),
+            Map.entry("tier adopt", "LostClusterIT"),
             Map.entry("restore --no-schemas", "MovingSchemasIT"),
             Map.entry("import registry", "MovingSchemasIT"));
 

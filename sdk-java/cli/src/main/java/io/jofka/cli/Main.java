@@ -67,6 +67,7 @@ final class Main {
         COMMANDS.put("events", EventsCommand::new);
         COMMANDS.put("backup", BackupCommand::new);
         COMMANDS.put("restore", RestoreCommand::new);
+        COMMANDS.put("tier", TierCommands::new);
         COMMANDS.put("import", ImportCommands::new);
         COMMANDS.put("perf", PerfCommands::new);
         COMMANDS.put("completion", CompletionCommand::new);

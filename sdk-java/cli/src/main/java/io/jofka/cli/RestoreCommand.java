@@ -1,11 +1,14 @@
 package io.jofka.cli;
 
+import io.jofka.api.model.RestoreReport;
+import io.jofka.api.model.RestoreSpec;
 import io.jofka.cli.backup.BackupFolder;
 import io.jofka.cli.backup.BackupResult;
 import io.jofka.cli.backup.ClusterRestore;
 import io.jofka.cli.backup.Obstacles;
 import io.jofka.cli.backup.RestoreOptions;
 import io.jofka.cli.backup.TopicSelection;
+import io.jofka.sdk.admin.TierAdmin;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.http.Nodes;
 import java.io.IOException;
@@ -15,20 +18,38 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
 
 @Command(
         name = "restore",
-        description = "Restore a backup into this cluster. Repeat the command to continue after an interruption.")
+        description =
+                "Restore a backup into this cluster, or a lost cluster from its object store. Repeat the command to continue after an interruption.")
 final class RestoreCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init")
     @ParentCommand
     private Main main;
 
-    @Parameters(paramLabel = "FOLDER", description = "The folder of the backup.")
-    private Path folder = Path.of("");
+    @Parameters(
+            paramLabel = "FOLDER|URL",
+            description = "The folder of a backup, or the store of this cluster: s3://bucket/prefix or file:/path.")
+    private String source = "";
+
+    @SuppressWarnings("NullAway.Init")
+    @Spec
+    private CommandSpec command;
+
+    @Option(
+            names = "--generation",
+            paramLabel = "ID",
+            description = "The cluster to restore, if the store has several; see 'jofka tier status'.")
+    private @Nullable String generation;
+
+    @Option(names = "--accept-loss", description = "Restore from a store although objects are missing or damaged.")
+    private boolean acceptsLoss;
 
     @Option(
             names = "--prefix",
@@ -64,19 +85,39 @@ final class RestoreCommand implements Callable<Integer> {
     @Option(names = "--access", description = "Also add the users, ACLs and quotas that the cluster does not have.")
     private boolean withAccess;
 
-    @Option(names = "--dry-run", description = "Check the backup and the cluster, and change nothing.")
+    @Option(names = "--dry-run", description = "Check the backup or store and the cluster, and change nothing.")
     private boolean isDryRun;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (source.startsWith("s3://") || source.startsWith("file:/")) {
+            return restoreFromStore();
+        }
+        Usage.reject(generation != null || acceptsLoss, "--generation and --accept-loss need the URL of a store");
         BackupResult restored;
         try (Nodes nodes = main.nodes();
                 Progress progress = main.progress()) {
             progress.show("Checking the backup and the cluster");
             restored = restore(
-                    BackupFolder.open(folder), new ClusterRestore(main.admin(), nodes, main.timeout()), progress);
+                    BackupFolder.open(Path.of(source)),
+                    new ClusterRestore(main.admin(), nodes, main.timeout()),
+                    progress);
         }
         return BackupCommand.print(main, isDryRun ? "Would restore" : "Restored", restored);
+    }
+
+    private int restoreFromStore() {
+        for (String option :
+                List.of("--prefix", "--replicas", "--config", "--topic", "--no-groups", "--no-schemas", "--access")) {
+            Usage.reject(
+                    Usage.isGiven(command.commandLine().getParseResult(), option),
+                    option + " is only for backups: a store restores the whole cluster");
+        }
+        RestoreSpec spec = new RestoreSpec(source, generation, acceptsLoss);
+        TierAdmin tier = main.admin().tier();
+        RestoreReport report = isDryRun ? tier.planRestore(spec) : tier.restore(spec);
+        TierCommands.print(main.out(), isDryRun ? "Would restore" : "Restored", report);
+        return (acceptsLoss || report.damage().isEmpty() ? ExitCode.DONE : ExitCode.PARTLY).number();
     }
 
     private BackupResult restore(BackupFolder files, ClusterRestore restore, Progress progress)

@@ -15,6 +15,7 @@ public final class Admin {
     private final TopicAdmin topics;
     private final GroupAdmin groups;
     private final QueueAdmin queues;
+    private final TierAdmin tier;
     private final NodeAdmin nodes;
     private final QuorumAdmin quorum;
     private final ReassignmentAdmin reassignments;
@@ -33,6 +34,7 @@ public final class Admin {
         this.topics = new TopicAdmin(calls);
         this.groups = new GroupAdmin(calls);
         this.queues = new QueueAdmin(calls);
+        this.tier = new TierAdmin(calls);
         this.nodes = new NodeAdmin(calls);
         this.quorum = new QuorumAdmin(calls);
         this.reassignments = new ReassignmentAdmin(calls);
@@ -60,6 +62,10 @@ public final class Admin {
 
     public NodeAdmin nodes() {
         return nodes;
+    }
+
+    public TierAdmin tier() {
+        return tier;
     }
 
     public QuorumAdmin quorum() {

@@ -1,10 +1,12 @@
 package io.jofka.sdk.admin;
 
 import io.jofka.sdk.error.DataException;
+import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.error.UnknownOutcomeException;
 import io.jofka.sdk.http.HttpRequest;
 import io.jofka.sdk.http.HttpResponse;
 import io.jofka.sdk.http.Nodes;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -56,6 +58,19 @@ record Calls(Nodes nodes) {
     HttpResponse change(String method, String path, @Nullable Object body) {
         HttpRequest request = HttpRequest.of(method, ROOT + path);
         return nodes.call(body == null ? request : request.json(body));
+    }
+
+    /** Posts a change that may take up to an hour. */
+    <T extends Record> T lengthy(Class<T> type, String path, Object body) {
+        // without a reachable node, fail within the usual timeout
+        nodes.call(HttpRequest.get(ROOT + "/whoami"));
+        long lastRetryNanos = System.nanoTime() + Duration.ofSeconds(10).toNanos();
+        HttpRequest request = HttpRequest.of("POST", ROOT + path).json(body).timeout(Duration.ofHours(1));
+        HttpResponse answer = nodes.call(request, problem -> System.nanoTime() - lastRetryNanos > 0);
+        if (!answer.isOk()) {
+            throw new ProblemException(answer.problem(), false);
+        }
+        return read(answer, type);
     }
 
     /** Sends a change that is idempotent, so that it can be retried when its outcome is unknown. */

@@ -3,6 +3,7 @@ package io.jofka.node.tier;
 import io.jofka.node.broker.replica.BrokerConfig;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.PeriodicThread;
+import io.jofka.node.groups.Groups;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.server.Extensions;
 import io.jofka.node.server.FeatureContext;
@@ -10,6 +11,8 @@ import io.jofka.node.server.FeatureType;
 import io.jofka.node.server.NodeFeature;
 import io.jofka.node.server.Platform;
 import io.jofka.node.tier.read.StoreReads;
+import io.jofka.node.tier.restore.Recovery;
+import io.jofka.node.tier.restore.RecoveryResource;
 import io.jofka.node.tier.store.CheckedStore;
 import io.jofka.node.tier.store.PooledStore;
 import io.jofka.node.tier.upload.UploadSettings;
@@ -37,6 +40,7 @@ public final class Tier implements NodeFeature {
     private final Platform platform;
     private final TierSettings settings;
     private final CheckedStore store;
+    private final Recovery recovery;
     private final List<PeriodicThread> threads = new ArrayList<>();
     private final ExecutorService uploads = new ThreadPoolExecutor(
             1,
@@ -58,6 +62,9 @@ public final class Tier implements NodeFeature {
                 node,
                 platform.images(),
                 platform.metadata().tables());
+        recovery =
+                new Recovery(platform, context.feature(Groups.class).coordinators(), store, settings.deleteDelayMs());
+        context.extensions().resources(() -> List.of(new RecoveryResource(platform, settings.url(), recovery)));
         repeat("jofka-tier-check", store::check);
         StoreReads reads = new StoreReads(
                 store, node, work -> Thread.ofVirtual().name("jofka-tier-read").start(work), settings.cacheBytes());
@@ -116,6 +123,7 @@ public final class Tier implements NodeFeature {
         // a node without the setting must report that, and still apply retention
         platform.images().onChange((_, image) -> {
             if ((configured || TierTables.generation(image).isPresent()) && !running.getAndSet(true)) {
+                recovery.start();
                 threads.forEach(PeriodicThread::start);
             }
         });
@@ -130,6 +138,7 @@ public final class Tier implements NodeFeature {
 
     @Override
     public void close() {
+        recovery.close();
         threads.forEach(PeriodicThread::close);
         uploads.shutdown();
     }

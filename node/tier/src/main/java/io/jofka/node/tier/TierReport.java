@@ -10,6 +10,7 @@ import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.server.Platform;
 import io.jofka.node.tier.proto.StoreReport;
+import io.jofka.node.tier.restore.Recovery;
 import io.jofka.node.tier.store.CheckedStore;
 import io.jofka.node.tier.upload.Uploader;
 import java.util.HashSet;
@@ -72,6 +73,7 @@ record TierReport(Platform platform, String url, CheckedStore store, Uploader up
                 .thenCombine(store.folders(generation + "/"), (top, own) -> {
                     Set<String> known = new HashSet<>(List.of(generation + "/", generation + "/cluster/"));
                     for (ClusterImage image : List.of(before, platform.images().current())) {
+                        Recovery.ancestors(image).forEach(ancestor -> known.add(ancestor + "/"));
                         known.addAll(TierTables.keys(image, TierTables.RETIRED));
                         image.topics()
                                 .forEach(topic ->

@@ -46,6 +46,8 @@ public final class ManifestChoice {
     private final List<String> damage = new ArrayList<>();
     private long logStart;
     private long uploadedEnd;
+    private long listedVersion;
+    private long knownVersion;
     private int leaderEpoch;
     private ManifestRef bestRef = ManifestRef.NONE;
     private Manifest best = Manifest.getDefaultInstance();
@@ -57,6 +59,7 @@ public final class ManifestChoice {
         this.folder = known.folder();
         this.logStart = known.logStart();
         this.uploadedEnd = known.remoteEnd();
+        this.knownVersion = known.manifest().version();
         // the listing may not have it yet
         ObjectKey.parse(known.manifest().key()).ifPresent(this::found);
     }
@@ -84,6 +87,7 @@ public final class ManifestChoice {
 
     private void found(ObjectKey key) {
         leaderEpoch = Math.max(leaderEpoch, key.leaderEpoch());
+        listedVersion = Math.max(listedVersion, key.version());
         if (key.manifest()) {
             candidates.add(key);
         }
@@ -107,6 +111,7 @@ public final class ManifestChoice {
     }
 
     private CompletableFuture<Void> examine(ObjectKey key, Manifest manifest, int crc) {
+        knownVersion = Math.max(knownVersion, key.version());
         logStart = Math.max(logStart, manifest.getLogStart());
         CompletableFuture<Void> steps = CompletableFuture.allOf();
         for (String other : manifest.getFoldersList()) {
@@ -170,6 +175,9 @@ public final class ManifestChoice {
         long end = Math.max(logStart, bestEnd);
         if (end < uploadedEnd) {
             damage.add(lost(end, uploadedEnd, "an object in " + folder));
+        } else if (listedVersion > knownVersion + 1) {
+            // one version more is an upload that the loss has interrupted
+            damage.add("The manifest of the newest objects in " + folder + " is missing or damaged.");
         }
         best.getEpochsList().stream().filter(epoch -> epoch.getOffset() < end).forEach(kept::addEpochs);
         Manifest manifest = kept.setLogStart(logStart).build();
@@ -182,7 +190,7 @@ public final class ManifestChoice {
         return "Offsets " + from + " to " + (to - 1) + " are unreadable: " + what + " is missing or damaged.";
     }
 
-    static ManifestRef ref(long version, String key, int crc, Manifest manifest) {
+    private static ManifestRef ref(long version, String key, int crc, Manifest manifest) {
         long bytes = manifest.getObjectsList().stream()
                 .mapToLong(DataObject::getBatchBytes)
                 .sum();

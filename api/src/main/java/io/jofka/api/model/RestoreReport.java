@@ -1,0 +1,15 @@
+package io.jofka.api.model;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What a restore from the object store brings back, and what is lost. */
+public record RestoreReport(
+        String generation,
+        long metadataSavedAtMs,
+        @Nullable Long offsetsSavedAtMs,
+        int users,
+        int groups,
+        List<RestoredPartition> partitions,
+        List<String> damage,
+        List<String> notes) {}

@@ -1,0 +1,251 @@
+package io.jofka.node.tier.restore;
+
+import com.google.protobuf.ByteString;
+import io.jofka.api.model.RestoredPartition;
+import io.jofka.node.access.AclRule;
+import io.jofka.node.access.Permission;
+import io.jofka.node.common.NodeContext;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.FeatureTable;
+import io.jofka.node.metadata.ImageRecords;
+import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.metadata.NamedConfigs;
+import io.jofka.node.metadata.NodeImage;
+import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.metadata.RemoteLog;
+import io.jofka.node.metadata.TierTables;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.TopicSettings;
+import io.jofka.node.tier.format.ObjectKey;
+import io.jofka.node.tier.proto.SavedMetadata;
+import io.jofka.node.tier.proto.SavedOffsets;
+import io.jofka.node.tier.store.ObjectStore;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** What the store has of a lost cluster, as records for this one. Blocks. */
+final class RestorePlan {
+    /** The lost cluster may have used epochs and ids that the store has never seen, and that clients still have. */
+    private static final int EPOCH_MARGIN = 10_000;
+
+    private static final long PRODUCER_ID_MARGIN = 1_000_000_000;
+    private static final int PARTITIONS_AT_ONCE = 8;
+
+    /** @param log empty without tiering */
+    record Part(
+            TopicPartition id, int leaderEpoch, Optional<RemoteLog> log, long maxProducerId, RestoredPartition view) {}
+
+    final String source;
+    final MetadataImage lost;
+    final SnapshotFolder.Saved<SavedMetadata> metadata;
+    final Optional<SnapshotFolder.Saved<SavedOffsets>> offsets;
+    final Map<TopicPartition, Part> parts = new LinkedHashMap<>();
+    final List<String> damage = Collections.synchronizedList(new ArrayList<>());
+    final List<String> notes = new ArrayList<>();
+    private final OwnCluster cluster;
+    private final MetadataImage own;
+    private final Map<TopicPartition, Long> highWatermarks;
+
+    RestorePlan(OwnCluster cluster, MetadataImage own, String source) {
+        this.cluster = cluster;
+        this.own = own;
+        this.source = source;
+        this.metadata = cluster.snapshots(source)
+                .read(SnapshotFolder.METADATA, damage::add)
+                .orElseThrow(() -> OwnCluster.refusal(
+                        "Generation " + source + " has no intact snapshot. " + String.join(" ", damage)));
+        this.lost = SnapshotFolder.unpack(metadata.content().getRecords());
+        this.offsets = cluster.snapshots(source).read(SnapshotFolder.OFFSETS, damage::add);
+        if (offsets.isEmpty()) {
+            damage.add("The offsets of groups and queues are missing.");
+        }
+        this.highWatermarks = SnapshotUploads.offsets(savedOffsets().getHighWatermarks());
+    }
+
+    SavedOffsets savedOffsets() {
+        return offsets.map(SnapshotFolder.Saved::content).orElse(SavedOffsets.getDefaultInstance());
+    }
+
+    /** @param writes whether to store the new manifests, which are too large to keep for all partitions */
+    void findPartitions(boolean writes) {
+        Set<String> known = new HashSet<>(TierTables.keys(lost, TierTables.RETIRED));
+        lost.topics().forEach(topic -> TierTables.folder(lost, topic.id()).ifPresent(known::add));
+        cluster.store().folders(source + "/").join().stream()
+                .filter(name -> name.contains(".") && !known.contains(source + "/" + name + "/"))
+                .forEach(name -> damage.add("The snapshot has no topic for the folder " + source + "/" + name + "."));
+        OwnCluster.topics(lost).stream()
+                .flatMap(
+                        topic -> IntStream.range(0, partitionCount(topic)).mapToObj(number -> Map.entry(topic, number)))
+                .gather(Gatherers.mapConcurrent(PARTITIONS_AT_ONCE, one -> part(one.getKey(), one.getValue(), writes)))
+                .forEach(part -> parts.put(part.id(), part));
+    }
+
+    /** Partitions may have been added after the snapshot. */
+    private int partitionCount(TopicImage topic) {
+        return TierTables.folder(lost, topic.id()).stream()
+                .flatMap(folder -> cluster.store().folders(folder).join().stream())
+                .filter(name -> name.matches("\\d{1,4}"))
+                .mapToInt(name -> Integer.parseInt(name) + 1)
+                .reduce(topic.partitions().size(), Math::max);
+    }
+
+    private Part part(TopicImage topic, int number, boolean writes) {
+        TopicPartition id = new TopicPartition(topic.id(), number);
+        int epoch = topic.partition(number).map(PartitionImage::leaderEpoch).orElse(0) + EPOCH_MARGIN;
+        long knownEnd = Math.max(0, highWatermarks.getOrDefault(id, 0L));
+        Optional<RemoteLog> pointer = TierTables.log(lost, id);
+        if (pointer.isEmpty()) {
+            return new Part(
+                    id, epoch, pointer, -1, new RestoredPartition(topic.name(), number, false, 0, 0, knownEnd, 0));
+        }
+        ManifestChoice.Choice choice =
+                ManifestChoice.of(cluster.store(), pointer.get()).join();
+        choice.damage().forEach(sentence -> damage.add(topic.name() + "-" + number + ": " + sentence));
+        epoch = Math.max(epoch, choice.leaderEpoch() + EPOCH_MARGIN);
+        NodeContext node = cluster.platform().node();
+        String folder = cluster.generation() + "/" + topic.id() + "." + activation(topic) + "/" + number + "/";
+        ObjectKey key = new ObjectKey(
+                folder,
+                choice.log().manifest().version() + 1,
+                epoch - 1,
+                node.random().nextLong(),
+                true);
+        RestoredLog restored = RestoredLog.of(choice, key, node.clock().wallMs());
+        if (writes && own.topic(topic.id()).isEmpty()) {
+            restored.objects()
+                    .forEach((name, bytes) -> cluster.store()
+                            .put(name, ObjectStore.Content.of(bytes))
+                            .join());
+        }
+        // an earlier attempt may have found less
+        long end = Math.min(
+                choice.log().remoteEnd(),
+                TierTables.log(own, id).orElse(choice.log()).remoteEnd());
+        knownEnd = Math.max(
+                knownEnd, Math.max(choice.log().remoteEnd(), pointer.get().remoteEnd()));
+        var view = new RestoredPartition(
+                topic.name(), number, true, choice.log().logStart(), end, knownEnd, restored.cutTransactions());
+        return new Part(
+                id, epoch, Optional.of(restored.log()), choice.manifest().getMaxProducerId(), view);
+    }
+
+    /** Differs from all that this cluster assigns, which never begin with a zero. */
+    private String activation(TopicImage topic) {
+        return "0" + TierTables.activation(lost, topic.id()).orElseThrow();
+    }
+
+    long clamp(TopicPartition partition, long offset) {
+        Part part = parts.get(partition);
+        return part == null
+                ? 0
+                : Math.min(
+                        Math.max(offset, part.view().startOffset()), part.view().endOffset());
+    }
+
+    /** Starts at zero, so the controller rejects it once this cluster has assigned an id. */
+    MetadataRecord producerIds() {
+        long used = parts.values().stream().mapToLong(Part::maxProducerId).reduce(lost.nextProducerId(), Math::max);
+        return new MetadataRecord.ProducerIdBlock(-1, 0, used + PRODUCER_ID_MARGIN);
+    }
+
+    /** Settings, schemas, ACLs, quotas and users. Denials come first, so that no step grants too much. */
+    List<MetadataRecord> settings() {
+        lost.users().names().stream()
+                .filter(user -> own.users().names().contains(user)
+                        && !own.users().credentials(user).equals(lost.users().credentials(user)))
+                .forEach(user -> notes.add("User " + user + " keeps the password that it has in this cluster."));
+        lost.allNodeConfigs().keySet().stream()
+                .filter(RestorePlan::isNode)
+                .forEach(node -> notes.add("The settings that were made only for node " + node + " are not restored."));
+        return ImageRecords.of(lost).stream()
+                .filter(record -> switch (record) {
+                    case MetadataRecord.NodeConfig config -> !isNode(config.node());
+                    case MetadataRecord.UserSeed _ -> own.users().seed().isEmpty();
+                    case MetadataRecord.UserCredential(String user, var _) ->
+                        lost.users()
+                                .credentials(user)
+                                .values()
+                                .containsAll(own.users().credentials(user).values());
+                    case MetadataRecord.Acl _, MetadataRecord.Quota _ -> true;
+                    case MetadataRecord.TableChange change -> change.table().equals(FeatureTable.SCHEMAS);
+                    default -> false;
+                })
+                .map(record -> record instanceof MetadataRecord.NodeConfig config ? withoutOwnKeys(config) : record)
+                .sorted(Comparator.comparing(record ->
+                        !(record instanceof MetadataRecord.Acl(AclRule acl) && acl.permission() == Permission.DENY)))
+                .toList();
+    }
+
+    /** What is set in this cluster stays, such as its security mode. */
+    private MetadataRecord withoutOwnKeys(MetadataRecord.NodeConfig config) {
+        Map<String, Optional<String>> entries = new HashMap<>(config.entries());
+        entries.keySet().removeAll(own.nodeConfigs(config.node()).keySet());
+        return new MetadataRecord.NodeConfig(config.node(), entries);
+    }
+
+    private static boolean isNode(String configKey) {
+        return !configKey.isEmpty() && NamedConfigs.of(configKey).isEmpty();
+    }
+
+    /** To be committed together, so that no leader ever sees a partition without its pointer. */
+    List<MetadataRecord> records(TopicImage topic) {
+        PartitionImage first = topic.partitions().getFirst();
+        List<Integer> replicas = first.replicas().stream()
+                .filter(node -> !first.removing().contains(node))
+                .toList();
+        long brokers = own.nodes().stream().filter(NodeImage::takesReplicas).count();
+        if (replicas.size() > brokers) {
+            notes.add("Topic " + topic.name() + " had " + replicas.size() + " replicas; the brokers suffice for "
+                    + brokers + ".");
+        }
+        List<MetadataRecord> records = new ArrayList<>();
+        records.add(new MetadataRecord.Topic(topic.name(), topic.id(), false, -1, -1));
+        Map<String, Optional<String>> configs = new HashMap<>();
+        topic.configs().forEach((key, value) -> configs.put(key, Optional.of(value)));
+        if (TierTables.activation(lost, topic.id()).isPresent()) {
+            records.add(OwnCluster.row(
+                    TierTables.STATE, TierTables.TOPIC + topic.id(), ByteString.copyFromUtf8(activation(topic))));
+            keepRetention(configs);
+        }
+        records.add(new MetadataRecord.TopicConfig(topic.id(), configs));
+        for (int number = 0; parts.containsKey(new TopicPartition(topic.id(), number)); number++) {
+            Part part = Objects.requireNonNull(parts.get(new TopicPartition(topic.id(), number)));
+            if (part.log().isPresent()) {
+                records.add(OwnCluster.row(
+                        TierTables.POINTERS,
+                        activation(topic) + "/" + number,
+                        part.log().get().encode()));
+            }
+            records.add(new MetadataRecord.Partition(
+                    topic.id(), new PartitionImage(number, replicas, List.of(), List.of(), -1, part.leaderEpoch(), 0)));
+        }
+        return records;
+    }
+
+    /** Other defaults in the settings of the new nodes must not make the records expire. */
+    private void keepRetention(Map<String, Optional<String>> configs) {
+        SavedMetadata before = metadata.content();
+        List<TopicSettings> defaults = Stream.of(own, lost)
+                .map(image -> cluster.platform().metadata().configs().settings(image, Map.of()))
+                .toList();
+        if (defaults.stream()
+                .anyMatch(now -> now.retentionMs() != before.getRetentionMs()
+                        || now.retentionBytes() != before.getRetentionBytes())) {
+            configs.putIfAbsent("retention.ms", Optional.of(Long.toString(before.getRetentionMs())));
+            configs.putIfAbsent("retention.bytes", Optional.of(Long.toString(before.getRetentionBytes())));
+        }
+    }
+}

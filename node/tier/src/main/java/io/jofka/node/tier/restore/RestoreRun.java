@@ -1,0 +1,182 @@
+package io.jofka.node.tier.restore;
+
+import com.google.protobuf.ByteString;
+import io.jofka.api.fault.Fault;
+import io.jofka.api.model.RestoreReport;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.groups.message.GroupAnswer;
+import io.jofka.node.groups.message.GroupRequest;
+import io.jofka.node.metadata.FeatureTable;
+import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.metadata.TierTables;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.codec.RecordCodec;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.security.ModeChange;
+import io.jofka.node.tier.proto.Lineage;
+import io.jofka.node.tier.proto.Lineage.Stage;
+import io.jofka.node.tier.proto.SavedPosition;
+import io.jofka.node.tier.proto.SavedPositions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+
+/** One attempt to restore a generation. It continues where an earlier one has stopped. Blocks, and throws problems. */
+final class RestoreRun {
+    private static final int STEP_BYTES = 1 << 20;
+    private static final int OFFSETS_AT_ONCE = 200;
+    private static final int SHOWN = 5;
+
+    private final OwnCluster cluster;
+    private final MetadataImage own;
+    private final Stage stage;
+    private final Lineage lineage;
+    private final RestorePlan plan;
+    private long revision;
+
+    RestoreRun(OwnCluster cluster, MetadataImage own, String source) {
+        this.cluster = cluster;
+        this.own = own;
+        this.stage = OwnCluster.lineage(own).getStage();
+        this.revision = own.table(TierTables.RESTORE).revision();
+        long lastTimeMs = cluster.snapshots(source).lastTimeMs();
+        this.plan = new RestorePlan(cluster, own, source);
+        this.lineage = stage != Stage.NONE
+                ? OwnCluster.lineage(own)
+                : OwnCluster.lineage(plan.lost).toBuilder()
+                        .setSource(source)
+                        .putAncestors(source, lastTimeMs)
+                        .build();
+    }
+
+    RestoreReport run(boolean dryRun, boolean acceptLoss) {
+        if (!ModeChange.isAllowed(
+                CallerAccess.current().isSuperUser(), plan.lost.nodeConfigs("").keySet())) {
+            throw new ProblemException(
+                    Fault.FORBIDDEN, "The snapshot has a security mode. " + ModeChange.REFUSAL + ".");
+        }
+        boolean changes = !dryRun && stage != Stage.RESTORED;
+        if (stage == Stage.RESTORED) {
+            plan.notes.add("This generation was restored before; nothing has changed now.");
+        } else {
+            requireUnused();
+        }
+        plan.findPartitions(changes);
+        List<MetadataRecord> settings = plan.settings();
+        List<List<MetadataRecord>> topics = OwnCluster.topics(plan.lost).stream()
+                .filter(topic -> own.topic(topic.id()).isEmpty())
+                .map(plan::records)
+                .toList();
+        Map<Long, Map<TopicPartition, Long>> positions = new HashMap<>();
+        plan.savedOffsets()
+                .getQueuesMap()
+                .forEach((queue, saved) -> positions.put(queue, SnapshotUploads.offsets(saved)));
+        List<List<MetadataRecord>> queues =
+                cluster.groups().others().restored(plan.lost, positions, plan::clamp, plan.notes::add);
+        if (changes && !acceptLoss && !plan.damage.isEmpty()) {
+            throw OwnCluster.refusal(
+                    "The store is damaged. " + plan.damage.stream().limit(SHOWN).collect(Collectors.joining(" "))
+                            + " A dry run lists everything. Repair the store, or restore the rest with --accept-loss.");
+        }
+        if (changes) {
+            try {
+                if (stage == Stage.NONE) {
+                    commit(List.of(List.of(plan.producerIds(), OwnCluster.record(lineage, Stage.SETTINGS))));
+                }
+                if (stage != Stage.TOPICS) {
+                    commit(settings.stream().map(List::of).toList());
+                    commit(List.of(List.of(OwnCluster.record(lineage, Stage.TOPICS))));
+                }
+                commit(topics);
+                plan.savedOffsets().getGroupsMap().forEach(this::commitOffsets);
+                commit(queues);
+                commit(List.of(List.of(OwnCluster.record(lineage, Stage.RESTORED))));
+            } catch (ProblemException e) {
+                throw new ProblemException(
+                        Fault.OUTCOME_UNKNOWN,
+                        e.problem().detail() + " The restore is unfinished; repeat it to continue.");
+            }
+        }
+        return new RestoreReport(
+                plan.source,
+                plan.metadata.timeMs(),
+                plan.offsets.map(SnapshotFolder.Saved::timeMs).orElse(null),
+                plan.lost.users().names().size(),
+                plan.savedOffsets().getGroupsCount(),
+                plan.parts.values().stream().map(RestorePlan.Part::view).toList(),
+                plan.damage.stream().distinct().sorted().toList(),
+                plan.notes);
+    }
+
+    /** Ids of producers and schemas that this cluster has assigned would mean something else in the restored records. */
+    private void requireUnused() {
+        Map<String, ByteString> schemas = plan.lost.table(FeatureTable.SCHEMAS).rows();
+        boolean hasSchemas = own.table(FeatureTable.SCHEMAS).rows().entrySet().stream()
+                .anyMatch(row -> !row.getValue().equals(schemas.get(row.getKey())));
+        if ((stage != Stage.TOPICS && hasSchemas) || (stage == Stage.NONE && own.nextProducerId() > 0)) {
+            throw OwnCluster.refusal(
+                    "Clients have used this cluster, which has assigned ids to producers or schemas. Start its nodes with empty data folders, and keep clients away until it is restored.");
+        }
+        for (TopicImage topic : OwnCluster.topics(own)) {
+            if (stage == Stage.NONE
+                    || plan.lost
+                            .topic(topic.name())
+                            .filter(old -> !old.id().equals(topic.id()))
+                            .isPresent()) {
+                throw OwnCluster.refusal(
+                        "A restore needs an empty cluster, but this one has the topic " + topic.name() + ".");
+            }
+        }
+    }
+
+    /** Each unit stays within one step. */
+    private void commit(List<List<MetadataRecord>> units) {
+        Iterator<List<MetadataRecord>> rest = units.iterator();
+        while (rest.hasNext()) {
+            List<MetadataRecord> step = new ArrayList<>();
+            long bytes = 0;
+            while (bytes < STEP_BYTES && rest.hasNext()) {
+                List<MetadataRecord> unit = rest.next();
+                step.addAll(unit);
+                bytes += unit.stream()
+                        .mapToLong(record -> RecordCodec.bytes(record).length)
+                        .sum();
+            }
+            revision = cluster.commit(revision, step);
+        }
+    }
+
+    /** Replaces what the group has committed here: a consumer that came too early may have skipped records. */
+    private void commitOffsets(String group, SavedPositions saved) {
+        List<GroupRequest.NewOffset> offsets = new ArrayList<>();
+        for (SavedPosition one : saved.getPositionsList()) {
+            TopicPartition id = SnapshotUploads.partition(one);
+            if (plan.parts.containsKey(id)) {
+                offsets.add(new GroupRequest.NewOffset(
+                        id, plan.clamp(id, one.getOffset()), OptionalInt.empty(), one.getMetadata()));
+            }
+        }
+        offsets.stream().gather(Gatherers.windowFixed(OFFSETS_AT_ONCE)).forEach(some -> {
+            var request = new GroupRequest.CommitOffsets(group, "", -1, Optional.empty(), some, false);
+            Optional<Fault> fault =
+                    switch (cluster.groups().ask(request, OwnCluster.TIMEOUT_MS).join()) {
+                        case Outcome.Ok<GroupAnswer.Committed>(var done) ->
+                            done.results().stream().flatMap(Optional::stream).findFirst();
+                        case Outcome.Refused<GroupAnswer.Committed> refused -> Optional.of(refused.fault());
+                    };
+            if (fault.isPresent()) {
+                throw OwnCluster.refusal(
+                        "Group " + group + " rejects its offsets with " + fault.get() + "; it must have no members.");
+            }
+        });
+    }
+}

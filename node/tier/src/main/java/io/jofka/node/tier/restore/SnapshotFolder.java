@@ -1,0 +1,120 @@
+package io.jofka.node.tier.restore;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.metadata.ImageRecords;
+import io.jofka.node.metadata.ImageReplay;
+import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.metadata.UnreadableMetadata;
+import io.jofka.node.metadata.codec.RecordCodec;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.tier.format.Frame;
+import io.jofka.node.tier.proto.SavedMetadata;
+import io.jofka.node.tier.proto.SavedOffsets;
+import io.jofka.node.tier.store.ObjectStore;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
+
+/** The snapshots of one generation: {@code <generation>/cluster/<time>-<random>.<kind>}. Blocks. */
+record SnapshotFolder(ObjectStore store, String generation) {
+    record Kind<M extends MessageLite>(String suffix, Frame<M> frame) {}
+
+    record Saved<M>(long timeMs, M content) {}
+
+    static final Kind<SavedMetadata> METADATA =
+            new Kind<>(".metadata", new Frame<>(0x4A544D44, SavedMetadata.parser()));
+    static final Kind<SavedOffsets> OFFSETS = new Kind<>(".offsets", new Frame<>(0x4A544F46, SavedOffsets.parser()));
+
+    /** The earlier ones stand in for a damaged one, and for one that a listing lacks. */
+    private static final int KEPT = 3;
+
+    private static final Pattern KEY = Pattern.compile(".*/(\\d{15})-\\p{XDigit}+\\.\\w+");
+
+    /** Newest first. */
+    List<ObjectStore.Entry> entries(String suffix) {
+        List<ObjectStore.Entry> entries = new ArrayList<>();
+        new VerifiedReads(store)
+                .list(generation + "/cluster/", "", entries::add)
+                .join();
+        entries.removeIf(entry -> timeMs(entry) == 0 || !entry.key().endsWith(suffix));
+        return entries.reversed();
+    }
+
+    /** Zero without snapshots. */
+    long lastTimeMs() {
+        return entries("").stream().mapToLong(SnapshotFolder::timeMs).max().orElse(0);
+    }
+
+    private static long timeMs(ObjectStore.Entry entry) {
+        Matcher key = KEY.matcher(entry.key());
+        return key.matches() ? Long.parseLong(key.group(1)) : 0;
+    }
+
+    /** The newest that is intact. */
+    <M extends MessageLite> Optional<Saved<M>> read(Kind<M> kind, Consumer<String> damage) {
+        for (ObjectStore.Entry entry : entries(kind.suffix())) {
+            int length = Math.clamp(entry.bytes(), 1, Integer.MAX_VALUE);
+            Optional<M> content = new VerifiedReads(store)
+                    .read(entry.key(), 0, length, bytes -> kind.frame().decode(entry.key(), bytes), damage)
+                    .join();
+            if (content.isPresent()) {
+                return Optional.of(new Saved<>(timeMs(entry), content.get()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The snapshot becomes the newest even if the clock has gone back. */
+    void write(Kind<?> kind, ObjectStore.Content content, long nowMs, long random) {
+        List<ObjectStore.Entry> earlier = entries(kind.suffix());
+        long timeMs = Math.max(nowMs, earlier.isEmpty() ? 1 : timeMs(earlier.getFirst()) + 1);
+        store.put(
+                        String.format(
+                                Locale.ROOT, "%s/cluster/%015d-%016x%s", generation, timeMs, random, kind.suffix()),
+                        content)
+                .join();
+        earlier.stream()
+                .skip(KEPT - 1)
+                .forEach(entry -> store.delete(entry.key()).join());
+    }
+
+    static ByteString pack(MetadataImage image) {
+        ByteString.Output packed = ByteString.newOutput();
+        try (DataOutputStream out = new DataOutputStream(new DeflaterOutputStream(packed))) {
+            for (MetadataRecord record : ImageRecords.of(image)) {
+                byte[] bytes = RecordCodec.bytes(record);
+                out.writeInt(bytes.length);
+                out.write(bytes);
+            }
+            out.writeInt(0);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return packed.toByteString();
+    }
+
+    static MetadataImage unpack(ByteString packed) {
+        ImageReplay replay = new ImageReplay(MetadataImage.empty());
+        try (DataInputStream in = new DataInputStream(new InflaterInputStream(packed.newInput()))) {
+            for (int length = in.readInt(); length > 0; length = in.readInt()) {
+                replay.replay(RecordCodec.record(in.readNBytes(length)), 0, 0);
+            }
+        } catch (IOException | UnreadableMetadata e) {
+            throw new ProblemException(Fault.PRECONDITION_FAILED, "The snapshot is unreadable: " + e.getMessage());
+        }
+        return replay.image();
+    }
+}

@@ -1,0 +1,155 @@
+package io.jofka.node.tier.restore;
+
+import com.google.protobuf.MessageLite;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.groups.message.GroupAnswer;
+import io.jofka.node.groups.message.GroupRequest;
+import io.jofka.node.groups.rest.GroupCalls;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.metadata.TierTables;
+import io.jofka.node.metadata.TopicSettings;
+import io.jofka.node.server.Platform;
+import io.jofka.node.tier.proto.Lineage.Stage;
+import io.jofka.node.tier.proto.SavedMetadata;
+import io.jofka.node.tier.proto.SavedOffsets;
+import io.jofka.node.tier.proto.SavedPosition;
+import io.jofka.node.tier.proto.SavedPositions;
+import io.jofka.node.tier.store.ObjectStore;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+
+/** Uploads the metadata and the offsets of groups and queues when they have changed. Thread-safe; blocks. */
+final class SnapshotUploads {
+    private static final int GROUPS_AT_ONCE = 16;
+    private static final int PARTITIONS_AT_ONCE = 1_000;
+
+    private final OwnCluster cluster;
+    private final Platform platform;
+    private final Map<SnapshotFolder.Kind<?>, String> digests = new ConcurrentHashMap<>();
+
+    SnapshotUploads(OwnCluster cluster) {
+        this.cluster = cluster;
+        this.platform = cluster.platform();
+    }
+
+    /** Changes with topics, rights, settings and schemas, but not with leaders and pointers. */
+    static List<Object> essentials(ClusterImage image) {
+        List<Object> parts = new ArrayList<>(List.of(image.access(), image.allNodeConfigs()));
+        image.topics().forEach(topic -> parts.add(topic.changedIndex()));
+        ((MetadataImage) image)
+                .tables()
+                .forEach((name, table) -> parts.add(name.equals(TierTables.POINTERS) ? 0 : table.revision()));
+        return parts;
+    }
+
+    /** Another node may upload meanwhile, so that the last upload of this one is no longer the newest. */
+    void forget() {
+        digests.clear();
+    }
+
+    void saveMetadata() {
+        save(SnapshotFolder.METADATA, image -> {
+            TopicSettings defaults = platform.metadata().configs().settings(image, Map.of());
+            return SavedMetadata.newBuilder()
+                    .setCluster(image.clusterId())
+                    .setTopics(OwnCluster.topics(image).size())
+                    .setRecords(SnapshotFolder.pack(image))
+                    .setRetentionMs(defaults.retentionMs())
+                    .setRetentionBytes(defaults.retentionBytes())
+                    .addAllAncestors(OwnCluster.lineage(image).getAncestorsMap().keySet())
+                    .build();
+        });
+    }
+
+    void saveOffsets() {
+        save(SnapshotFolder.OFFSETS, image -> {
+            SavedOffsets.Builder offsets = SavedOffsets.newBuilder();
+            GroupCalls calls = new GroupCalls(cluster.groups());
+            calls.list(new GroupRequest.ListGroups(Set.of(), Set.of())).stream()
+                    .map(GroupAnswer.Listed::group)
+                    .sorted()
+                    .gather(Gatherers.mapConcurrent(GROUPS_AT_ONCE, group -> Map.entry(group, committed(calls, group))))
+                    .forEach(group -> offsets.putGroups(group.getKey(), group.getValue()));
+            cluster.groups()
+                    .others()
+                    .positions()
+                    .forEach((queue, starts) -> offsets.putQueues(queue, positions(starts)));
+            return offsets.setHighWatermarks(positions(highWatermarks(image))).build();
+        });
+    }
+
+    private <M extends MessageLite> void save(SnapshotFolder.Kind<M> kind, Function<MetadataImage, M> collect) {
+        MetadataImage image = cluster.image();
+        Stage stage = OwnCluster.lineage(image).getStage();
+        // half a restore must not look like a cluster that can be restored
+        if (stage == Stage.SETTINGS || stage == Stage.TOPICS) {
+            return;
+        }
+        ObjectStore.Content content = ObjectStore.Content.of(kind.frame().encode(collect.apply(image)));
+        if (!content.md5().equals(digests.remove(kind))) {
+            cluster.snapshots(cluster.generation())
+                    .write(
+                            kind,
+                            content,
+                            platform.clock().wallMs(),
+                            platform.node().random().nextLong());
+        }
+        digests.put(kind, content.md5());
+    }
+
+    private static SavedPositions committed(GroupCalls calls, String group) {
+        SavedPositions.Builder saved = SavedPositions.newBuilder();
+        calls.ask(new GroupRequest.FetchOffsets(group, Optional.empty(), -1, Optional.empty())).positions().stream()
+                .map(GroupAnswer.CommittedOffset::offset)
+                .forEach(one -> saved.addPositions(
+                        position(one.partition(), one.offset()).setMetadata(one.metadata())));
+        return saved.build();
+    }
+
+    private Map<TopicPartition, Long> highWatermarks(ClusterImage image) {
+        Map<TopicPartition, Long> ends = new LinkedHashMap<>();
+        OwnCluster.topics(image).stream()
+                .flatMap(topic ->
+                        topic.partitions().stream().map(one -> new TopicPartition(topic.id(), one.partition())))
+                .gather(Gatherers.windowFixed(PARTITIONS_AT_ONCE))
+                .forEach(some -> {
+                    var answers = platform.partitions().replicas().led(some).iterator();
+                    some.forEach(one -> answers.next()
+                            .ifPresent(led -> ends.put(one, led.offsets().highWatermark())));
+                });
+        return ends;
+    }
+
+    private static SavedPositions positions(Map<TopicPartition, Long> offsets) {
+        SavedPositions.Builder saved = SavedPositions.newBuilder();
+        offsets.forEach((partition, offset) -> saved.addPositions(position(partition, offset)));
+        return saved.build();
+    }
+
+    private static SavedPosition.Builder position(TopicPartition partition, long offset) {
+        return SavedPosition.newBuilder()
+                .setTopicHigh(partition.topicId().getMostSignificantBits())
+                .setTopicLow(partition.topicId().getLeastSignificantBits())
+                .setPartition(partition.partition())
+                .setOffset(offset);
+    }
+
+    static TopicPartition partition(SavedPosition saved) {
+        return new TopicPartition(new UUID(saved.getTopicHigh(), saved.getTopicLow()), saved.getPartition());
+    }
+
+    static Map<TopicPartition, Long> offsets(SavedPositions saved) {
+        return saved.getPositionsList().stream()
+                .collect(Collectors.toMap(SnapshotUploads::partition, SavedPosition::getOffset));
+    }
+}

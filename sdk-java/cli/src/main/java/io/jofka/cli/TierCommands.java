@@ -1,0 +1,109 @@
+package io.jofka.cli;
+
+import static io.jofka.cli.Column.number;
+import static io.jofka.cli.Column.text;
+
+import io.jofka.api.model.RestoreReport;
+import io.jofka.api.model.RestoredPartition;
+import io.jofka.api.model.TierGeneration;
+import io.jofka.api.model.TierNode;
+import io.jofka.api.model.TierStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+@Command(name = "tier", addMethodSubcommands = false, description = "Show and manage tiered storage.")
+final class TierCommands {
+    @SuppressWarnings("NullAway.Init")
+    @ParentCommand
+    private Main main;
+
+    @Command(description = "Show the object store, each node's access to it, and the generations that it holds.")
+    void status() {
+        TierStatus status = main.admin().tier().get();
+        // the state of the nodes matters most while the store is down
+        List<TierGeneration> generations = status.unknownPrefixes() == null
+                ? List.of()
+                : main.admin().tier().generations();
+        Output out = main.out();
+        if (out.json()) {
+            out.json(new TreeMap<>(Map.of("store", status, "generations", generations)));
+            return;
+        }
+        out.details(status);
+        out.line("");
+        out.list(
+                status.nodes(),
+                number("NODE", TierNode::node),
+                text("STATE", TierNode::state),
+                number("PENDING BYTES", TierNode::pendingBytes),
+                text("PROBLEM", TierNode::problem));
+        if (!generations.isEmpty()) {
+            out.line("");
+            out.list(
+                    generations,
+                    text("GENERATION", TierGeneration::id),
+                    text("ROLE", TierGeneration::role),
+                    text("CLUSTER", TierGeneration::cluster),
+                    number("TOPICS", TierGeneration::topics),
+                    text("SAVED", one -> Instant.ofEpochMilli(one.savedAtMs())),
+                    text("RESTORED FROM", TierGeneration::ancestors));
+        }
+    }
+
+    @Command(
+            description =
+                    "Take over the objects of the cluster that was restored, and delete those that are not needed. Never do this in a rehearsal.")
+    void adopt(
+            @Option(names = "--force", description = "Even if another cluster seems to use the objects.")
+                    boolean force) {
+        main.admin().tier().adopt(force);
+        main.out().say("This cluster now owns the restored objects, and deletes those that it does not need.");
+    }
+
+    /** Prints the result of a restore from the store. */
+    static void print(Output out, String verb, RestoreReport report) {
+        if (out.json()) {
+            out.json(report);
+            return;
+        }
+        List<RestoredPartition> all = report.partitions();
+        out.say(verb + " generation " + report.generation() + ": "
+                + NumberFormat.of(
+                        all.stream().map(RestoredPartition::topic).distinct().count(), "topic") + ", "
+                + NumberFormat.of(report.users(), "user") + ", and the offsets of "
+                + NumberFormat.of(report.groups(), "group") + ".");
+        out.list(
+                all,
+                text("TOPIC", RestoredPartition::topic),
+                number("PARTITION", RestoredPartition::partition),
+                number("START", RestoredPartition::startOffset),
+                number("END", RestoredPartition::endOffset),
+                text("LOST", TierCommands::lost));
+        Long offsetsMs = report.offsetsSavedAtMs();
+        out.say("Also lost: changes of metadata after " + Instant.ofEpochMilli(report.metadataSavedAtMs()) + ", "
+                + (offsetsMs == null
+                        ? "all committed offsets"
+                        : "offsets committed after " + Instant.ofEpochMilli(offsetsMs))
+                + ", transactional ids, idempotency keys, and the dead records of queues.");
+        report.damage().forEach(sentence -> out.say("Damage: " + sentence));
+        report.notes().forEach(out::say);
+    }
+
+    private static String lost(RestoredPartition one) {
+        if (!one.tiered()) {
+            return "all records: not tiered";
+        }
+        String records = one.knownEndOffset() > one.endOffset()
+                ? "offsets " + one.endOffset() + " to " + (one.knownEndOffset() - 1) + ", and any later ones"
+                : "any offsets from " + one.endOffset() + " on";
+        return one.cutTransactions() == 0
+                ? records
+                : records + "; " + NumberFormat.of(one.cutTransactions(), "committed transaction")
+                        + " may be incomplete";
+    }
+}
