@@ -22,6 +22,7 @@ import io.jofka.node.metadata.decide.MachineFixture;
 import io.jofka.node.sim.SimulatedClock;
 import io.jofka.node.sim.SimulatedContext;
 import io.jofka.node.storage.Log;
+import io.jofka.node.storage.LogConfig;
 import io.jofka.node.storage.log.LogKit;
 import io.jofka.node.tier.format.Frame;
 import io.jofka.node.tier.format.ObjectKey;
@@ -62,7 +63,10 @@ final class UploadFixture {
     final Queue<Runnable> tasks = new ArrayDeque<>();
     final SimulatedStore store = new SimulatedStore(tasks::add);
     final MachineFixture cluster = new MachineFixture().nodes(1);
-    final Log log = LogKit.log(new LogKit().open(), LogKit.SMALL);
+    final Log log = LogKit.log(
+            new LogKit().open(),
+            new LogConfig(
+                    4096, 30 * DAY, 256, -1, -1, true, false, DAY, 0, Long.MAX_VALUE, 0.5, DAY, Optional.empty()));
     final List<String> events = new ArrayList<>();
     final List<RemoteCommit> unanswered = new ArrayList<>();
     final TopicPartition partition;
