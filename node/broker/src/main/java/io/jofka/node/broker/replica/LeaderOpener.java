@@ -62,6 +62,8 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair) {
         long highWatermark = requireCommitted(partition, log, previous, settings.remoteEnd());
         boolean restarts = !settings.continuesRemote(log);
         if (restarts) {
+            // the stored producers may be those of other records
+            log.writeBaseSnapshot(BaseSnapshots.at(settings.remoteEnd(), new ProducerState(0)));
             BaseSnapshots.restart(log, settings.remoteEnd());
         }
         long end = log.logEndOffset();
@@ -95,7 +97,7 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair) {
             leader.compareEndWith(image);
         }
         leader.tier().follow(settings, machine);
-        if (state.partial()) {
+        if (restarts || state.partial()) {
             settings.remote().filter(RemoteLog::hasRecords).ifPresent(leader.tier()::loadProducers);
         }
         return leader;

@@ -1,9 +1,11 @@
 package io.jofka.node.broker.replica;
 
+import com.google.protobuf.ByteString;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.MetadataImages.ControllerContact;
 import io.jofka.node.metadata.BareImage;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
@@ -14,20 +16,31 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.pcollections.TreePMap;
 
 /** Committed metadata that a test writes by hand. */
 public final class TestImages implements MetadataImages {
     private final Map<String, TopicImage> topics = new TreeMap<>();
     private final Map<Integer, NodeImage> nodes = new TreeMap<>();
+    private final Map<String, FeatureTable> tables = new TreeMap<>();
     private volatile Map<String, String> defaults = Map.of();
     volatile ControllerContact contact = ControllerContact.CURRENT;
-    private volatile ClusterImage current = new Snapshot(-1, Map.of(), Map.of(), Map.of());
+    private volatile ClusterImage current = new Snapshot(-1, Map.of(), Map.of(), Map.of(), Map.of());
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
     /** An image of topics, of nodes where a test has put some, and of the settings of all nodes. */
     private record Snapshot(
-            long index, Map<String, TopicImage> named, Map<Integer, NodeImage> byId, Map<String, String> defaults)
+            long index,
+            Map<String, TopicImage> named,
+            Map<Integer, NodeImage> byId,
+            Map<String, String> defaults,
+            Map<String, FeatureTable> tables)
             implements BareImage {
+        @Override
+        public FeatureTable table(String name) {
+            return tables.getOrDefault(name, FeatureTable.EMPTY);
+        }
+
         @Override
         public Collection<TopicImage> topics() {
             return named.values();
@@ -62,7 +75,7 @@ public final class TestImages implements MetadataImages {
     @Override
     public void onChange(Listener added) {
         listeners.add(added);
-        added.changed(new Snapshot(-1, Map.of(), Map.of(), Map.of()), current);
+        added.changed(new Snapshot(-1, Map.of(), Map.of(), Map.of(), Map.of()), current);
     }
 
     UUID put(String name, UUID id, int partitions, int leader, int epoch, Map<String, String> configs) {
@@ -97,6 +110,11 @@ public final class TestImages implements MetadataImages {
         commit();
     }
 
+    void putTable(String name, Map<String, ByteString> rows) {
+        tables.put(name, new FeatureTable(current.table(name).revision() + 1, TreePMap.from(new TreeMap<>(rows)), 0));
+        commit();
+    }
+
     void remove(String name) {
         topics.remove(name);
         commit();
@@ -104,7 +122,8 @@ public final class TestImages implements MetadataImages {
 
     private void commit() {
         ClusterImage before = current;
-        current = new Snapshot(before.index() + 1, new TreeMap<>(topics), new TreeMap<>(nodes), defaults);
+        current = new Snapshot(
+                before.index() + 1, new TreeMap<>(topics), new TreeMap<>(nodes), defaults, Map.copyOf(tables));
         for (Listener listener : listeners) {
             listener.changed(before, current);
         }

@@ -129,17 +129,17 @@ record SegmentLogIntegrity(SegmentLog log, LogInternals internals, IntegrityStat
             append(markers.take(epoch));
         }
         aborted.forEach(log::addAborted);
-        if (log.logEndOffset() < range.toOffset()) {
-            // readers have seen these offsets, so other records must not get them
-            append(LostRecords.placeholder(range.toOffset() - 1, epoch));
-        }
-        var _ = log.force();
         // the gap must not hide records that the object store has
         internals
                 .config()
                 .remote()
                 .filter(remote -> remote.endOffset() > range.fromOffset())
                 .ifPresent(remote -> log.advanceStart(remote.endOffset()));
+        if (log.logEndOffset() < range.toOffset()) {
+            // readers have seen these offsets, so other records must not get them
+            append(LostRecords.placeholder(range.toOffset() - 1, epoch));
+        }
+        var _ = log.force();
     }
 
     private void append(ByteBuffer batch) {

@@ -113,6 +113,27 @@ class LogIntegrityTest {
                 is(2L));
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {3, 4, 9})
+    void acceptedLossOfTheEndDoesNotHideRemoteRecords(long remoteEnd) {
+        var remote = Optional.of(new LogConfig.Remote(0, remoteEnd));
+        LogConfig tiered = new LogConfig(4096, 3_600_000, 256, -1, -1, true, false, 0, 0, 0, 0, 0, remote);
+        Log log = LogKit.log(directory, tiered);
+        LogKit.append(log, 0, 1, "a");
+        LogKit.append(log, 0, 1, "b", "c", "d");
+        log.force();
+        directory.checkpoint();
+        kit.disk.kill();
+        kit.disk.cutFile(LogKit.segment(0), log.sizeBytes() - 1);
+        LogKit.log(kit.open(), tiered).integrity().acceptMissingEnd();
+        kit.disk.kill();
+
+        Log recovered = LogKit.log(kit.open(), tiered);
+        assertThat(recovered.integrity().missingEnd(), is(Optional.empty()));
+        assertThat(recovered.logStartOffset(), is(remoteEnd));
+        assertThat(recovered.logEndOffset(), is(Math.max(4, remoteEnd)));
+    }
+
     @Test
     void abortMarkerInAMissingEndIsWrittenAgain() {
         Log log = LogKit.log(directory, LogKit.SMALL);
