@@ -40,7 +40,7 @@ final class LeaderTier {
                     .ifPresent(
                             remote -> leader.log().advanceStart(Math.min(remote.logStart(), machine.highWatermark())));
         } catch (StorageFailure e) {
-            // on a full disk, retention deletes the segments below the pointer's start
+            // short of file descriptors; retention still deletes the segments below the pointer's start
             if (e.scope() != StorageFailure.Scope.FULL) {
                 throw e;
             }

@@ -101,8 +101,12 @@ final class TieredReplicasTest {
     void expiredRecordsThatWereNeverUploadedLeaveAFullDisk() {
         brokers.configs.remove("local.retention.bytes");
         brokers.elect(1);
-        brokers.write("a", "b", "c");
+        brokers.kit(1).produce(P, "a", "b", "c");
         brokers.kit(1).disk.limitFreeBytes(0);
+        brokers.point(ALL, 1, 1, -1);
+        await(
+                "lookups skip the first record",
+                () -> brokers.kit(1).broker.leaders().getFirst().localStart() == 1);
         brokers.point(ALL, 3, 3, -1);
         brokers.retainFrom(1, 3);
         assertThat(logStart(1), is(3L));

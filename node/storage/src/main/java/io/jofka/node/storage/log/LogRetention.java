@@ -48,11 +48,26 @@ final class LogRetention {
                     log.requireUndamaged();
                     new LogTruncation(log).restartAt(offset);
                 } else if (offset > log.startOffset()) {
-                    OffsetMarkers.write(log.paths, LogPaths.START, offset);
+                    recordStart(offset);
                     log.raiseStart(offset);
                 }
             }
         }
+    }
+
+    /** On a full disk, it is enough that the metadata of a tiered log has the offset. */
+    private void recordStart(long offset) {
+        try {
+            OffsetMarkers.write(log.paths, LogPaths.START, offset);
+        } catch (StorageFailure failure) {
+            if (failure.scope() != StorageFailure.Scope.FULL || offset > remoteStart()) {
+                throw failure;
+            }
+        }
+    }
+
+    private long remoteStart() {
+        return config.remote().map(LogConfig.Remote::startOffset).orElse(-1L);
     }
 
     private int due(long nowMs, long highWatermark) {
@@ -60,7 +75,7 @@ final class LogRetention {
         long excess = Segment.totalBytes(all) - config.retentionBytes();
         long bound = Math.min(
                 highWatermark, config.remote().map(LogConfig.Remote::endOffset).orElse(Long.MAX_VALUE));
-        long expiredTo = config.remote().map(LogConfig.Remote::startOffset).orElse(-1L);
+
         int due = 0;
         while (due < all.length) {
             Segment segment = all[due];
@@ -69,7 +84,7 @@ final class LogRetention {
             if ((last && extent.sizeBytes() == 0) || extent.endOffset() > bound) {
                 break;
             }
-            boolean below = (!last && extent.endOffset() <= log.startOffset()) || extent.endOffset() <= expiredTo;
+            boolean below = (!last && extent.endOffset() <= log.startOffset()) || extent.endOffset() <= remoteStart();
             boolean old = config.delete()
                     && config.retentionMs() >= 0
                     && nowMs - newestMs(segment, extent) > config.retentionMs();
