@@ -9,6 +9,7 @@ import io.jofka.node.storage.DamagedRecords;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.Log.EpochEnd;
 import io.jofka.node.storage.Log.StateSnapshot;
+import io.jofka.node.storage.LogSlice;
 import io.jofka.node.storage.StorageFailure;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -314,7 +315,11 @@ final class FollowerReplica {
         long ownEnd = own.epoch() < 0 ? now.logStartOffset() : own.endOffset();
         long common = Math.min(leaders.endOffset(), ownEnd);
         boolean couldLead = isElectable() || nothingCommitted;
-        if (!unconfirmed || !couldLead || common < leaders.endOffset() || common >= now.logEndOffset()) {
+        if (!unconfirmed
+                || !couldLead
+                || common < leaders.endOffset()
+                || common >= now.logEndOffset()
+                || isInsideBatch(now, common)) {
             cut(now, common);
         } else if (own.epoch() == leaders.epoch() || ownEnd >= now.logEndOffset()) {
             long readableEnd = readableEnd(now, Math.max(common, highWatermark()));
@@ -331,6 +336,15 @@ final class FollowerReplica {
         } else {
             // the logs diverge earlier, which the next request finds out
             cut(now, ownEnd);
+        }
+    }
+
+    /** If the leader's epoch ends inside a batch of this log, they diverge in records that the leader has deleted. */
+    private static boolean isInsideBatch(Log now, long offset) {
+        try (LogSlice batch = now.read(offset, 1, now.logEndOffset(), true)) {
+            return batch.baseOffset() < offset;
+        } catch (DamagedRecords e) {
+            return false;
         }
     }
 
