@@ -456,7 +456,9 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
     /** The leader replica of the partition, or null if it is not on this node. */
     @Nullable
     LeaderReplica leader(int partition) {
-        return partitions.find(ReplicaController.id(partition)) instanceof PartitionLookup.Found.Here h
+        LedPartition led = leaders.get(ReplicaController.id(partition));
+        return led != null
+                        && led.found() instanceof PartitionLookup.Found.Here h
                         && h.leader().offline() == null
                 ? h.leader()
                 : null;
@@ -469,7 +471,7 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
         if (follower != null) {
             return follower.log();
         }
-        return partitions.find(id) instanceof PartitionLookup.Found.Here h
+        return leaders.get(id) != null && partitions.find(id) instanceof PartitionLookup.Found.Here h
                 ? h.leader().log()
                 : null;
     }

@@ -138,7 +138,10 @@ public final class ReplicaNode implements Clock {
         world.controller.paused(this, 0);
         List<Runnable> waiting = List.copyOf(deferred);
         deferred.clear();
-        waiting.forEach(this::deliver);
+        for (Runnable task : waiting) {
+            deliver(task);
+            world.feature.ifPresent(feature -> feature.stepped(this));
+        }
     }
 
     /** The disk fails at the next operation of this kind, and works again after a restart of the process. */

@@ -1,0 +1,79 @@
+package io.jofka.node.broker.replica;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.startsWith;
+
+import io.jofka.node.sim.Seeds;
+import java.util.EnumSet;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * {@link ReplicaSim} with tiered storage; every sixteenth seed has the quorum of {@link WholeClusterSim}. Calls to the
+ * store fail before or after their effect, land late or return wrong bytes; commits are lost, late and repeated. A
+ * failure names the invariant, I1 to I6:
+ *
+ * <ol>
+ *   <li>Every committed offset from the log start on is in the committed manifest or on every electable replica.
+ *   <li>That manifest's objects exist, are contiguous, and equal the committed bytes.
+ *   <li>The remote end never falls, and no open transaction is uploaded. The log start rises only by retention or request.
+ *   <li>No key is written with two contents.
+ *   <li>Reads, lookups and the retries of producers get what a {@link PlainLog} gives.
+ *   <li>A restore yields a prefix of each partition. After the faults, the store holds only what the pointers name.
+ * </ol>
+ *
+ * <p>{@code -Dseed=7 -Dtrace=true} prints the history of a seed.
+ */
+class TierSim {
+    @BeforeAll
+    static void quiet() {
+        ReplicaSeeds.quiet();
+    }
+
+    @AfterAll
+    static void loud() {
+        ReplicaSeeds.loud();
+    }
+
+    @Test
+    void invariantsHoldUnderFaults() {
+        Seeds seeds = Seeds.of(400);
+        Set<TierPath> missed = EnumSet.allOf(TierPath.class);
+        seeds.forEach(seed -> missed.removeAll(TierRun.of(seed, TierBug.NONE).reached));
+        if (seeds.isComplete()) {
+            assertThat("paths that no seed reaches", missed, empty());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {7, 16})
+    void aSeedRepeatsItself(long seed) {
+        assertThat(
+                TierRun.of(seed, TierBug.NONE).world.trace(),
+                is(TierRun.of(seed, TierBug.NONE).world.trace()));
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    void plantedBugIsFound(TierBug bug) {
+        assertThat(firstViolation(bug), startsWith(bug.invariant));
+    }
+
+    private static String firstViolation(TierBug bug) {
+        for (long seed = 1; seed <= 2_000; seed++) {
+            try {
+                var _ = TierRun.of(seed, bug);
+            } catch (AssertionError e) {
+                return e.getMessage() + " with seed " + seed;
+            }
+        }
+        return "none";
+    }
+}

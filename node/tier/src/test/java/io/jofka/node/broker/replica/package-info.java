@@ -1,0 +1,4 @@
+@NullMarked
+package io.jofka.node.broker.replica;
+
+import org.jspecify.annotations.NullMarked;
