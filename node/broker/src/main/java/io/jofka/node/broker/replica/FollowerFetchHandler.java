@@ -463,9 +463,11 @@ final class FollowerFetchHandler {
                     .setRefused("the partition is offline or at another leader epoch")
                     .build();
         }
+        boolean loading = leader.tier().isLoading();
         Restart restart = leader.tier().restartOf(position);
         if (restart != null) {
-            return ReplicaFetchResult.newBuilder().setRestart(restart).build();
+            ReplicaFetchResult.Builder result = ReplicaFetchResult.newBuilder();
+            return (loading ? result.setRefused("the leader is not ready yet") : result.setRestart(restart)).build();
         }
         if (position.getLastEpoch() >= 0) {
             EpochEnd end = leader.log().endOffsetFor(position.getLastEpoch());

@@ -289,6 +289,9 @@ public final class LeaderReplica {
         if (why != null) {
             return CompletableFuture.completedFuture(new ProduceOutcome.Refused(why.fault(), why.detail()));
         }
+        if (tier.isLoading() && append.headers.getFirst().hasProducerId()) {
+            return CompletableFuture.completedFuture(LeaderTier.LOADING);
+        }
         if (!commands.submit(append)) {
             return CompletableFuture.completedFuture(
                     new ProduceOutcome.Refused(Fault.OVERLOADED, "The queue of this partition is full."));

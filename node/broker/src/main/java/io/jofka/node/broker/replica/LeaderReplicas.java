@@ -86,7 +86,16 @@ final class LeaderReplicas {
 
         @Override
         public PartitionOffsets offsets() {
-            return leader.offsets();
+            PartitionOffsets at = leader.offsets();
+            // until then, a transaction may seem ended by a marker that is not committed
+            return leader.isSettled(at)
+                    ? at
+                    : new PartitionOffsets(
+                            at.logStartOffset(),
+                            at.logStartOffset(),
+                            at.highWatermark(),
+                            at.logEndOffset(),
+                            at.leaderEpoch());
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.jofka.node.broker.replica;
 import com.google.protobuf.UnsafeByteOperations;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.replica.proto.ReplicaPosition;
 import io.jofka.node.broker.replica.proto.Restart;
 import io.jofka.node.common.Outcome;
@@ -13,11 +14,17 @@ import io.jofka.node.partition.ProducerSnapshot;
 import io.jofka.node.storage.Log.StateSnapshot;
 import io.jofka.node.storage.StorageFailure;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** What a leader does besides uploads if its partition is tiered. Never waits for the object store. Thread-safe. */
+/** What a leader does besides uploads if its partition is tiered. Never blocks on the object store. Thread-safe. */
 final class LeaderTier {
+    private static final System.Logger LOG = System.getLogger(LeaderTier.class.getName());
+    private static final long MAX_LOADING_NANOS = 5_000_000_000L;
+    static final ProduceOutcome LOADING =
+            new ProduceOutcome.Refused(Fault.LEADER_NOT_AVAILABLE, "The new leader is loading its producer state.");
+
     private final LeaderReplica leader;
     private final LeaderReplica.Context context;
 
@@ -25,6 +32,7 @@ final class LeaderTier {
     private volatile @Nullable StateSnapshot base;
 
     private volatile long storedBaseOffset;
+    private volatile boolean loading;
 
     LeaderTier(LeaderReplica leader, LeaderReplica.Context context) {
         this.leader = leader;
@@ -56,7 +64,7 @@ final class LeaderTier {
     /** Called during maintenance. */
     void applyLocalRetention(long nowMs) {
         StateSnapshot now = base;
-        if (now != null) {
+        if (now != null && !isLoading()) {
             if (now.offset() != storedBaseOffset && BaseSnapshots.store(leader.log(), now)) {
                 storedBaseOffset = now.offset();
             }
@@ -64,17 +72,33 @@ final class LeaderTier {
         }
     }
 
-    /** For a leader whose disk lacks the producers of remote records. Until they arrive, they count as expired. */
+    /** For a leader whose disk lacks the producers of remote records. If the store fails, they count as expired. */
     void loadProducers(RemoteLog remote) {
+        loading = true;
         var _ = context.remoteReads()
                 .producers(remote)
-                .thenAccept(found -> found.flatMap(s -> ProducerSnapshot.decode(
-                                s.bytes(), s.offset(), context.config().maxProducers()))
-                        .ifPresent(state -> leader.run(owner -> {
-                            owner.machine().producers().addUnknown(state.before(remote.remoteEnd()));
-                            storedBaseOffset = 0;
-                            owner.configure(leader.settings());
-                        })));
+                .exceptionally(failure -> {
+                    LOG.log(
+                            System.Logger.Level.WARNING,
+                            "Partition {0} continues without the producer state of its remote records: {1}",
+                            leader.partition(),
+                            failure.getMessage());
+                    return Optional.empty();
+                })
+                .thenAccept(found -> leader.run(owner -> {
+                    found.flatMap(s -> ProducerSnapshot.decode(
+                                    s.bytes(), s.offset(), context.config().maxProducers()))
+                            .ifPresent(
+                                    state -> owner.machine().producers().addUnknown(state.before(remote.remoteEnd())));
+                    owner.configure(leader.settings());
+                    storedBaseOffset = 0;
+                    loading = false;
+                }));
+    }
+
+    /** Whether idempotent producers and restarting followers have to retry until {@link #loadProducers} has ended. */
+    boolean isLoading() {
+        return loading && context.clock().nanos() - leader.startNanos() < MAX_LOADING_NANOS;
     }
 
     /** Raises the log start in the pointer, and then on the replicas. */

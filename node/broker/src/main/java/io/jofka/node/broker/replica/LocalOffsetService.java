@@ -150,7 +150,7 @@ record LocalOffsetService(PartitionLookup partitions, LeaderReplica.Context cont
             case PartitionLookup.Found.NotHere n -> refused(n.fault(), n.detail());
             case PartitionLookup.Found.Here h -> {
                 PartitionSettings settings = h.leader().settings();
-                if (settings.topic().compact() && !settings.topic().delete()) {
+                if (settings.log().compact() && !settings.log().delete()) {
                     yield refused(
                             Fault.POLICY_VIOLATION,
                             "Records of a topic with cleanup.policy=compact cannot be deleted.");

@@ -339,7 +339,13 @@ final class TieredReplicasTest {
         brokers.kit(2).broker.tiering(store, _ -> new CompletableFuture<>());
         brokers.elect(2);
         brokers.write("a");
+        assertThat(
+                ((ProduceOutcome.Refused) brokers.kit(2).produce(P, Batches.producer(7, 0, 0, 1, "v"))).fault(),
+                is(Fault.LEADER_NOT_AVAILABLE));
         store.loaded().complete(Optional.of(uploaded));
+        await(
+                "it is loaded",
+                () -> !brokers.kit(2).broker.leaders().getFirst().tier().isLoading());
         assertThat(idempotent(2, 0).duplicate(), is(true));
     }
 
