@@ -56,9 +56,9 @@ set_variables() {
   environment_options | variable_names
 }
 
-# Prints the settings in the environment without which a node may be open or delete records, as names of variables.
+# Prints the settings in the environment without which a node may be open, delete records or use another store, as names of variables.
 critical_variables() {
-  set_variables | grep -Ex -e 'JOFKA_(CONFIG|REST_(ALLOWED|TRUSTED)_[A-Z_]*|PEER_TLS[A-Z_]*|(SECURITY|TLS|OAUTH)_[A-Z_]*)' \
+  set_variables | grep -Ex -e 'JOFKA_(CONFIG|REST_(ALLOWED|TRUSTED)_[A-Z_]*|PEER_TLS[A-Z_]*|(SECURITY|TLS|OAUTH|TIER)_[A-Z_]*)' \
     -e '(JOFKA|LOG|OFFSETS)_[A-Z_]*RETENTION[A-Z_]*|LOG_CLEAN(UP|ER)_[A-Z_]*|DELETE_TOPIC_ENABLE' || true
 }
 

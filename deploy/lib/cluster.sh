@@ -215,6 +215,8 @@ print_status() {
 write_node() {
   folder="$cluster/node-$1"
   mkdir -p "$folder"
+  # settings may include the keys of a store
+  (umask 077 && : >"$folder/settings")
   {
     printf -- '-Dserver.node-id=%s\n-Dserver.roles=%s\n' "$1" "$2"
     printf -- '-Dserver.port=%s\n' $((base + 10 * $3))
@@ -231,6 +233,7 @@ change_settings() {
   file="$cluster/node-$1/settings"
   printf '%s\n' "$2" | while IFS= read -r option; do
     key=${option%%=*}
+    (umask 077 && : >"$file.new")
     { grep -vF -- "$key=" "$file" || true; printf '%s\n' "$option"; } >"$file.new"
     mv "$file.new" "$file"
   done

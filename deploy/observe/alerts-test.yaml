@@ -169,3 +169,48 @@ tests:
       - {series: 'process_start_time_seconds{job="jofka", instance="b"}', values: '100 100 200 200 200 200 200 200 200'}
     promql_expr_test:
       - {expr: 'count by (alertname, instance) (ALERTS{alertstate="firing"})', eval_time: 8m, exp_samples: [{labels: '{alertname="JofkaNodeRestarts", instance="a"}', value: 1}]}
+
+  - name: the store of a cluster with tiered topics stays unavailable
+    interval: 30s
+    input_series:
+      - {series: 'jofka_tier_store_failing{job="jofka", instance="a"}', values: '1x20'}
+      - {series: 'jofka_tier_store_failing{job="jofka", instance="b"}', values: '0x10 1x10'}
+      - {series: 'jofka_tier_store_failing{job="jofka-2", instance="c"}', values: '1x20'}
+      - {series: 'jofka_tier_partitions{job="jofka", instance="b"}', values: '3x20'}
+      - {series: 'jofka_tier_partitions{job="jofka-2", instance="c"}', values: '0x20'}
+    promql_expr_test:
+      - {expr: 'count by (alertname, instance) (ALERTS{alertstate="firing"})', eval_time: 7m, exp_samples: [{labels: '{alertname="JofkaStoreUnavailable", instance="a"}', value: 1}]}
+
+  - name: uploads are long overdue
+    interval: 30s
+    input_series:
+      - {series: 'jofka_tier_overdue_seconds{job="jofka", instance="a"}', values: '901+30x20'}
+      - {series: 'jofka_tier_overdue_seconds{job="jofka", instance="b"}', values: '0+30x20'}
+    promql_expr_test:
+      - {expr: 'count by (alertname, instance) (ALERTS{alertstate="firing"})', eval_time: 7m, exp_samples: [{labels: '{alertname="JofkaUploadsOverdue", instance="a"}', value: 1}]}
+
+  - name: pending uploads exceed the free space
+    interval: 30s
+    input_series:
+      - {series: 'jofka_tier_pending_bytes{job="jofka", instance="a"}', values: '200x20'}
+      - {series: 'jofka_tier_pending_bytes{job="jofka", instance="b"}', values: '50x20'}
+      - {series: 'jofka_disk_free_bytes{job="jofka", instance="a"}', values: '100x20'}
+      - {series: 'jofka_disk_free_bytes{job="jofka", instance="b"}', values: '100x20'}
+    promql_expr_test:
+      - {expr: 'count by (alertname, instance) (ALERTS{alertstate="firing"})', eval_time: 7m, exp_samples: [{labels: '{alertname="JofkaUploadsFillDisk", instance="a"}', value: 1}]}
+
+  - name: remote reads keep failing
+    interval: 30s
+    input_series:
+      - {series: 'jofka_tier_read_failures_total{job="jofka", instance="a"}', values: '0+1x30'}
+      - {series: 'jofka_tier_read_failures_total{job="jofka", instance="b"}', values: '0x18 5x12'}
+    promql_expr_test:
+      - {expr: 'count by (alertname, instance) (ALERTS{alertstate="firing"})', eval_time: 12m, exp_samples: [{labels: '{alertname="JofkaRemoteReadsFail", instance="a"}', value: 1}]}
+
+  - name: a damaged object is not uploaded again
+    interval: 30s
+    input_series:
+      - {series: 'jofka_tier_damaged_objects{job="jofka", instance="a"}', values: '1x40'}
+      - {series: 'jofka_tier_damaged_objects{job="jofka", instance="b"}', values: '1x4 0x36'}
+    promql_expr_test:
+      - {expr: 'count by (alertname, instance) (ALERTS{alertstate="firing"})', eval_time: 17m, exp_samples: [{labels: '{alertname="JofkaObjectsDamaged", instance="a"}', value: 1}]}

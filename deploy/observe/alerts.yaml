@@ -108,6 +108,46 @@ groups:
           summary: "{{ $labels.instance }} cannot repair damaged records"
           description: Start the other replicas. If none has the records, see docs/operate/damage.md.
 
+      - alert: JofkaStoreUnavailable
+        expr: jofka_tier_store_failing == 1 and on (job) sum by (job) (jofka_tier_partitions) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot use the object store"
+          description: Older records cannot be read, and the disks fill. The command "jofka tier status" says why.
+
+      - alert: JofkaUploadsOverdue
+        expr: jofka_tier_overdue_seconds > 900
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Uploads of {{ $labels.instance }} are {{ $value | humanizeDuration }} overdue"
+          description: Check "jofka tier status", jofka.tier.upload-rate, and transactions that stay open.
+
+      - alert: JofkaUploadsFillDisk
+        expr: jofka_tier_pending_bytes > on (job, instance) jofka_disk_free_bytes
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has more bytes to upload than free disk space"
+          description: Records stay on disk until they are uploaded. Repair the store, or raise jofka.tier.upload-rate.
+
+      - alert: JofkaRemoteReadsFail
+        expr: rate(jofka_tier_read_failures_total[5m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot read records from the object store"
+          description: Consumers wait at these records. The event tier.read.failed names the object and the reason.
+
+      - alert: JofkaObjectsDamaged
+        expr: jofka_tier_damaged_objects > 0
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has found {{ $value }} missing or damaged objects"
+          description: The event tier.object.damaged names them. Restore them from a copy or an earlier version of the bucket.
+
       - alert: JofkaRequestsRejected
         expr: sum by (job, instance, limit) (rate(jofka_rest_data_refusals_total{limit=~"requests|bodyBytes|longPolls|tails"}[5m])) > 0
         for: 5m

@@ -214,7 +214,7 @@ public final class SettingsSources implements ConfigSourceProvider {
         } else if (value.isEmpty() && written.get().contains("${")) {
             strays.report(
                     key,
-                    key + "=" + written.get()
+                    key + (SettingsTable.is(key, Setting.Kind.SECRET) ? "" : "=" + written.get())
                             + " names a variable that is not set; write ${NAME:default} for a default");
         } else if (value.isEmpty()
                 && SettingsTable.ALL.stream()

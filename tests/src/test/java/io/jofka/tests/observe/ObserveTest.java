@@ -48,6 +48,12 @@ class ObserveTest {
     }
 
     @Test
+    void prometheusReadsItsConfigurationForCompose() {
+        Commands.Result checked = promtool(ObserveFiles.FOLDER, "check", "config", "prometheus.yaml");
+        assertThat(checked.out() + checked.err(), checked.exit(), is(0));
+    }
+
+    @Test
     void eachAlertHasACase() throws IOException {
         String cases = Files.readString(ObserveFiles.FOLDER.resolve("alerts-test.yaml"));
         for (Expression alert : ObserveFiles.alerts()) {

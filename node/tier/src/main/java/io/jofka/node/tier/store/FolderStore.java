@@ -23,11 +23,14 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /** Objects as files below a folder that all nodes share. It never creates that folder, which may be unmounted. */
-public record FolderStore(Path root) implements BlockingStore {
+public record FolderStore(Path root, int pageSize) implements BlockingStore {
     private static final String UNFINISHED = ".uploads";
     private static final long ABANDONED_MS = 3_600_000;
-    private static final int PAGE = 10_000;
     private static final int MOVE_ATTEMPTS = 10;
+
+    public FolderStore(Path root) {
+        this(root, PAGE);
+    }
 
     @Override
     public void put(String key, ObjectStore.Content content) throws IOException {
@@ -102,8 +105,8 @@ public record FolderStore(Path root) implements BlockingStore {
             } else if (key.compareTo(after) > 0) {
                 page.add(new ObjectStore.Entry(key, child.getValue().size()));
             }
-            if (page.size() >= PAGE) {
-                return page.subList(0, PAGE);
+            if (page.size() >= pageSize) {
+                return page.subList(0, pageSize);
             }
         }
         return page;

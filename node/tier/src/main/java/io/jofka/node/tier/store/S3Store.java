@@ -9,9 +9,13 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -21,6 +25,10 @@ import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
 import software.amazon.awssdk.core.retry.RetryMode;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.ExecutableHttpRequest;
+import software.amazon.awssdk.http.HttpExecuteRequest;
+import software.amazon.awssdk.http.HttpExecuteResponse;
+import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
@@ -35,19 +43,27 @@ public final class S3Store implements BlockingStore {
 
     private final Bucket bucket;
     private final Duration silence;
+    private final int page;
     private final S3Client client;
 
     /** @param silence how long a connection may make no progress */
     public S3Store(Bucket bucket, Duration silence) {
+        this(bucket, silence, PAGE);
+    }
+
+    S3Store(Bucket bucket, Duration silence, int page) {
+        this.page = page;
         this.bucket = bucket;
         this.silence = silence;
         boolean looksUp = bucket.accessKey().isEmpty();
         ClientOverrideConfiguration.Builder overrides =
                 ClientOverrideConfiguration.builder().retryStrategy(RetryMode.STANDARD);
         S3ClientBuilder builder = S3Client.builder()
-                .httpClientBuilder(UrlConnectionHttpClient.builder()
+                .httpClient(new Disconnecting(UrlConnectionHttpClient.builder()
+                        .connectionTimeout(silence.dividedBy(3))
                         .socketTimeout(silence)
-                        .proxyConfiguration(proxy -> proxy.useEnvironmentVariablesValues(looksUp)))
+                        .proxyConfiguration(proxy -> proxy.useEnvironmentVariablesValues(looksUp))
+                        .build()))
                 .defaultsMode(DefaultsMode.STANDARD)
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
@@ -115,20 +131,43 @@ public final class S3Store implements BlockingStore {
         });
     }
 
+    /** Some stores, such as rclone, list by time. So this reads the whole folder, unless a full page arrives sorted. */
     @Override
     public List<ObjectStore.Entry> list(String folder, String after) throws IOException {
-        return call(
-                folder,
-                () -> client
-                        .listObjectsV2Paginator(list -> list.bucket(bucket.name())
-                                .prefix(bucket.prefix() + folder)
-                                .startAfter(after.isEmpty() ? null : bucket.prefix() + after))
-                        .contents()
-                        .stream()
-                        .limit(1_000)
-                        .map(object -> new ObjectStore.Entry(
-                                object.key().substring(bucket.prefix().length()), object.size()))
-                        .toList());
+        return call(folder, () -> {
+            NavigableMap<String, ObjectStore.Entry> lowest = new TreeMap<>();
+            String previous = "";
+            boolean sorted = true;
+            int count = 0;
+            for (Iterator<ObjectStore.Entry> all = objects(folder, "").iterator(); all.hasNext(); ) {
+                ObjectStore.Entry entry = all.next();
+                sorted = sorted && entry.key().compareTo(previous) > 0;
+                previous = entry.key();
+                if (sorted && ++count > page) {
+                    return objects(folder, after)
+                            .filter(next -> next.key().compareTo(after) > 0)
+                            .limit(page)
+                            .toList();
+                }
+                if (entry.key().compareTo(after) > 0) {
+                    lowest.put(entry.key(), entry);
+                }
+                if (lowest.size() > page) {
+                    lowest.pollLastEntry();
+                }
+            }
+            return List.copyOf(lowest.values());
+        });
+    }
+
+    private Stream<ObjectStore.Entry> objects(String folder, String after) {
+        String prefix = bucket.prefix();
+        var pages = client.listObjectsV2Paginator(list -> list.bucket(bucket.name())
+                .prefix(prefix + folder)
+                .maxKeys(Math.min(page, 1_000))
+                .startAfter(after.isEmpty() ? null : prefix + after));
+        return pages.contents().stream()
+                .map(object -> new ObjectStore.Entry(object.key().substring(prefix.length()), object.size()));
     }
 
     @Override
@@ -194,5 +233,34 @@ public final class S3Store implements BlockingStore {
             default -> refusal.awsErrorDetails().errorMessage();
         };
         return ("HTTP " + refusal.statusCode() + " " + code).strip() + ". " + advice;
+    }
+
+    /** The SDK leaves the connection open if the source of an upload fails, and the store would keep waiting. */
+    private record Disconnecting(SdkHttpClient http) implements SdkHttpClient {
+        @Override
+        public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
+            ExecutableHttpRequest prepared = http.prepareRequest(request);
+            return new ExecutableHttpRequest() {
+                @Override
+                public HttpExecuteResponse call() throws IOException {
+                    try {
+                        return prepared.call();
+                    } catch (IOException | RuntimeException e) {
+                        abort();
+                        throw e;
+                    }
+                }
+
+                @Override
+                public void abort() {
+                    prepared.abort();
+                }
+            };
+        }
+
+        @Override
+        public void close() {
+            http.close();
+        }
     }
 }

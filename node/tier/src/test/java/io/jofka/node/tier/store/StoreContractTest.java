@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ParameterizedClass
 @ValueSource(strings = {"folder", "minio", "rclone"})
 final class StoreContractTest {
+    private static final int PAGE = 10;
     private static final Content SMALL = Content.of(new byte[] {1, 2, 3});
     private static final List<Process> SERVERS = new ArrayList<>();
     private static String address = "";
@@ -58,7 +59,7 @@ final class StoreContractTest {
         Path own = Files.createTempDirectory(folder, "own");
         store = pooled(
                 kind.equals("folder")
-                        ? new FolderStore(own)
+                        ? new FolderStore(own, PAGE)
                         : s3("records", "x=y/" + own.getFileName() + "/", "testkey", "testsecret"));
     }
 
@@ -69,7 +70,8 @@ final class StoreContractTest {
     private static S3Store s3(String bucket, String prefix, String accessKey, String secretKey) {
         return new S3Store(
                 new Bucket(bucket, prefix, "http://" + address, "us-east-1", accessKey, secretKey),
-                Duration.ofMinutes(1));
+                Duration.ofMinutes(1),
+                PAGE);
     }
 
     @BeforeParameterizedClassInvocation
@@ -172,7 +174,11 @@ final class StoreContractTest {
                         })))
                         .getMessage(),
                 containsString("the log is closed"));
-        assertThat(keys("", ""), empty());
+        // rclone lists an upload until it notices the end of the connection
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+        while (!keys("", "").isEmpty()) {
+            assertThat("an object remains", System.nanoTime() - deadline < 0, is(true));
+        }
     }
 
     @Test
@@ -192,17 +198,17 @@ final class StoreContractTest {
 
     @Test
     void pagesHaveEachKeyOnce() {
-        List<String> all =
-                IntStream.range(0, 1_020).mapToObj(i -> "t/" + i % 3 + "/" + i).toList();
-        all.stream().map(key -> store.put(key, SMALL)).toList().forEach(CompletableFuture::join);
+        List<String> all = IntStream.range(0, 3 * PAGE + 5)
+                .mapToObj(i -> "t/" + i % 3 + "/" + i)
+                .toList();
+        all.forEach(key -> store.put(key, SMALL).join());
         List<String> listed = new ArrayList<>();
         for (List<String> page = keys("t/", "");
                 !page.isEmpty() && listed.size() <= all.size();
                 page = keys("t/", page.getLast())) {
             listed.addAll(page);
         }
-        assertThat(listed.size(), is(all.size()));
-        assertThat(listed.equals(all.stream().sorted().toList()), is(true));
+        assertThat(listed, is(all.stream().sorted().toList()));
     }
 
     @Test
