@@ -101,7 +101,8 @@ final class TieredReplicasTest {
     void expiredRecordsThatWereNeverUploadedLeaveAFullDisk() {
         brokers.configs.remove("local.retention.bytes");
         brokers.elect(1);
-        brokers.kit(1).produce(P, "a", "b", "c");
+        brokers.kit(1).produce(P, "a", "b");
+        brokers.write("c");
         brokers.kit(1).disk.limitFreeBytes(0);
         brokers.point(ALL, 1, 1, -1);
         await(
