@@ -14,6 +14,7 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -105,7 +106,9 @@ public final class S3Server implements AutoCloseable {
     }
 
     public NodeOptions configure(NodeOptions options) {
-        NodeOptions configured = options.withJvm("-Daws.disableEc2Metadata=true");
+        Map<String, String> environment = new HashMap<>(options.environment());
+        environment.put("AWS_EC2_METADATA_DISABLED", "true");
+        NodeOptions configured = options.withEnvironment(environment);
         for (Map.Entry<String, String> setting : settings().entrySet()) {
             configured = configured.withProperty(setting.getKey(), setting.getValue());
         }

@@ -15,6 +15,7 @@ import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.S3Server;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,23 +24,28 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A node gets a bucket, loses it, and is started without it. */
 class StoreIT {
-    private static final Duration DEADLINE = Duration.ofMinutes(2);
+    private static final Duration DEADLINE = Duration.ofMinutes(1);
     private static final String ENABLE = "remote.storage.enable";
 
     private static JsonNode await(NodeProcess node, String pointer, String pattern) {
-        Supplier<JsonNode> status = () -> node.api().get("/tier").orFail().json();
+        AtomicReference<JsonNode> status = new AtomicReference<>(Rest.JSON.nullNode());
         Await.until(
                 DEADLINE,
                 () -> status.get() + node.logTail(),
-                () -> status.get().at(pointer).asText().matches(pattern));
-        return status.get();
+                () -> status.updateAndGet(_ -> node.api().get("/tier").orFail().json())
+                        .at(pointer)
+                        .asText()
+                        .matches(pattern));
+        return Objects.requireNonNull(status.get());
     }
 
     @Test
@@ -73,6 +79,30 @@ class StoreIT {
             try (NodeProcess after = NodeProcess.start(plain)) {
                 await(after, "/nodes/0/problem", ".*jofka.tier.url is not set on this node");
             }
+        }
+    }
+
+    @Test
+    void foreignFoldersAreReportedAndAMissingStoreIsNotCreated(@TempDir Path folder) throws IOException {
+        Path store = folder.resolve("my store");
+        try (NodeProcess node = NodeProcess.start(NodeOptions.fresh("folder-store")
+                .withProperty("jofka.tier.url", store.toUri().toString())
+                .withProperty("jofka.tier.interval", "100ms"))) {
+            String own = await(node, "/nodes/0/problem", ".*my store does not exist.*")
+                    .path("generation")
+                    .asText();
+            Files.createDirectories(store.resolve("other"));
+            Files.createDirectories(store.resolve(own + "/stray"));
+            node.api().createTopic("t", 1, Map.of(ENABLE, "true"));
+            node.api()
+                    .post("/topics/t/records", "{\"records\":[{\"value\":1}]}")
+                    .orFail();
+            await(node, "/remoteBytes", "[1-9]\\d*");
+            assertThat(
+                    await(node, "/unknownPrefixes/0", ".+")
+                            .path("unknownPrefixes")
+                            .toString(),
+                    is("[\"" + own + "/stray/\",\"other/\"]"));
         }
     }
 

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 
 /** Runs the calls of a store on threads of its own, with time limits and metrics. It never interrupts them. */
 public final class PooledStore implements ObjectStore {
-    private static final int THREADS = 64;
+    static final int THREADS = 64;
     private static final int SLOWEST_BYTES_PER_MS = 64;
 
     private final ThreadPoolExecutor pool = new ThreadPoolExecutor(

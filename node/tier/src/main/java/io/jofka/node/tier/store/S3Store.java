@@ -22,7 +22,6 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
-import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
 import software.amazon.awssdk.core.retry.RetryMode;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
@@ -30,7 +29,6 @@ import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.HttpExecuteResponse;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
-import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
@@ -56,8 +54,13 @@ public final class S3Store implements BlockingStore {
         this.bucket = bucket;
         this.silence = silence;
         boolean looksUp = bucket.accessKey().isEmpty();
-        ClientOverrideConfiguration.Builder overrides =
-                ClientOverrideConfiguration.builder().retryStrategy(RetryMode.STANDARD);
+        if (!looksUp) {
+            // the builder parses these files even if it is given another profile
+            System.setProperty("aws.configFile", "/dev/null");
+            System.setProperty("aws.sharedCredentialsFile", "/dev/null");
+        }
+        // the JDK would keep only five connections open
+        System.getProperties().putIfAbsent("http.maxConnections", Integer.toString(PooledStore.THREADS));
         S3ClientBuilder builder = S3Client.builder()
                 .httpClient(new Disconnecting(UrlConnectionHttpClient.builder()
                         .connectionTimeout(silence.dividedBy(3))
@@ -73,8 +76,8 @@ public final class S3Store implements BlockingStore {
             builder.region(Region.of(region));
         }
         if (!looksUp) {
-            // the SDK takes whatever is not set here from the environment or a profile
-            overrides.defaultProfileFile(ProfileFile.aggregator().build()).defaultProfileName("default");
+            // the SDK takes whatever is not set here from the environment
+
             builder.credentialsProvider(StaticCredentialsProvider.create(
                             AwsBasicCredentials.create(bucket.accessKey(), bucket.secretKey())))
                     .endpointOverride(URI.create("https://s3." + region + ".amazonaws.com"))
@@ -87,7 +90,8 @@ public final class S3Store implements BlockingStore {
         if (bucket.endpoint().startsWith("http:")) {
             builder.putAuthScheme(new HeaderSigning());
         }
-        client = builder.overrideConfiguration(overrides.build()).build();
+        client = builder.overrideConfiguration(overrides -> overrides.retryStrategy(RetryMode.STANDARD))
+                .build();
     }
 
     @Override
