@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -205,8 +206,9 @@ class RemoteReadersIT {
                     listOffset("outage", time).required("offset"),
                     is(listOffset(UNTIERED, time).required("offset")));
         }
-        assertThat(listOffset("outage", OLD_MS).toString(), containsString("KAFKA_STORAGE_ERROR"));
-        assertThat(fetch("outage", 0, -1).toString(), containsString("KAFKA_STORAGE_ERROR"));
+        assertThat(
+                listOffset("outage", OLD_MS).required("errorCode").shortValue(), is(Errors.KAFKA_STORAGE_ERROR.code()));
+        assertThat(fetch("outage", 0, -1).required("errorCode").shortValue(), is(Errors.KAFKA_STORAGE_ERROR.code()));
         assertThat(fetch("outage", LOCAL_START, 1).path("highWatermark").asLong(), greaterThan(LOCAL_START));
         for (String path : List.of(
                 "/partitions/0/records?offset=0",

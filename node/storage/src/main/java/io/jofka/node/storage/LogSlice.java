@@ -3,6 +3,7 @@ package io.jofka.node.storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
+import java.util.List;
 
 /**
  * A range of whole batches in one segment file. Keeps the file open until closed. Not thread-safe, but may be handed
@@ -12,6 +13,11 @@ public interface LogSlice extends AutoCloseable {
     /** A slice without records, for a read at this offset. */
     static LogSlice empty(long offset) {
         return new EmptySlice(offset);
+    }
+
+    /** Batches on the heap, from position 0 to the limit. */
+    static LogSlice of(ByteBuffer batches, long baseOffset, long nextOffset) {
+        return new MemorySlice(List.of(batches), baseOffset, nextOffset, () -> {});
     }
 
     int sizeBytes();

@@ -16,7 +16,6 @@ import io.jofka.node.queues.proto.Partition;
 import io.jofka.node.queues.proto.Range;
 import io.jofka.node.server.Platform;
 import io.jofka.node.storage.LogSlice;
-import io.jofka.node.storage.MemorySlice;
 import io.jofka.node.storage.StorageFailure;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -188,11 +187,8 @@ final class ShareFetchResult {
             ByteBuffer all = ByteBuffer.allocate(
                     slices.stream().mapToInt(LogSlice::sizeBytes).sum());
             slices.forEach(slice -> all.put(slice.toBuffer()));
-            return new MemorySlice(
-                    List.of(all.flip()),
-                    slices.getFirst().baseOffset(),
-                    slices.getLast().nextOffset(),
-                    () -> {});
+            return LogSlice.of(
+                    all.flip(), slices.getFirst().baseOffset(), slices.getLast().nextOffset());
         } finally {
             slices.forEach(LogSlice::close);
         }
