@@ -3,9 +3,14 @@ package io.jofka.node.tier.upload;
 import io.jofka.node.common.Clock;
 import java.util.function.LongConsumer;
 
-/** Keeps the uploads of a node to their rate, and frees the processor between their blocks. Thread-safe. */
+/**
+ * Keeps the uploads of a node to their rate. Below it, each pass over the logs runs only as fast as the backlog
+ * requires, because bursts would delay producers. Thread-safe.
+ */
 final class Pace {
     private static final long REST_NANOS = 100_000;
+
+    private static final long MIN_NEEDED_RATE = 64 << 20;
 
     /** Slower puts would time out. Lower rates are met by the gaps between uploads. */
     private static final long MIN_PUT_RATE = 16 << 20;
@@ -16,6 +21,7 @@ final class Pace {
     private final Clock clock;
     private final long bytesPerSecond;
     private final LongConsumer pause;
+    private volatile long neededRate = MIN_NEEDED_RATE;
     private long nextBlockNanos = Long.MIN_VALUE;
     private long nextUploadNanos = Long.MIN_VALUE;
 
@@ -29,8 +35,13 @@ final class Pace {
         return clock.nanos() + CREDIT_NANOS >= nextUploadNanos;
     }
 
-    void rest() {
-        pause.accept(REST_NANOS);
+    /** Each pass aims to get through the bytes that are due in one second. */
+    void setBacklog(long dueBytes) {
+        neededRate = Math.max(MIN_NEEDED_RATE, dueBytes);
+    }
+
+    void afterScanning(int bytes, long startNanos) {
+        pause.accept(Math.max(REST_NANOS, startNanos + bytes * 1_000_000_000L / neededRate - clock.nanos()));
     }
 
     void beforeSending(int bytes) {
@@ -40,7 +51,7 @@ final class Pace {
     private synchronized long reserve(long byteNanos) {
         long now = clock.nanos();
         long start = Math.max(nextBlockNanos, now);
-        nextBlockNanos = start + byteNanos / Math.max(bytesPerSecond, MIN_PUT_RATE);
+        nextBlockNanos = start + byteNanos / Math.clamp(bytesPerSecond, MIN_PUT_RATE, neededRate);
         nextUploadNanos = Math.max(nextUploadNanos, now) + byteNanos / bytesPerSecond;
         return start - now;
     }

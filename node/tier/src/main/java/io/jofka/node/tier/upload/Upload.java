@@ -169,6 +169,7 @@ final class Upload {
         if (room <= 0 || isOvertaken()) {
             return CompletableFuture.completedFuture(summary);
         }
+        long startNanos = context.node.clock().nanos();
         try (LogSlice slice = leader.log()
                 .load(
                         summary.endOffset(),
@@ -179,8 +180,8 @@ final class Upload {
                 return CompletableFuture.completedFuture(summary);
             }
             summary.add(slice.toBuffer());
+            context.pace.afterScanning(slice.sizeBytes(), startNanos);
         }
-        context.pace.rest();
         return CompletableFuture.allOf().thenComposeAsync(_ -> scan(summary, range), context.executor);
     }
 

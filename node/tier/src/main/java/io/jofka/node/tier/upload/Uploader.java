@@ -111,6 +111,11 @@ public final class Uploader {
     private void step() {
         try {
             updatePartitions();
+            context.pace.setBacklog(partitions.values().stream()
+                    .map(LedPartition::plan)
+                    .filter(TierPlan::isUploadDue)
+                    .mapToLong(plan -> TierPlan.total(plan.eligible()))
+                    .sum());
             commit();
             start(expiries, EXPIRIES, LedPartition::isExpiryDue, led -> led.expiring, LedPartition::startExpiry);
             start(
