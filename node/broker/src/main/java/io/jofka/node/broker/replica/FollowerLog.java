@@ -224,7 +224,8 @@ final class FollowerLog {
 
     synchronized void truncateTo(long offset) {
         opened().truncateTo(offset);
-        ending.truncate(offset);
+        // batches are not split, so the log may end below the offset
+        ending.truncate(opened().logEndOffset());
         storedBaseOffset = Math.min(storedBaseOffset, offset);
         rebuild();
     }

@@ -73,4 +73,12 @@ final class FollowerLogTest {
         assertThat(log().abortedIn(0, 4), contains(new AbortedTransaction(7, 0, 2, 3)));
         assertThat(follower.producers().stream().map(ProducerEntry::producerId).toList(), contains(7L, 8L));
     }
+
+    @Test
+    void aTruncationInsideABatchLeavesNoMarkerToFlush() {
+        append(Batches.transactional(7, (short) 0, 0, 1, List.of("a", "b")));
+        append(new ControlRecord(ControlRecord.Outcome.COMMIT, 0).toBatch(0, 1, 7, (short) 0, 1));
+        follower.truncateTo(1);
+        assertThat(follower.isUnforced(), is(false));
+    }
 }
