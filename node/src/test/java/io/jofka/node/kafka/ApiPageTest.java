@@ -60,7 +60,7 @@ final class ApiPageTest {
         }
         return text.append("""
 
-            Not supported yet: tiered storage. Like Apache Kafka, \
+            Like Apache Kafka, \
             a node announces Produce versions 0-2, so that old clients use compression, but rejects requests in \
             these versions.
             """).toString();
