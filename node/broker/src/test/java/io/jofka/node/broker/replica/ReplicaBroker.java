@@ -127,7 +127,8 @@ final class ReplicaBroker implements MetadataImages, Clock, IsrProposals {
                 new BatchValidation(new InflationLimits(1 << 20, 10_000)),
                 this,
                 counters);
-        reads = new LocalFetchService(partitions, context, counters);
+        var led = new LocalFetchService(partitions, context, counters);
+        reads = new ReplicaReads(node.id, led, partitions, followers, this, this, counters);
         partitions.changed(MetadataImage.empty(), image);
         startBackgroundTasks();
         world.controller.opened(this);

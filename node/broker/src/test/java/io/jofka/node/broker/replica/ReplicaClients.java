@@ -73,6 +73,13 @@ public final class ReplicaClients {
             if (broker != null) {
                 read(broker, partition, from, state.leaderEpoch());
                 lookUp(broker, partition);
+                RackReader.read(
+                        world,
+                        partition,
+                        from,
+                        Isolation.READ_UNCOMMITTED,
+                        data -> ReplicaStore.records(data.slice().toBuffer())
+                                .forEach((at, value) -> world.checks.observed(partition, at, value)));
             }
         });
         world.after((5 + world.random.nextInt(70)) * MS, this::read);

@@ -184,6 +184,7 @@ public final class ReplicaTransactions {
                 ReplicaNode node = world.nodes.get(id);
                 ReplicaBroker broker = node == null ? null : node.broker();
                 if (broker != null) {
+                    readFollowers();
                     read(broker, state.leaderEpoch());
                 }
             });
@@ -206,6 +207,15 @@ public final class ReplicaTransactions {
                     position = Math.max(position, slice.nextOffset());
                 }
             }
+        }
+
+        private void readFollowers() {
+            long from = Math.max(0, position - 5);
+            RackReader.read(world, partition, from, Isolation.READ_COMMITTED, data -> {
+                List<String> values = new ArrayList<>();
+                visible(data.slice().toBuffer(), from, data.aborted(), values);
+                values.forEach(this::checkCommitted);
+            });
         }
 
         private void checkCommitted(String value) {

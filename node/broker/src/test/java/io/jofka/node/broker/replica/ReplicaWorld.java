@@ -51,6 +51,7 @@ public final class ReplicaWorld {
         ISR_CHANGE_REJECTED,
         ISR_CHANGE_UNDECIDED,
         FOLLOWER_TRUNCATED,
+        FOLLOWER_READ,
         FOLLOWER_OUT_OF_RANGE,
         STALE_LEADER_REJECTED,
         NOT_ENOUGH_IN_SYNC_REPLICAS,
