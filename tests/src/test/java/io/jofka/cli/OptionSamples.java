@@ -46,6 +46,7 @@ final class OptionSamples {
             usual("streams rows", "app table", ""),
             usual("node decommission", "7", ""),
             usual("node balance", "", ""),
+            usual("node move", "@ 0 1", ""),
             usual("config list", "--topic=@", ""),
             usual("config set", "--topic=@ log.retention.ms=1d", ""),
             usual("config reset", "--topic=@ log.retention.ms", ""),

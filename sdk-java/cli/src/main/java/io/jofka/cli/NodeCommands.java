@@ -4,15 +4,21 @@ import static io.jofka.cli.Column.number;
 import static io.jofka.cli.Column.text;
 
 import io.jofka.api.Units;
+import io.jofka.api.model.BalanceStatus;
 import io.jofka.api.model.Decommission;
 import io.jofka.api.model.Endpoint;
 import io.jofka.api.model.Node;
 import io.jofka.api.model.NodePage;
+import io.jofka.api.model.ProposedMove;
 import io.jofka.api.model.Reassignment;
 import io.jofka.api.model.ReassignmentPage;
 import io.jofka.api.model.ReassignmentSpec;
+import io.jofka.api.model.ReplicaMove;
+import io.jofka.api.model.TopicPins;
 import io.jofka.sdk.admin.NodeAdmin;
+import io.jofka.sdk.admin.ReassignmentAdmin;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -23,9 +29,11 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "node",
         addMethodSubcommands = false,
-        description = "Show, drain and decommission nodes, and wait for them.")
+        description = "Show, drain and decommission nodes, and move replicas.")
 final class NodeCommands {
     private static final String NODE = "NODE";
+    private static final String TOPIC = "TOPIC";
+    private static final String PARTITION = "PARTITION";
     private static final Duration LOOK = Duration.ofMillis(500);
 
     @SuppressWarnings("NullAway.Init")
@@ -34,6 +42,10 @@ final class NodeCommands {
 
     private NodeAdmin nodes() {
         return main.admin().nodes();
+    }
+
+    private ReassignmentAdmin reassignments() {
+        return main.admin().reassignments();
     }
 
     @Command(description = "List nodes.")
@@ -156,11 +168,80 @@ final class NodeCommands {
         show(main.out(), nodes().reassignments());
     }
 
+    @Command(description = "Move a partition to the given nodes, and pin it there.")
+    void move(
+            @Parameters(paramLabel = TOPIC) String topic,
+            @Parameters(paramLabel = PARTITION) int partition,
+            @Parameters(paramLabel = NODE, arity = "1..*", split = ",", description = "Preferred leader first.")
+                    List<Integer> replicas,
+            @Option(names = "--dry-run", description = "Only show what would be moved.") boolean dryRun) {
+        ReassignmentSpec spec =
+                new ReassignmentSpec(null, null, List.of(new ReplicaMove(topic, partition, replicas)), null, null);
+        show(main.out(), dryRun ? reassignments().plan(spec) : reassignments().create(spec));
+    }
+
+    @Command(name = "cancel-move", description = "Cancel the move of a partition, and pin it where it was.")
+    void cancelMove(@Parameters(paramLabel = TOPIC) String topic, @Parameters(paramLabel = PARTITION) int partition) {
+        reassignments().cancel(topic, partition);
+        main.out().say("Cancelled the move of " + partitions(topic, partition) + ".");
+    }
+
+    @Command(description = "Show the balancer's state and proposed moves, or set its mode.")
+    void balancer(
+            @Parameters(paramLabel = "MODE", arity = "0..1", description = "auto, propose, off or default.") @Nullable
+                    String mode) {
+        if (mode != null) {
+            reassignments().setBalancerMode(mode);
+        }
+        BalanceStatus status = reassignments().balancer();
+        main.out().details(status);
+        if (!main.out().json() && !status.proposals().isEmpty()) {
+            main.out().line("");
+            main.out()
+                    .list(
+                            status.proposals(),
+                            text(TOPIC, ProposedMove::topic),
+                            number(PARTITION, ProposedMove::partition),
+                            text("REPLICAS", ProposedMove::replicas),
+                            text("ADDING", ProposedMove::adding),
+                            text("REMOVING", ProposedMove::removing),
+                            text("REASON", ProposedMove::reason));
+        }
+    }
+
+    @Command(description = "List pinned partitions.")
+    void pins() {
+        main.out()
+                .list(reassignments().pins(), text(TOPIC, TopicPins::topic), text("PARTITIONS", TopicPins::partitions));
+    }
+
+    @Command(description = "Keep the balancer from moving partitions.")
+    void pin(
+            @Parameters(paramLabel = TOPIC) String topic,
+            @Parameters(paramLabel = PARTITION, arity = "0..1", description = "Default: all.") @Nullable
+                    Integer partition) {
+        reassignments().pin(topic, partition);
+        main.out().say("Pinned " + partitions(topic, partition) + ".");
+    }
+
+    @Command(description = "Let the balancer move pinned partitions again.")
+    void release(
+            @Parameters(paramLabel = TOPIC) String topic,
+            @Parameters(paramLabel = PARTITION, arity = "0..1", description = "Default: all.") @Nullable
+                    Integer partition) {
+        reassignments().release(topic, partition);
+        main.out().say("Released " + partitions(topic, partition) + ".");
+    }
+
+    private static String partitions(String topic, @Nullable Integer partition) {
+        return (partition == null ? "all partitions" : "partition " + partition) + " of " + topic;
+    }
+
     static void show(Output out, ReassignmentPage moves) {
         out.list(
                 moves.items(),
-                text("TOPIC", Reassignment::topic),
-                number("PARTITION", Reassignment::partition),
+                text(TOPIC, Reassignment::topic),
+                number(PARTITION, Reassignment::partition),
                 text("REPLICAS", Reassignment::replicas),
                 text("ADDING", Reassignment::adding),
                 text("REMOVING", Reassignment::removing),

@@ -2,10 +2,15 @@ package io.jofka.sdk.admin;
 
 import static io.jofka.sdk.admin.Calls.path;
 
+import io.jofka.api.model.BalanceSpec;
+import io.jofka.api.model.BalanceStatus;
 import io.jofka.api.model.Reassignment;
 import io.jofka.api.model.ReassignmentPage;
 import io.jofka.api.model.ReassignmentSpec;
+import io.jofka.api.model.TopicPins;
+import io.jofka.api.model.TopicPinsPage;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Moves replicas between nodes. See {@link Admin} for what all calls have in common. */
 public final class ReassignmentAdmin {
@@ -29,6 +34,35 @@ public final class ReassignmentAdmin {
 
     public ReassignmentPage plan(ReassignmentSpec moves) {
         return calls.change(ReassignmentPage.class, "POST", "/reassignments?dryRun=true", moves);
+    }
+
+    /** Returns the balancer's mode and state, and the moves that it proposes. */
+    public BalanceStatus balancer() {
+        return calls.get(BalanceStatus.class, "/balance");
+    }
+
+    /** Sets the balancer's mode: auto, propose, off, or default for that of the nodes' settings. */
+    public void setBalancerMode(String mode) {
+        calls.change("PUT", "/balance", new BalanceSpec(mode));
+    }
+
+    /** Returns the partitions that the balancer does not move. */
+    public List<TopicPins> pins() {
+        return calls.all(TopicPinsPage.class, "/balance/pins", TopicPinsPage::items, TopicPinsPage::nextPageToken);
+    }
+
+    /** Keeps the balancer from moving a partition or, with null, all current partitions of the topic. */
+    public void pin(String topic, @Nullable Integer partition) {
+        calls.change("PUT", pinPath(topic, partition), null);
+    }
+
+    /** Undoes {@link #pin}. */
+    public void release(String topic, @Nullable Integer partition) {
+        calls.change("DELETE", pinPath(topic, partition), null);
+    }
+
+    private static String pinPath(String topic, @Nullable Integer partition) {
+        return path("/balance/pins/{}", topic) + (partition == null ? "" : "?partition=" + partition);
     }
 
     /** Cancels a reassignment in progress. */

@@ -1,13 +1,17 @@
 package io.jofka.tests.cluster;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.greaterThanOrEqualTo;
 import static org.hamcrest.Matchers.hasKey;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.matchesPattern;
+import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.startsWith;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.jofka.tests.cli.Shell;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
@@ -15,6 +19,7 @@ import io.jofka.tests.harness.Ports;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +34,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator does to a running cluster of three, asked at nodes that have to hand it on; and Kafka's Admin. */
 @Tag("cluster")
@@ -91,6 +97,22 @@ class AdministrationIT {
                         startsWith(cluster.options(node).data().toString()));
             }
         }
+    }
+
+    @Test
+    void theCommandLineMovesAndPinsPartitions(@TempDir Path folder) {
+        create("by-hand", 1, 2);
+        Shell shell = new Shell(cluster.node(1), folder);
+        assertThat(shell.run("jofka node balancer propose").orFail(), matchesPattern("(?s)mode +propose\n.*"));
+        assertThat(
+                shell.run("jofka node release by-hand >&2 && jofka node pins").orFail(),
+                not(containsString("by-hand")));
+        assertThat(
+                shell.run("jofka node pin by-hand 0 && jofka node pins").orFail(),
+                matchesPattern("(?s).*\nby-hand +0\n.*"));
+        shell.run("jofka node move by-hand 0 3,2").orFail();
+        Await.until(DEADLINE, "the move is over", () -> replicas(1, "by-hand").equals("3 2"));
+        assertThat(shell.run("jofka node cancel-move by-hand 0").err(), containsString("NO_REASSIGNMENT"));
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.jofka.tests.harness.Background;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestCluster;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Reads from followers, on three nodes in the racks r1 to r3. */
 @Tag("cluster")
@@ -44,12 +46,14 @@ class RackIT {
     private static TestCluster cluster;
 
     @BeforeAll
-    static void start() {
+    static void start(@TempDir Path store) {
         cluster = TestCluster.startRelayed(
                 "racks",
                 3,
                 options -> options.withProperty(
-                        "jofka.rack", "r" + options.properties().get("server.node-id")));
+                                "jofka.rack", "r" + options.properties().get("server.node-id"))
+                        .withProperty("jofka.tier.url", store.toUri().toString())
+                        .withProperty("jofka.tier.interval", "1s"));
     }
 
     @AfterAll
@@ -168,6 +172,37 @@ class RackIT {
                 .post("/topics/rest/partitions/0/truncate", "{\"beforeOffset\":5}")
                 .orFail();
         assertThat(follower.get(records + "?offset=4").problem(), is("offset-out-of-range"));
+    }
+
+    @Test
+    void aConsumerReadsRemoteRecordsFromTheLeaderAndThenReturnsToItsRack() {
+        cluster.createTopicOn("tiered", List.of(1, 3), Map.of("remote.storage.enable", "true"));
+        Rest rest = cluster.node(1).api();
+        produce("tiered", "0");
+        Await.until(
+                DEADLINE,
+                "the upload",
+                () -> rest.get("/topics/tiered/partitions/0")
+                                .json()
+                                .path("remoteEndOffset")
+                                .asInt()
+                        == 1);
+        // a new replica starts after the remote records
+        rest.post("/reassignments", "{\"moves\":[{\"topic\":\"tiered\",\"partition\":0,\"replicas\":[1,3,2]}]}")
+                .orFail();
+        cluster.awaitInSync("tiered", 3);
+        double before = metric(2, FROM_FOLLOWER);
+        try (var consumer = consumer(2, "tiered")) {
+            assertThat(poll(consumer, 1), contains("0"));
+            Await.until(DEADLINE, "the follower serves", () -> {
+                produce("tiered", "1");
+                return poll(consumer, 1).equals(List.of("1")) && metric(2, FROM_FOLLOWER) > before;
+            });
+            double fromLeader = metric(1, FETCHED);
+            consumer.seek(new TopicPartition("tiered", 0), 0);
+            assertThat(poll(consumer, 1).getFirst(), is("0"));
+            assertThat(metric(1, FETCHED), greaterThan(fromLeader));
+        }
     }
 
     @Test
