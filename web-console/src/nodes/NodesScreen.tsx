@@ -7,6 +7,8 @@ import { ShowRequest } from '../ui/Curl';
 import { bytes, grouped, short } from '../ui/numbers';
 import { Pill } from '../ui/Pill';
 import { Sparkline } from '../ui/Sparkline';
+import { BalancePanel } from './BalancePanel';
+import { TierPanel } from './TierPanel';
 
 type Node = Schema['Node'];
 
@@ -32,6 +34,8 @@ export function NodesScreen() {
           </ul>
         )}
       </AsyncContent>
+      <TierPanel />
+      {query.data && query.data.items.length > 1 && <BalancePanel />}
     </div>
   );
 }

@@ -31,7 +31,7 @@ export function PartitionsTab() {
           <Table
             label="Partitions"
             rows={items}
-            columns={partitionColumns(setElect, waiting)}
+            columns={partitionColumns(setElect, waiting, items.some(({ remoteBytes }) => remoteBytes !== undefined))}
             rowKey={({ partition }) => String(partition)}
             sort={sort}
             setSort={setSort}

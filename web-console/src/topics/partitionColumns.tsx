@@ -11,8 +11,30 @@ const lagOf = ({ replicas }: Partition) => Math.max(0, ...replicas.map(({ lagRec
 
 const records = ({ highWatermark = 0, logStartOffset = 0 }: Partition) => highWatermark - logStartOffset;
 
+const recordsColumn: Column<Partition> = { id: 'records', title: 'Records', width: '96px', number: true, wideOnly: true, order: records, cell: (row) => grouped(records(row)) };
+
+const remoteColumns: Column<Partition>[] = [
+  {
+    id: 'remoteOffsets',
+    title: 'Remote offsets',
+    width: 'minmax(110px, 1.2fr)',
+    number: true,
+    wideOnly: true,
+    order: (row) => row.remoteEndOffset ?? 0,
+    cell: ({ logStartOffset = 0, localStartOffset, remoteEndOffset = 0 }) =>
+      remoteEndOffset > logStartOffset ? (
+        <span title={localStartOffset === undefined ? undefined : `The leader's disk has the records from offset ${grouped(localStartOffset)} on`}>
+          {grouped(logStartOffset)} – {grouped(remoteEndOffset)}
+        </span>
+      ) : (
+        <span className="quiet">none</span>
+      ),
+  },
+  { id: 'remoteSize', title: 'Remote size', width: '76px', number: true, wideOnly: true, order: (row) => row.remoteBytes ?? 0, cell: (row) => bytes(row.remoteBytes ?? 0) },
+];
+
 /** @param waiting partitions whose readers wait for an open transaction */
-export function partitionColumns(elect: (partition: Partition) => void, waiting: Set<number>): Column<Partition>[] {
+export function partitionColumns(elect: (partition: Partition) => void, waiting: Set<number>, tiered: boolean): Column<Partition>[] {
   return [
     {
       id: 'partition',
@@ -64,16 +86,18 @@ export function partitionColumns(elect: (partition: Partition) => void, waiting:
       cell: (row) =>
         row.highWatermark === undefined ? <span className="quiet">unknown</span> : `${grouped(row.logStartOffset ?? 0)} – ${grouped(row.highWatermark)}`,
     },
-    { id: 'records', title: 'Records', width: '96px', number: true, wideOnly: true, order: records, cell: (row) => grouped(records(row)) },
+    // The remote columns need its space.
+    ...(tiered ? [] : [recordsColumn]),
     {
       id: 'size',
-      title: 'Size',
+      title: tiered ? 'Local size' : 'Size',
       width: '70px',
       number: true,
       wideOnly: true,
       order: (row) => row.sizeBytes ?? 0,
       cell: (row) => (row.sizeBytes === undefined ? '' : bytes(row.sizeBytes)),
     },
+    ...(tiered ? remoteColumns : []),
     {
       id: 'elect',
       title: 'Leadership',
