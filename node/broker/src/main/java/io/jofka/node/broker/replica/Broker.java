@@ -125,14 +125,8 @@ public final class Broker {
                 metrics);
         this.markers = new LocalTransactionMarkers(partitions, clock);
         this.openTransactions = new LocalOpenTransactions(partitions, this::leaders, clock);
-        this.fetch = new ReplicaReads(
-                nodeId,
-                new LocalFetchService(partitions, context, metrics),
-                partitions,
-                followers,
-                images,
-                clock,
-                metrics);
+        LocalFetchService led = new LocalFetchService(partitions, context, metrics);
+        this.fetch = new ReplicaReads(nodeId, led, partitions, followers, images, clock, metrics);
         this.offsets = new LocalOffsetService(partitions, context);
         this.replicas = new LocalReplicaDescriptions(partitions, leaders, followers, store, clock);
         this.producerIds = new BlockProducerIds(controller.producerIds());
