@@ -8,11 +8,13 @@ import io.jofka.api.fault.Fault;
 import io.jofka.api.model.DamageReport;
 import io.jofka.api.model.Node;
 import io.jofka.api.model.Partition;
+import io.jofka.api.model.ReassignmentPage;
 import io.jofka.api.model.ReassignmentSpec;
 import io.jofka.api.model.RepairSpec;
 import io.jofka.api.model.Topic;
 import io.jofka.api.model.TopicPatch;
 import io.jofka.api.model.TopicSpec;
+import io.jofka.sdk.admin.ReassignmentAdmin;
 import io.jofka.sdk.admin.TopicAdmin;
 import io.jofka.sdk.error.ProblemException;
 import java.util.HashMap;
@@ -89,11 +91,33 @@ final class TopicCommands {
             @Option(names = "--dry-run", description = "Only show what would be copied.") boolean dryRun) {
         ReassignmentSpec spec = new ReassignmentSpec(
                 null, null, AddedReplicas.plan(topic, topics().partitions(topic), brokers(), replicas), null, null);
-        NodeCommands.show(
-                main.out(),
-                dryRun
-                        ? main.admin().nodes().planReassign(spec)
-                        : main.admin().nodes().reassign(spec));
+        ReassignmentAdmin moves = main.admin().reassignments();
+        if (dryRun) {
+            NodeCommands.show(main.out(), moves.plan(spec));
+            return;
+        }
+        // moves pin their partitions, but the user has not chosen these nodes
+        List<Integer> before = pinned(topic);
+        ReassignmentPage started = moves.create(spec);
+        pinned(topic).stream()
+                .filter(partition -> !before.contains(partition))
+                .forEach(partition -> moves.release(topic, partition));
+        NodeCommands.show(main.out(), started);
+    }
+
+    /** Empty on nodes of a version without pins. */
+    private List<Integer> pinned(String topic) {
+        try {
+            return main.admin().reassignments().pins().stream()
+                    .filter(pins -> pins.topic().equals(topic))
+                    .flatMap(pins -> pins.partitions().stream())
+                    .toList();
+        } catch (ProblemException e) {
+            if (e.is(Fault.NOT_FOUND)) {
+                return List.of();
+            }
+            throw e;
+        }
     }
 
     @Command(description = "Show a topic and its partitions.")

@@ -105,14 +105,15 @@ class AdministrationIT {
         Shell shell = new Shell(cluster.node(1), folder);
         assertThat(shell.run("jofka node balancer propose").orFail(), matchesPattern("(?s)mode +propose\n.*"));
         assertThat(
-                shell.run("jofka node release by-hand >&2 && jofka node pins").orFail(),
+                shell.run("jofka node release by-hand >&2 && jofka topic replicate by-hand 3 >&2 && jofka node pins")
+                        .orFail(),
                 not(containsString("by-hand")));
         assertThat(
                 shell.run("jofka node pin by-hand 0 && jofka node pins").orFail(),
                 matchesPattern("(?s).*\nby-hand +0\n.*"));
         shell.run("jofka node move by-hand 0 3,2").orFail();
         Await.until(DEADLINE, "the move is over", () -> replicas(1, "by-hand").equals("3 2"));
-        assertThat(shell.run("jofka node cancel-move by-hand 0").err(), containsString("NO_REASSIGNMENT"));
+        assertThat(shell.run("jofka node cancel-move by-hand 0").err(), containsString("are not moving"));
     }
 
     @Test
