@@ -3494,11 +3494,11 @@ components:
     TierGeneration:
       type: object
       description: The folder of one cluster in the object store
-      required: [id, role, savedAtMs, ancestors]
+      required: [id, role, savedAt, ancestors]
       properties:
         id: {type: string}
         role: {type: string, description: "For this cluster: own, restoring, restored, adopted or other"}
-        savedAtMs: {type: integer, format: int64, description: Time of its last snapshot}
+        savedAt: {type: string, format: date-time, description: Time of its last snapshot}
         cluster: {type: string, description: The name of the cluster; absent without an intact snapshot}
         topics: {type: integer, format: int32, description: Absent without an intact snapshot}
         ancestors: {type: array, items: {type: string}, description: "The generations from which it was restored, directly or not"}
@@ -3512,11 +3512,11 @@ components:
       example: {url: "s3://bucket/prefix"}
     RestoreReport:
       type: object
-      required: [generation, metadataSavedAtMs, users, groups, partitions, damage, notes]
+      required: [generation, metadataSavedAt, users, groups, partitions, damage, notes]
       properties:
         generation: {type: string}
-        metadataSavedAtMs: {type: integer, format: int64, description: "Later changes of topics, settings, rights and schemas are lost"}
-        offsetsSavedAtMs: {type: integer, format: int64, description: Later progress of groups and queues is lost; absent if all is}
+        metadataSavedAt: {type: string, format: date-time, description: "Later changes of topics, settings, rights and schemas are lost"}
+        offsetsSavedAt: {type: string, format: date-time, description: Later progress of groups and queues is lost; absent if all is}
         users: {type: integer, format: int32}
         groups: {type: integer, format: int32}
         partitions: {type: array, items: {$ref: '#/components/schemas/RestoredPartition'}}

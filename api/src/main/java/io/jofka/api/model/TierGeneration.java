@@ -1,5 +1,6 @@
 package io.jofka.api.model;
 
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -7,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 public record TierGeneration(
         String id,
         String role,
-        long savedAtMs,
+        Instant savedAt,
         @Nullable String cluster,
         @Nullable Integer topics,
         List<String> ancestors) {}

@@ -50,7 +50,7 @@ final class TierCommands {
                     text("ROLE", TierGeneration::role),
                     text("CLUSTER", TierGeneration::cluster),
                     number("TOPICS", TierGeneration::topics),
-                    text("SAVED", one -> Instant.ofEpochMilli(one.savedAtMs())),
+                    text("SAVED", TierGeneration::savedAt),
                     text("RESTORED FROM", TierGeneration::ancestors));
         }
     }
@@ -84,11 +84,9 @@ final class TierCommands {
                 number("START", RestoredPartition::startOffset),
                 number("END", RestoredPartition::endOffset),
                 text("LOST", TierCommands::lost));
-        Long offsetsMs = report.offsetsSavedAtMs();
-        out.say("Also lost: changes of metadata after " + Instant.ofEpochMilli(report.metadataSavedAtMs()) + ", "
-                + (offsetsMs == null
-                        ? "all committed offsets"
-                        : "offsets committed after " + Instant.ofEpochMilli(offsetsMs))
+        Instant offsetsAt = report.offsetsSavedAt();
+        out.say("Also lost: changes of metadata after " + report.metadataSavedAt() + ", "
+                + (offsetsAt == null ? "all committed offsets" : "offsets committed after " + offsetsAt)
                 + ", transactional ids, idempotency keys, and the dead records of queues.");
         report.damage().forEach(sentence -> out.say("Damage: " + sentence));
         report.notes().forEach(out::say);

@@ -135,13 +135,13 @@ public final class Recovery implements AutoCloseable {
                 found.add(new TierGeneration(
                         name,
                         role,
-                        timeMs,
+                        Instant.ofEpochMilli(timeMs),
                         saved.map(SavedMetadata::getCluster).orElse(null),
                         saved.map(SavedMetadata::getTopics).orElse(null),
                         saved.map(one -> List.copyOf(one.getAncestorsList())).orElse(List.of())));
             }
         }
-        found.sort(Comparator.comparingLong(TierGeneration::savedAtMs).reversed());
+        found.sort(Comparator.comparing(TierGeneration::savedAt).reversed());
         return found;
     }
 
@@ -182,8 +182,7 @@ public final class Recovery implements AutoCloseable {
                         ? "The store has no snapshot of another cluster."
                         : "Choose one of these with --generation: "
                                 + others.stream()
-                                        .map(one ->
-                                                one.id() + " (saved at " + Instant.ofEpochMilli(one.savedAtMs()) + ")")
+                                        .map(one -> one.id() + " (saved at " + one.savedAt() + ")")
                                         .collect(Collectors.joining(", "))
                                 + ". 'jofka tier status' describes them.");
     }
@@ -209,7 +208,7 @@ public final class Recovery implements AutoCloseable {
     }
 
     private static void requireUnharmed(Lineage lineage, TierGeneration other) {
-        boolean runs = other.savedAtMs() > lineage.getAncestorsOrDefault(other.id(), Long.MAX_VALUE);
+        boolean runs = other.savedAt().toEpochMilli() > lineage.getAncestorsOrDefault(other.id(), Long.MAX_VALUE);
         if (runs || (other.role().equals("other") && other.ancestors().stream().anyMatch(lineage::containsAncestors))) {
             throw OwnCluster.refusal("The cluster of generation " + other.id()
                     + (runs ? " has written to the store since it was restored" : " was restored from the same objects")

@@ -108,8 +108,8 @@ final class RestoreRun {
         }
         return new RestoreReport(
                 plan.source,
-                plan.metadata.timeMs(),
-                plan.offsets.map(SnapshotFolder.Saved::timeMs).orElse(null),
+                plan.metadata.time(),
+                plan.offsets.map(SnapshotFolder.Saved::time).orElse(null),
                 plan.lost.users().names().size(),
                 plan.savedOffsets().getGroupsCount(),
                 plan.parts.values().stream().map(RestorePlan.Part::view).toList(),

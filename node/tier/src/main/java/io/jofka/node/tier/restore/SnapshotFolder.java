@@ -18,6 +18,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -32,7 +33,7 @@ import java.util.zip.InflaterInputStream;
 record SnapshotFolder(ObjectStore store, String generation) {
     record Kind<M extends MessageLite>(String suffix, Frame<M> frame) {}
 
-    record Saved<M>(long timeMs, M content) {}
+    record Saved<M>(Instant time, M content) {}
 
     static final Kind<SavedMetadata> METADATA =
             new Kind<>(".metadata", new Frame<>(0x4A544D44, SavedMetadata.parser()));
@@ -71,7 +72,7 @@ record SnapshotFolder(ObjectStore store, String generation) {
                     .read(entry.key(), 0, length, bytes -> kind.frame().decode(entry.key(), bytes), damage)
                     .join();
             if (content.isPresent()) {
-                return Optional.of(new Saved<>(timeMs(entry), content.get()));
+                return Optional.of(new Saved<>(Instant.ofEpochMilli(timeMs(entry)), content.get()));
             }
         }
         return Optional.empty();

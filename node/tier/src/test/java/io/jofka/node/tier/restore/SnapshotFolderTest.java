@@ -1,0 +1,55 @@
+package io.jofka.node.tier.restore;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.hasSize;
+import static org.hamcrest.Matchers.is;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.jofka.node.tier.proto.SavedMetadata;
+import io.jofka.node.tier.store.ObjectStore;
+import io.jofka.node.tier.store.SimulatedStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Test;
+
+class SnapshotFolderTest {
+    private final SimulatedStore store = new SimulatedStore();
+    private final SnapshotFolder folder = new SnapshotFolder(store, "g");
+    private final List<String> damage = new ArrayList<>();
+
+    SnapshotFolderTest() {
+        for (int topics = 1; topics <= 5; topics++) {
+            byte[] bytes = SnapshotFolder.METADATA
+                    .frame()
+                    .encode(SavedMetadata.newBuilder().setTopics(topics).build());
+            folder.write(SnapshotFolder.METADATA, ObjectStore.Content.of(bytes), 1_000 - topics, -topics);
+        }
+    }
+
+    private int topics() {
+        return folder.read(SnapshotFolder.METADATA, damage::add)
+                .orElseThrow()
+                .content()
+                .getTopics();
+    }
+
+    @Test
+    void theLastThreeStayAlthoughTheClockGoesBack() {
+        assertThat(store.objects().keySet(), hasSize(3));
+        assertThat(topics(), is(5));
+    }
+
+    @Test
+    void theOneBeforeStandsInForADamagedOne() {
+        store.objects().put(store.objects().lastKey(), new byte[20]);
+        assertThat(topics(), is(4));
+        assertThat(damage, hasSize(1));
+    }
+
+    @Test
+    void noneStandsInForAnUnreachableOne() {
+        store.fail(call -> call.key().equals(store.objects().lastKey()));
+        assertThrows(CompletionException.class, this::topics);
+    }
+}

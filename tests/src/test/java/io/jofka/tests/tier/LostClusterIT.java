@@ -1,0 +1,389 @@
+package io.jofka.tests.tier;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.allOf;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.greaterThan;
+import static org.hamcrest.Matchers.greaterThanOrEqualTo;
+import static org.hamcrest.Matchers.hasSize;
+import static org.hamcrest.Matchers.is;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpServer;
+import io.jofka.tests.cli.Shell;
+import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.Commands;
+import io.jofka.tests.harness.NodeOptions;
+import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.TestCluster;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One history: a rehearsal, the loss of all data folders, a restore, a second loss, and the adoption. */
+@Tag("cluster")
+@Tag("paired")
+class LostClusterIT {
+    private static final Duration DEADLINE = Duration.ofSeconds(90);
+    private static final TopicPartition PLAIN = new TopicPartition("orders", 0);
+    private static final TopicPartition IN_TRANSACTIONS = new TopicPartition("orders", 1);
+    private static final List<String> UPLOADED = List.of("1=b", "2=c", "3=d");
+
+    @TempDir
+    @SuppressWarnings("NullAway.Init")
+    private Path folder;
+
+    private final AtomicInteger pushes = new AtomicInteger();
+
+    @Test
+    void aClusterComesBackFromItsStore() throws Exception {
+        Files.createDirectory(folder.resolve("store"));
+        HttpServer webhook = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        webhook.createContext("/", exchange -> {
+            pushes.incrementAndGet();
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+        webhook.start();
+        try (TestCluster cluster = TestCluster.start("lost", 3, this::withStore)) {
+            String first = generation(cluster.node(1));
+            writeRecords(cluster);
+            writeTheRest(cluster.node(1), webhook.getAddress().getPort());
+            List<String> metadata = metadata(cluster.node(1).api());
+            rehearse(cluster.node(1));
+
+            cluster.killAll();
+            cluster.ids().forEach(cluster::wipe);
+            List<Path> objects = files(first);
+            cluster.startAll();
+            cluster.awaitOnline();
+            restoreWithAnInterruption(cluster.node(2), first);
+            assertThat(metadata(cluster.node(3).api()), is(metadata));
+            cluster.awaitInSync("orders", 3);
+            assertRecords(cluster.node(3));
+            String second = generation(cluster.node(1));
+
+            cluster.killAll();
+            try (NodeProcess node = NodeProcess.start(withStore(NodeOptions.fresh("lost-again")))) {
+                restore(node, "--generation " + second).orFail();
+                assertThat(metadata(node.api()), is(metadata));
+                assertRecords(node);
+                goOn(node);
+                assertThat(files(first), is(objects));
+                adopt(node, first, second);
+            }
+        } finally {
+            webhook.stop(0);
+        }
+    }
+
+    private NodeOptions withStore(NodeOptions options) {
+        return options.withProperty("jofka.tier.url", url())
+                .withProperty("jofka.tier.interval", "100ms")
+                .withProperty("jofka.tier.delete-delay", "200ms")
+                .withProperty("jofka.groups.partitions", "2")
+                .withProperty("jofka.queues.partitions", "1")
+                .withProperty("jofka.push.allow", "http://127.0.0.1:*/")
+                .withProperty("jofka.push.networks", "127.0.0.1/32");
+    }
+
+    /** The uploads end inside an aborted and a committed transaction, because a third one is still open. */
+    private static void writeRecords(TestCluster cluster) throws Exception {
+        NodeProcess node = cluster.node(1);
+        cluster.createTopic("orders", 2, 3, Map.of("remote.storage.enable", "true", "min.insync.replicas", "2"));
+        cluster.createTopic("mails", 1, 3, Map.of("retention.ms", "86400000"));
+        Stream.of("a", "b", "c", "d").forEach(value -> produce(node, "orders", value));
+        post(node, "/topics/orders/partitions/0/truncate", "{'beforeOffset':1}");
+        try (var aborted = begin(node, "aborted");
+                var committed = begin(node, "committed");
+                var late = begin(node, "late")) {
+            aborted.abortTransaction();
+            committed.commitTransaction();
+            Await.until(DEADLINE, "the uploads", () -> remoteEnd(node, 0) == 4 && remoteEnd(node, 1) == 2);
+            node.api()
+                    .patch("/topics/orders/configs", json("{'configs':{'remote.log.copy.disable':'true'}}"))
+                    .orFail();
+            cluster.awaitSameMetadata();
+            late.commitTransaction();
+        }
+        produce(node, "orders", "lost");
+        produce(node, "mails", "lost");
+    }
+
+    private void writeTheRest(NodeProcess node, int webhookPort) throws IOException {
+        Files.writeString(folder.resolve("schema"), "\"string\"");
+        put(node, "/users/ann", "{'password':'ann-secret'}");
+        put(node, "/users/admin", "{'password':'old-secret'}");
+        run(node, """
+                set -e
+                jofka acl allow ann read topic orders
+                jofka acl allow ann alter cluster
+                jofka quota set --for-user ann producer_byte_rate=1000000
+                jofka config set --all-nodes num.partitions=7
+                jofka schema register notes-value schema
+                jofka group reset billing --topic orders --to 2
+                jofka group reset ahead --topic orders --to 5
+                """).orFail();
+        put(node, "/queues/jobs", "{'topics':['orders'],'configs':{'share.delivery.count.limit':3}}");
+        post(
+                node,
+                "/queues/jobs/reset",
+                "{'offsets':[{'topic':'orders','partition':0,'offset':3},{'topic':'orders','partition':1,'offset':2}]}");
+        put(node, "/queues/mailer", "{'topics':['mails']}");
+        put(node, "/queues/mailer/push", "{'url':'http://127.0.0.1:" + webhookPort + "/'}");
+        Await.until(DEADLINE, "the push", () -> pushes.get() > 0);
+    }
+
+    private void rehearse(NodeProcess running) throws IOException {
+        Path users = Files.writeString(folder.resolve("users"), "admin:admin-secret\n");
+        try (NodeProcess node = NodeProcess.start(withStore(NodeOptions.fresh("rehearsal"))
+                .withProperty("jofka.security.mode", "enforce")
+                .withProperty("jofka.security.super-users", "User:admin")
+                .withProperty("jofka.security.bootstrap-file", users.toString()))) {
+            String admin = "JOFKA_USER=admin JOFKA_PASSWORD=admin-secret jofka ";
+            String ann = admin.replace("admin", "ann");
+            // the second snapshot from now on was begun after everything was written
+            awaitSnapshots(running, 2);
+            awaitSnapshots(running, 3);
+            assertThat(
+                    run(node, admin + "restore " + url()).orFail(),
+                    allOf(
+                            containsString("User admin keeps the password"),
+                            containsString("Topic orders had 3 replicas"),
+                            containsString("Queue mailer has a webhook, and is paused")));
+            assertThat(run(node, ann + "consume orders --end").orFail(), containsString("committed"));
+            assertThat(run(node, ann + "restore --dry-run " + url()).err(), containsString("Only a super user"));
+            assertThat(run(node, ann + "tier adopt --force").err(), containsString("Only a super user"));
+            node.awaitLog("restoreCluster");
+            awaitSnapshots(running, 4);
+            assertThat(run(node, admin + "tier adopt").err(), containsString("has written to the store since"));
+            run(node, admin + "topic delete orders").orFail();
+        }
+    }
+
+    /** Changes metadata and offsets, and waits for new snapshots of both. */
+    private void awaitSnapshots(NodeProcess node, int change) {
+        String snapshots = generation(node) + "/cluster";
+        List<Path> before = files(snapshots);
+        put(node, "/queues/q" + change, "{'topics':['mails']}");
+        Await.until(
+                DEADLINE,
+                "new snapshots",
+                () -> Stream.of(".metadata", ".offsets")
+                        .allMatch(kind -> files(snapshots).stream()
+                                .anyMatch(file -> !before.contains(file)
+                                        && file.toString().endsWith(kind))));
+    }
+
+    private void restoreWithAnInterruption(NodeProcess node, String generation) {
+        String chosen = "--generation " + generation;
+        assertThat(restore(node, "").err(), allOf(containsString("Choose one"), containsString(generation)));
+        assertThat(
+                restore(node, chosen + " --dry-run").orFail(),
+                allOf(
+                        containsString("offsets 4 to 4, and any later ones"),
+                        containsString("1 committed transaction may be incomplete"),
+                        containsString("all records: not tiered")));
+        assertThat(node.api().get("/topics/orders").status(), is(404));
+
+        put(node, "/groups/billing/members/early", "{'topics':['orders']}");
+        assertThat(restore(node, chosen).err(), containsString("The restore is unfinished"));
+        assertThat(node.api().post("/tier/adopt?force=true", "").status(), is(412));
+        node.api().delete("/groups/billing/members/early").orFail();
+        restore(node, "").orFail();
+        assertThat(restore(node, chosen).orFail(), containsString("nothing has changed"));
+    }
+
+    private static void assertRecords(NodeProcess node) {
+        assertThat(read(node, "", PLAIN, "read_committed"), is(UPLOADED));
+        assertThat(read(node, "", IN_TRANSACTIONS, "read_uncommitted"), contains("0=aborted", "1=committed"));
+        assertThat(read(node, "", IN_TRANSACTIONS, "read_committed"), contains("1=committed"));
+        assertThat(read(node, "billing", PLAIN, "read_committed"), contains("2=c", "3=d"));
+    }
+
+    private void goOn(NodeProcess node) throws Exception {
+        assertThat(post(node, "/queues/jobs/receive", "{'waitMs':20000}").findValuesAsText("value"), contains("d"));
+        node.api()
+                .patch("/topics/orders/configs", json("{'configs':{'remote.log.copy.disable':'false'}}"))
+                .orFail();
+        produce(node, "orders", "new");
+        try (var producer = begin(node, "late")) {
+            producer.commitTransaction();
+        }
+        Await.until(DEADLINE, "new uploads", () -> remoteEnd(node, 0) == 5 && remoteEnd(node, 1) == 6);
+        assertThat(read(node, "ahead", PLAIN, "read_committed"), contains("4=new"));
+        assertThat(read(node, "", IN_TRANSACTIONS, "read_committed"), contains("1=committed", "4=late"));
+        assertThat(get(node, "/topics/orders/partitions/1").get("leaderEpoch").asInt(), greaterThanOrEqualTo(20_000));
+        assertThat(
+                get(node, "/topics/orders/partitions/1/producers")
+                        .findValues("producerId")
+                        .getLast()
+                        .asLong(),
+                greaterThan(2_000_000_000L));
+
+        pushes.set(0);
+        produce(node, "mails", "new");
+        assertThat(get(node, "/queues/mailer").get("paused").asBoolean(), is(true));
+        run(node, "jofka queue resume mailer").orFail();
+        Await.until(DEADLINE, "the push", () -> pushes.get() > 0);
+    }
+
+    private void adopt(NodeProcess node, String first, String second) {
+        assertThat(run(node, "jofka tier status").orFail(), containsString(second + "  restored"));
+        assertThat(run(node, "jofka tier adopt").err(), containsString("was restored from the same objects"));
+        run(node, "jofka tier adopt --force").orFail();
+        Await.until(
+                DEADLINE,
+                "only records are left",
+                () -> files(first).stream().allMatch(file -> file.toString().endsWith(".data")));
+        assertThat(files(first).stream().map(Path::getParent).distinct().count(), is(2L));
+        post(node, "/topics/orders/partitions/0/truncate", "{'beforeOffset':4}");
+        Await.until(
+                DEADLINE,
+                "deleted records are gone",
+                () -> files(first).stream().noneMatch(file -> file.toString().contains("/0/")));
+        assertThat(files(second), hasSize(1));
+        node.api().delete("/topics/orders").orFail();
+        Await.until(
+                DEADLINE,
+                "the topic is gone",
+                () -> files(first).isEmpty() && files(second).isEmpty());
+    }
+
+    private static List<String> metadata(Rest api) {
+        List<String> all = new ArrayList<>();
+        for (String path : List.of(
+                "/users/ann/credentials",
+                "/acls",
+                "/quotas",
+                "//subjects/notes-value/versions/1",
+                "/topics/orders/configs",
+                "/topics/mails/configs")) {
+            all.add(api.get(path).orFail().text());
+        }
+        all.add(api.get("/topics/orders").json().get("id").asText());
+        all.add(api.get("/queues/jobs").json().get("configs").toString());
+        all.add(api.post("/topics?dryRun=true", json("{'name':'other'}"))
+                .orFail()
+                .json()
+                .get("partitions")
+                .toString());
+        return all;
+    }
+
+    private static KafkaProducer<String, String> begin(NodeProcess node, String name) throws Exception {
+        var producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", node.kafka(), "transactional.id", name),
+                new StringSerializer(),
+                new StringSerializer());
+        producer.initTransactions();
+        producer.beginTransaction();
+        producer.send(new ProducerRecord<>("orders", IN_TRANSACTIONS.partition(), null, name))
+                .get();
+        return producer;
+    }
+
+    /** From the offset of the group, or from the start. */
+    private static List<String> read(NodeProcess node, String group, TopicPartition partition, String isolation) {
+        Map<String, Object> config = Map.of(
+                "bootstrap.servers",
+                node.kafka(),
+                "group.id",
+                group.isEmpty() ? "new" : group,
+                "auto.offset.reset",
+                group.isEmpty() ? "earliest" : "none",
+                "enable.auto.commit",
+                false,
+                "isolation.level",
+                isolation,
+                "fetch.max.wait.ms",
+                20);
+        List<String> records = new ArrayList<>();
+        try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(List.of(partition));
+            long end = Objects.requireNonNull(
+                    consumer.endOffsets(List.of(partition)).get(partition));
+            Await.until(DEADLINE, "the end of " + partition, () -> {
+                consumer.poll(Duration.ofMillis(50))
+                        .forEach(one ->
+                                records.add(one.offset() + "=" + one.value().replace("\"", "")));
+                return consumer.position(partition) >= end;
+            });
+        }
+        return records;
+    }
+
+    private static long remoteEnd(NodeProcess node, int partition) {
+        return get(node, "/topics/orders/partitions/" + partition)
+                .findPath("remoteEndOffset")
+                .asLong();
+    }
+
+    private static void produce(NodeProcess node, String topic, String value) {
+        post(node, "/topics/" + topic + "/records", "{'records':[{'partition':0,'value':'" + value + "'}]}");
+    }
+
+    private static String generation(NodeProcess node) {
+        return get(node, "/tier").get("generation").asText();
+    }
+
+    /** Unlike {@link Files#walk}, this tolerates files that are deleted meanwhile. */
+    private List<Path> files(String key) {
+        Path path = folder.resolve("store").resolve(key);
+        String[] names = path.toFile().list();
+        return names == null
+                ? Stream.of(path).filter(Files::isRegularFile).toList()
+                : Stream.of(names)
+                        .sorted()
+                        .flatMap(name -> files(key + "/" + name).stream())
+                        .toList();
+    }
+
+    private String url() {
+        return "file:" + folder.resolve("store");
+    }
+
+    private Commands.Result restore(NodeProcess node, String options) {
+        return run(node, "jofka restore " + url() + " " + options);
+    }
+
+    private Commands.Result run(NodeProcess node, String line) {
+        return new Shell(node, folder).run(line);
+    }
+
+    private static JsonNode get(NodeProcess node, String path) {
+        return node.api().get(path).orFail().json();
+    }
+
+    private static JsonNode post(NodeProcess node, String path, String body) {
+        return node.api().post(path, json(body)).orFail().json();
+    }
+
+    private static void put(NodeProcess node, String path, String body) {
+        node.api().put(path, json(body)).orFail();
+    }
+
+    private static String json(String text) {
+        return text.replace('\'', '"');
+    }
+}

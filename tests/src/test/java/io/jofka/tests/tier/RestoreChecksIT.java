@@ -1,0 +1,106 @@
+package io.jofka.tests.tier;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.matchesPattern;
+import static org.hamcrest.Matchers.not;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.jofka.tests.cli.Shell;
+import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.Commands;
+import io.jofka.tests.harness.NodeOptions;
+import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.Rest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What stops a restore from the store. One node runs at a time. */
+@Tag("slow")
+class RestoreChecksIT {
+    private static final Duration DEADLINE = Duration.ofSeconds(60);
+
+    @TempDir
+    @SuppressWarnings("NullAway.Init")
+    private static Path store;
+
+    private static NodeOptions options(String name) {
+        return NodeOptions.fresh(name)
+                .withProperty("jofka.tier.url", "file:" + store)
+                .withProperty("jofka.tier.interval", "100ms")
+                .withProperty("jofka.tier.delete-delay", "100ms");
+    }
+
+    private static Commands.Result restore(NodeProcess node, String rest) {
+        return new Shell(node, store).run("jofka restore file:" + store + rest);
+    }
+
+    @BeforeAll
+    static void loseANodeAndAnObject() throws IOException {
+        try (NodeProcess node = NodeProcess.start(options("checks-lost").withProperty("log.retention.ms", "-1"))) {
+            Rest api = node.api();
+            assertThat(restore(node, "").err(), containsString("no snapshot of another cluster"));
+            api.createTopic("t", 2, Map.of("remote.storage.enable", "true"));
+            api.post("/topics/t/records", "{\"records\":[{\"partition\":0,\"value\":1},{\"partition\":1,\"value\":2}]}")
+                    .orFail();
+            Await.until(
+                    DEADLINE,
+                    "the uploads",
+                    () -> api.get("/topics/t/partitions")
+                            .json()
+                            .findValuesAsText("remoteEndOffset")
+                            .equals(List.of("1", "1")));
+            Await.until(DEADLINE, "an idle cluster uploads no snapshots for ten periods", () -> {
+                JsonNode before = api.get("/tier/generations").json();
+                return before.findPath("topics").asInt() == 1
+                        && !Await.within(
+                                Duration.ofSeconds(1),
+                                () -> !api.get("/tier/generations").json().equals(before));
+            });
+            node.kill();
+        }
+        try (Stream<Path> files = Files.walk(store)) {
+            Files.delete(files.filter(file -> file.toString().matches(".*/0/[^/]*data"))
+                    .findFirst()
+                    .orElseThrow());
+        }
+    }
+
+    @Test
+    void onlyAnUnusedClusterIsRestoredAndDamageMustBeAccepted() {
+        try (NodeProcess node = NodeProcess.start(options("checks-used"))) {
+            node.api().post("/producers", "{}").orFail();
+            assertThat(restore(node, "").err(), containsString("Clients have used this cluster"));
+        }
+        try (NodeProcess node = NodeProcess.start(options("checks-new"))) {
+            assertThat(restore(node, "/other").err(), containsString("only from its own store"));
+            assertThat(restore(node, " --generation ../x").err(), containsString("Choose one"));
+            assertThat(restore(node, " --topic t").err(), containsString("only for backups"));
+            node.api().createTopic("t", 1, Map.of());
+            assertThat(restore(node, "").err(), containsString("has the topic t"));
+            node.api().delete("/topics/t").orFail();
+
+            assertThat(restore(node, " --dry-run").exit(), is(6));
+            assertThat(restore(node, "").err(), containsString("t-0: Offsets 0 to 0 are unreadable"));
+            assertThat(node.api().get("/topics/t").status(), is(404));
+            assertThat(restore(node, "/ --accept-loss -o json").orFail(), containsString("t-0: Offsets 0 to 0"));
+            Shell shell = new Shell(node, store);
+            assertThat(shell.run("jofka consume t --end --format value").orFail(), is("2\n"));
+            assertThat(
+                    shell.run("jofka config list --topic t").orFail(), matchesPattern("(?s).*\\nretention.ms +-1 .*"));
+            assertThat(
+                    shell.run("jofka tier adopt && jofka tier status -o json").orFail(),
+                    not(containsString("\"restored\"")));
+        }
+    }
+}
