@@ -134,6 +134,11 @@ final class RangeCache<T> {
         return entry.value.resultNow();
     }
 
+    /** The share of the capacity that a loaded range takes. */
+    double share(int length) {
+        return (ENTRY_BYTES + (double) expansion * length) / capacity;
+    }
+
     synchronized long bytes() {
         return loadedBytes + loadingBytes;
     }

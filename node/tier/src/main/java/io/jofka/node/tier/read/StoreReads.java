@@ -45,6 +45,9 @@ import java.util.function.ToLongFunction;
 public final class StoreReads implements RemoteReads {
     private static final int MAX_REQUEST_BYTES = 4 << 20;
     private static final int MAX_OBJECTS_AHEAD = 16;
+    /** Trailers that are read ahead must not evict the manifest and trailer that their reader needs. */
+    private static final double MAX_TRAILER_SHARE = 0.25;
+
     private static final int MAX_MANIFEST_BYTES = 16 << 20;
     private static final int MANIFEST_BYTES_PER_VERSION = 64;
     /** A parsed manifest or trailer takes about this many times its stored size. */
@@ -202,8 +205,13 @@ public final class StoreReads implements RemoteReads {
         /** Stays three requests ahead of the reader, and one object further with trailers. */
         private void readAhead(int firstObject, int firstBlock) {
             long left = 3 * requestBytes();
+            double trailerShare = 0;
             int end = Math.min(manifest.getObjectsCount(), firstObject + MAX_OBJECTS_AHEAD);
             for (int i = firstObject; i < end && manifest.getObjects(i).getBaseOffset() < log.remoteEnd(); i++) {
+                trailerShare += indexes.share(manifest.getObjects(i).getTrailerBytes());
+                if (i > firstObject && trailerShare > MAX_TRAILER_SHARE) {
+                    return;
+                }
                 CompletableFuture<ObjectBlocks> opened = open(log, manifest, manifest.getObjects(i));
                 if (left <= 0) {
                     return;
