@@ -254,11 +254,13 @@ final class FollowerLog {
             return 0;
         }
         long offset = Math.min(settings.remoteEnd(), highWatermark);
-        if (offset > storedBaseOffset
-                && offset > now.logStartOffset()
-                && !incomplete
-                && BaseSnapshots.store(now, BaseSnapshots.at(offset, producers))) {
-            storedBaseOffset = offset;
+        if (offset > storedBaseOffset && offset > now.logStartOffset() && !incomplete) {
+            boolean unknown =
+                    now.baseSnapshot().filter(BaseSnapshots::isUnknown).isPresent();
+            if (BaseSnapshots.store(
+                    now, unknown ? BaseSnapshots.unknown(offset) : BaseSnapshots.at(offset, producers))) {
+                storedBaseOffset = offset;
+            }
         }
         return offset;
     }

@@ -7,7 +7,6 @@ import io.jofka.api.batch.ControlRecord;
 import io.jofka.api.batch.InflationLimits;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.PartitionImage;
-import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.partition.EndedTransaction;
 import io.jofka.node.partition.LeaderMachine;
 import io.jofka.node.partition.LeaderStart;
@@ -63,7 +62,7 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair) {
         boolean restarts = !settings.continuesRemote(log);
         if (restarts) {
             // the stored producers may be those of other records
-            log.writeBaseSnapshot(BaseSnapshots.at(settings.remoteEnd(), new ProducerState(0)));
+            log.writeBaseSnapshot(BaseSnapshots.unknown(settings.remoteEnd()));
             BaseSnapshots.restart(log, settings.remoteEnd());
         }
         long end = log.logEndOffset();
@@ -97,9 +96,9 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair) {
             leader.compareEndWith(image);
         }
         leader.tier().follow(settings, machine);
-        if (restarts || state.partial()) {
-            settings.remote().filter(RemoteLog::hasRecords).ifPresent(leader.tier()::loadProducers);
-        }
+        settings.remote()
+                .filter(remote -> remote.hasRecords() && (state.partial() || BaseSnapshots.isMissing(log, remote)))
+                .ifPresent(leader.tier()::loadProducers);
         return leader;
     }
 
@@ -172,7 +171,9 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair) {
                 ? Optional.empty()
                 : log.baseSnapshot()
                         .filter(s -> s.offset() >= start)
-                        .flatMap(this::decode)
+                        .flatMap(s -> BaseSnapshots.isUnknown(s)
+                                ? Optional.of(new ProducerState(config().maxProducers()))
+                                : decode(s))
                         .map(s -> s.before(start));
         ProducerState producers = base.or(() -> decoded)
                 .orElseGet(() -> new ProducerState(context.config().maxProducers()));

@@ -183,7 +183,7 @@ final class LeaderReplicas {
         try {
             store.remove(id);
         } catch (StorageFailure e) {
-            LOG.log(Level.WARNING, "Deleting the files of " + id + ", which was moved away, failed", e);
+            LOG.log(Level.WARNING, "Deleting the files of " + id + " failed", e);
         }
     }
 
@@ -191,7 +191,7 @@ final class LeaderReplicas {
     void removed(TopicPartition id) {
         LedPartition here = partitions.remove(id);
         if (here != null) {
-            openers.execute(() -> here.delete(store));
+            openers.execute(() -> here.delete(() -> removeFiles(id)));
         }
     }
 

@@ -33,6 +33,7 @@ final class LeaderTier {
 
     private volatile long storedBaseOffset;
     private volatile boolean loading;
+    private volatile boolean loadFailed;
 
     LeaderTier(LeaderReplica leader, LeaderReplica.Context context) {
         this.leader = leader;
@@ -63,6 +64,9 @@ final class LeaderTier {
 
     /** Called during maintenance. */
     void applyLocalRetention(long nowMs) {
+        if (loadFailed) {
+            leader.remote().ifPresent(this::loadProducers);
+        }
         StateSnapshot now = base;
         if (now != null && !isLoading()) {
             if (now.offset() != storedBaseOffset && BaseSnapshots.store(leader.log(), now)) {
@@ -72,33 +76,41 @@ final class LeaderTier {
         }
     }
 
-    /** For a leader whose disk lacks the producers of remote records. If the store fails, they count as expired. */
+    /** For a leader whose disk lacks the producers of remote records. Maintenance repeats it until it succeeds. */
     void loadProducers(RemoteLog remote) {
+        boolean first = !loading;
         loading = true;
-        var _ = context.remoteReads()
-                .producers(remote)
-                .exceptionally(failure -> {
-                    LOG.log(
-                            System.Logger.Level.WARNING,
-                            "Partition {0} continues without the producer state of its remote records: {1}",
-                            leader.partition(),
-                            failure.getMessage());
-                    return Optional.empty();
-                })
-                .thenAccept(found -> leader.run(owner -> {
-                    found.flatMap(s -> ProducerSnapshot.decode(
-                                    s.bytes(), s.offset(), context.config().maxProducers()))
-                            .ifPresent(
-                                    state -> owner.machine().producers().addUnknown(state.before(remote.remoteEnd())));
-                    owner.configure(leader.settings());
-                    storedBaseOffset = 0;
-                    loading = false;
-                }));
+        loadFailed = false;
+        var _ = context.remoteReads().producers(remote).whenComplete((found, failure) -> {
+            if (failure == null) {
+                leader.run(owner -> addProducers(owner, found));
+                return;
+            }
+            loadFailed = true;
+            LOG.log(
+                    first ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG,
+                    "Partition {0} cannot load the producer state of its remote records: {1}",
+                    leader.partition(),
+                    failure.getMessage());
+        });
+    }
+
+    private void addProducers(LeaderExecutor owner, Optional<StateSnapshot> found) {
+        found.flatMap(s -> ProducerSnapshot.decode(
+                                s.bytes(), s.offset(), context.config().maxProducers())
+                        .map(state -> state.before(s.offset())))
+                .ifPresent(owner.machine().producers()::addUnknown);
+
+        owner.configure(leader.settings());
+        storedBaseOffset = 0;
+        loading = false;
     }
 
     /** Whether idempotent producers and restarting followers have to retry until {@link #loadProducers} has ended. */
     boolean isLoading() {
-        return loading && context.clock().nanos() - leader.startNanos() < MAX_LOADING_NANOS;
+        return loading
+                && leader.remote().isPresent()
+                && context.clock().nanos() - leader.startNanos() < MAX_LOADING_NANOS;
     }
 
     /** Raises the log start in the pointer, and then on the replicas. */

@@ -155,13 +155,13 @@ final class LedPartition {
     }
 
     /** Stops serving and deletes the files, after a committed record has deleted the topic. */
-    synchronized void delete(LogStore store) {
+    synchronized void delete(Runnable removeFiles) {
         deleted = true;
         LeaderReplica now = leader;
         if (now != null) {
             finish(now);
         } else if (failed) {
-            store.remove(partition);
+            removeFiles.run();
             gone.complete(null);
         }
     }

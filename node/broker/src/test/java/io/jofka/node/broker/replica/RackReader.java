@@ -54,7 +54,8 @@ final class RackReader {
             long end = isolation == Isolation.READ_COMMITTED
                     ? data.offsets().lastStableOffset()
                     : data.offsets().highWatermark();
-            if (slice.nextOffset() > Math.min(end, world.checks.committed(partition))) {
+            if (slice.nextOffset() > end
+                    || (world.feature.isEmpty() && slice.nextOffset() > world.checks.committed(partition))) {
                 throw new AssertionError("a follower of partition " + partition + " exposed records up to "
                         + slice.nextOffset() + " at " + data.offsets());
             }

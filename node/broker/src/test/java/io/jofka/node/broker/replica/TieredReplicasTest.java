@@ -274,6 +274,13 @@ final class TieredReplicasTest {
         brokers.assign(1);
         brokers.start(1, disk);
         assertThat(brokers.firstSegment(1), is(2L));
+        Broker broker = brokers.kit(1).broker;
+        broker.tiering(
+                new SlowProducers(CompletableFuture.completedFuture(Optional.empty())), _ -> new CompletableFuture<>());
+        await("the failed load is repeated", () -> {
+            broker.housekeeper().localRetention();
+            return !broker.leaders().getFirst().tier().isLoading();
+        });
         assertThat(idempotent(1, 1), is(new ProduceOutcome.Appended(2, 2, -1, 0, false)));
     }
 

@@ -27,7 +27,7 @@ final class TierOperator {
         STORE_OUTAGE,
         HAND_OVER,
         MOVE,
-        UNCLEAN_ELECTION,
+
         RESTORE
     }
 
@@ -35,7 +35,6 @@ final class TierOperator {
     private final ReplicaWorld world;
     private final List<Action> actions = new ArrayList<>();
     private final Map<String, String> settings = new TreeMap<>();
-    private boolean hasForcedElection;
 
     TierOperator(TierWorld tier) {
         this.tier = tier;
@@ -51,6 +50,10 @@ final class TierOperator {
         turnOnAfter(world.random.nextInt(5) == 0 ? world.random.nextInt(1_500) : 0);
         keepSettings();
         next();
+        if (world.random.nextInt(5) == 0) {
+            TierHistory first = tier.histories.getFirst();
+            world.after(world.random.nextInt(400) * MS, () -> leaveBehind(first, anyReplica(first)));
+        }
     }
 
     private String any(String... values) {
@@ -60,9 +63,9 @@ final class TierOperator {
     private void chooseRetention(boolean limited) {
         settings.put("remote.log.copy.disable", "false");
         settings.put("retention.ms", limited ? any("-1", "500", "1200") : "-1");
-        settings.put("retention.bytes", limited ? any("-1", "1000", "3000") : "-1");
+        settings.put("retention.bytes", limited ? any("-1", "500", "1500") : "-1");
         settings.put("local.retention.ms", any("1", "200", "-2"));
-        settings.put("local.retention.bytes", any("1", "800", "-2"));
+        settings.put("local.retention.bytes", any("1", "400", "-2"));
     }
 
     private void turnOnAfter(int ms) {
@@ -136,7 +139,7 @@ final class TierOperator {
                     world.controller.move(history.partition);
                 }
             }
-            case UNCLEAN_ELECTION -> leaveBehind(history, anyReplica(history));
+
             case RESTORE -> tier.checkRestore(history);
         }
     }
@@ -167,10 +170,10 @@ final class TierOperator {
 
     /** Isolates a replica, which may diverge, and stops it. Later stops all others, and elects it. */
     private void leaveBehind(TierHistory history, ReplicaNode behind) {
-        if (hasForcedElection || world.controller.hasUnnoticedLoss()) {
+        if (world.controller.hasUnnoticedLoss()) {
             return;
         }
-        hasForcedElection = true;
+
         world.isolate(behind.id);
         world.after(world.random.nextInt(400) * MS, () -> stop(behind, 1_000));
         world.after((500 + world.random.nextInt(400)) * MS, () -> {

@@ -56,7 +56,10 @@ final class TierReader {
                 Isolation isolation =
                         world.random.nextInt(4) > 0 ? Isolation.READ_COMMITTED : Isolation.READ_UNCOMMITTED;
                 fetch(broker, leader, isolation);
-                lookUp(broker, leader, isolation);
+                if (!lastPass || world.random.nextInt(4) == 0) {
+                    lookUp(broker, leader, isolation);
+                    readFollowers(isolation);
+                }
             }
         });
         if (!lastPass || !isAtEnd()) {
@@ -79,8 +82,12 @@ final class TierReader {
         switch (broker.fetch()
                 .fetch(new FetchRequest(List.of(from), 0, 1 << 20, 0, isolation))
                 .getFirst()) {
-            case FetchOutcome.Data data ->
-                fetched(data, isolation, position < leader.log().logStartOffset());
+            case FetchOutcome.Data data -> {
+                try (LogSlice _ = data.slice()) {
+                    position = check(
+                            position, data, isolation, position < leader.log().logStartOffset());
+                }
+            }
             case FetchOutcome.Diverged diverged ->
                 throw history.violation(
                         "I5 a reader at " + position + " after epoch " + lastEpoch + " gets " + diverged);
@@ -99,22 +106,33 @@ final class TierReader {
         }
     }
 
-    private void fetched(FetchOutcome.Data data, Isolation isolation, boolean remote) {
-        List<PlainBatch> batches;
-        try (LogSlice slice = data.slice()) {
-            batches = PlainBatch.split(slice.toBuffer());
+    private void readFollowers(Isolation isolation) {
+        long offset = world.random.nextLong(model.end() + 1);
+        if (world.random.nextInt(3) == 0 && !history.hadUncleanElection()) {
+            RackReader.read(
+                    world,
+                    history.partition,
+                    offset,
+                    isolation,
+                    data -> tier.reachedIf(check(offset, data, isolation, false) > offset, TierPath.FOLLOWER_READ));
         }
+    }
+
+    /** Returns the offset after the batches. */
+    private long check(long offset, FetchOutcome.Data data, Isolation isolation, boolean remote) {
+        List<PlainBatch> batches = PlainBatch.split(data.slice().toBuffer());
+        long next = offset;
         for (PlainBatch batch : batches) {
-            if (!model.at(position).equals(Optional.of(batch))) {
-                throw history.violation(
-                        "I5 a reader at " + position + " gets " + batch + " instead of " + model.at(position));
+            if (!model.at(next).equals(Optional.of(batch))) {
+                throw history.violation("I5 a reader at " + next + " gets " + batch + " instead of " + model.at(next));
             }
             if (isolation == Isolation.READ_COMMITTED && batch.isTransactionalData() && !history.isUndecided(batch)) {
                 checkOutcome(batch, batches, data.aborted(), remote);
             }
             tier.reachedIf(remote, TierPath.REMOTE_READ);
-            position = batch.end();
+            next = batch.end();
         }
+        return next;
     }
 
     /** Kafka's clients hide a producer's batches from the first offset up to a marker; the REST API uses both offsets. */

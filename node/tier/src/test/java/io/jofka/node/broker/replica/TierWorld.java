@@ -108,7 +108,9 @@ final class TierWorld implements ReplicaFeature {
                 _ -> {});
         broker.every(40 * MS, () -> {
             uploader.status().problem().ifPresent(this::checkProblem);
-            uploader.tick();
+            if (!leaders.all().isEmpty() || world.random.nextInt(3) == 0) {
+                uploader.tick();
+            }
         });
         broker.every(any(70, 150, 400) * MS, housekeeper::retention);
     }

@@ -34,6 +34,7 @@ record UnreliableStore(TierWorld tier, ReplicaBroker broker) implements ObjectSt
 
     @Override
     public CompletableFuture<byte[]> get(String key, long from, int length) {
+        tier.trace(() -> "node " + broker.node().id + " gets " + key + " at " + from);
         return call(() -> tier.objects.store.get(key, from, length).thenApply(this::damage));
     }
 
