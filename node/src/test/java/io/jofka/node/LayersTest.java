@@ -38,6 +38,7 @@ final class LayersTest {
             "partition",
             "metadata",
             "shard",
+            "balance.plan",
             "access",
             "groups.message",
             "groups.machine",

@@ -1,5 +1,6 @@
 package io.jofka.node.boot;
 
+import io.jofka.node.balance.BalanceConfig;
 import io.jofka.node.security.AccessPolicy;
 import io.jofka.node.settings.Settings;
 import io.jofka.node.tier.TierSettings;
@@ -22,6 +23,7 @@ final class StartChecks {
                     throw new StartFailure(fault, null);
                 });
         List<String> warnings = new ArrayList<>(settings.warnings());
+        var _ = BalanceConfig.of(settings);
         warnings.addAll(TierSettings.warnings(settings));
         boolean allowsAnonymous = settings.flag(AccessSettings.ALLOW_ANONYMOUS);
         addresses

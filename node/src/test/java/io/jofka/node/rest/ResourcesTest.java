@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.greaterThan;
 
+import io.jofka.node.admin.rest.BalanceResource;
 import io.jofka.node.admin.rest.DamageResource;
 import io.jofka.node.admin.rest.ElectionsResource;
 import io.jofka.node.admin.rest.NodesResource;
@@ -33,12 +34,13 @@ class ResourcesTest {
             ElectionsResource.class,
             DamageResource.class,
             ReassignmentsResource.class,
+            BalanceResource.class,
             GroupsResource.class,
             GroupOffsetsResource.class,
             NodesResource.class,
             RaftResource.class);
 
-    private static final Set<String> ROOTS = Set.of("topics", "nodes", "raft", "reassignments", "groups");
+    private static final Set<String> ROOTS = Set.of("topics", "nodes", "raft", "reassignments", "balance", "groups");
 
     /** Below the same roots, served by the data path. */
     private static final Set<String> DATA = Set.of(

@@ -105,6 +105,10 @@ public final class NodeProcess implements Server {
         if (options.quick() && jar.equals(jar())) {
             command.addAll(StartCache.options(jar));
         }
+        // replicas stay where a test finds them, unless it sets the mode; earlier builds do not know the setting
+        if (jar.equals(jar()) && options.properties().containsKey("server.cluster.peers")) {
+            command.add("-Djofka.balance.mode=propose");
+        }
         command.addAll(options.jvm());
         settings(options).forEach(setting -> command.add("-D" + setting));
         command.add("-jar");

@@ -2,6 +2,7 @@ package io.jofka.node.admin;
 
 import io.jofka.node.admin.kafka.AdminApis;
 import io.jofka.node.admin.rest.AclsResource;
+import io.jofka.node.admin.rest.BalanceResource;
 import io.jofka.node.admin.rest.ClusterDenials;
 import io.jofka.node.admin.rest.DamageResource;
 import io.jofka.node.admin.rest.DenialsResource;
@@ -14,6 +15,9 @@ import io.jofka.node.admin.rest.ReassignmentsResource;
 import io.jofka.node.admin.rest.TopicConfigsResource;
 import io.jofka.node.admin.rest.TopicsResource;
 import io.jofka.node.admin.rest.UsersResource;
+import io.jofka.node.balance.BalanceConfig;
+import io.jofka.node.balance.Balancing;
+import io.jofka.node.balance.MoveRate;
 import io.jofka.node.broker.PartitionDamage;
 import io.jofka.node.server.Extensions;
 import io.jofka.node.server.FeatureType;
@@ -21,13 +25,18 @@ import io.jofka.node.server.NodeFeature;
 import io.jofka.node.server.Platform;
 import java.util.List;
 
-/** Describes and changes topics, nodes, the quorum, users, ACLs and quotas, over REST and the Kafka protocol. */
+/** Describes and changes topics, nodes, the quorum, users, ACLs and quotas, over REST and the Kafka protocol. Runs the balancer. */
 public final class Admin implements NodeFeature {
-    public static final FeatureType TYPE = new FeatureType(
-            List.of(),
-            node -> new Admin(node.platform(), node.extensions(), node.broker().damage()));
+    public static final FeatureType TYPE = new FeatureType(BalanceConfig.SETTINGS, node -> {
+        BalanceConfig balance = BalanceConfig.of(node.settings());
+        node.broker().defaultMoveRate(new MoveRate(node.platform().nodeId(), balance));
+        return new Admin(node.platform(), node.extensions(), node.broker().damage(), balance);
+    });
 
-    public Admin(Platform platform, Extensions extensions, PartitionDamage damage) {
+    private final Balancing balancing;
+
+    public Admin(Platform platform, Extensions extensions, PartitionDamage damage, BalanceConfig balance) {
+        this.balancing = new Balancing(platform, balance);
         ClusterDenials denials =
                 new ClusterDenials(platform.nodeId(), platform.security().denials(), platform.net(), platform::nodeIds);
         extensions.kafkaApis(AdminApis.of(platform, extensions));
@@ -37,6 +46,7 @@ public final class Admin implements NodeFeature {
                 new PartitionsResource(platform),
                 new ElectionsResource(platform),
                 new ReassignmentsResource(platform),
+                new BalanceResource(platform, balancing),
                 new NodesResource(platform),
                 new RaftResource(platform),
                 new UsersResource(platform),
@@ -44,5 +54,15 @@ public final class Admin implements NodeFeature {
                 new QuotasResource(platform),
                 new DamageResource(platform, damage, extensions.lossListeners()),
                 new DenialsResource(denials)));
+    }
+
+    @Override
+    public void start() {
+        balancing.start();
+    }
+
+    @Override
+    public void close() {
+        balancing.close();
     }
 }

@@ -1,5 +1,6 @@
 package io.jofka.node.admin;
 
+import io.jofka.node.balance.BalanceConfig;
 import io.jofka.node.broker.PartitionDamage;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.server.Extensions;
@@ -16,6 +17,7 @@ public final class TestAdmin {
                 platform,
                 extensions,
                 (_, _, action) -> CompletableFuture.completedFuture(new Outcome.Ok<>(
-                        new PartitionDamage.Report(List.of(), List.of(), action == PartitionDamage.Action.SCRUB, 1))));
+                        new PartitionDamage.Report(List.of(), List.of(), action == PartitionDamage.Action.SCRUB, 1))),
+                new BalanceConfig("auto", 30_000, 900_000, 1 << 20, 90));
     }
 }

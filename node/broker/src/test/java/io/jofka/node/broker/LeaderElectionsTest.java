@@ -18,6 +18,7 @@ import io.jofka.node.controller.ClusterAdmin.Ballot;
 import io.jofka.node.controller.ClusterAdmin.Election;
 import io.jofka.node.controller.ClusterAdmin.Place;
 import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.PartitionImage;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,6 +62,23 @@ final class LeaderElectionsTest {
         public CompletableFuture<Answer<List<Integer>>> moveReplicas(
                 List<Move> moves, boolean validateOnly, int timeoutMs) {
             throw new UnsupportedOperationException("nothing moves");
+        }
+
+        @Override
+        public CompletableFuture<Answer<List<Integer>>> movePlanned(
+                MetadataCommand.MoveReplicas command, int timeoutMs) {
+            throw new UnsupportedOperationException("nothing is balanced");
+        }
+
+        @Override
+        public CompletableFuture<Answer<String>> pin(
+                String topic, OptionalInt partition, boolean pinned, int timeoutMs) {
+            throw new UnsupportedOperationException("nothing is balanced");
+        }
+
+        @Override
+        public CompletableFuture<Answer<String>> setBalanceMode(String mode, int timeoutMs) {
+            throw new UnsupportedOperationException("nothing is balanced");
         }
 
         @Override

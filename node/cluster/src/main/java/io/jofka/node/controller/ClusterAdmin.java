@@ -1,9 +1,11 @@
 package io.jofka.node.controller;
 
 import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataLevel;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -15,8 +17,17 @@ public interface ClusterAdmin {
     CompletableFuture<Answer<Integer>> electLeaders(
             Election kind, List<Ballot> ballots, boolean validateOnly, int timeoutMs);
 
-    /** Starts or cancels reassignments and returns the target replicas. */
+    /** Starts or cancels reassignments, pins their partitions, and returns the target replicas. */
     CompletableFuture<Answer<List<Integer>>> moveReplicas(List<Move> moves, boolean validateOnly, int timeoutMs);
+
+    /** Starts or cancels the moves of a planner, and returns the target replicas. */
+    CompletableFuture<Answer<List<Integer>>> movePlanned(MetadataCommand.MoveReplicas command, int timeoutMs);
+
+    /** Pins or releases a partition, or all of the topic. */
+    CompletableFuture<Answer<String>> pin(String topic, OptionalInt partition, boolean pinned, int timeoutMs);
+
+    /** Sets the balancer's mode for the whole cluster. */
+    CompletableFuture<Answer<String>> setBalanceMode(String mode, int timeoutMs);
 
     /**
      * Drains a node, which hands over its partition leadership, or ends draining and decommissioning. Returns the node

@@ -149,10 +149,38 @@ public sealed interface MetadataCommand<A> {
     }
 
     /** Moves replicas, or cancels a move (KIP-455); one result each, in order: the future replicas. */
-    record MoveReplicas(List<Move> moves) implements MetadataCommand<List<Outcome<List<Integer>>>> {}
+    record MoveReplicas(List<Move> moves, Origin origin) implements MetadataCommand<List<Outcome<List<Integer>>>> {
+        public MoveReplicas(List<Move> moves) {
+            this(moves, Origin.MANUAL);
+        }
 
-    /** @param target node ids in order of preference; empty: cancel the move */
-    record Move(TopicPartition partition, Optional<List<Integer>> target) {}
+        /** Who chose the nodes. */
+        public enum Origin {
+            /** An operator. The move pins its partition. */
+            MANUAL,
+            /** A planner, at an operator's request. */
+            PLANNED,
+            /** The balancer. The move is refused if its partition has changed or is pinned. */
+            AUTOMATIC
+        }
+    }
+
+    /** Pins or releases a partition, or all of a topic; the result is the topic's name. */
+    record PinPartitions(String topic, OptionalInt partition, boolean pinned)
+            implements MetadataCommand<Outcome<String>> {}
+
+    /** @param mode one of {@link BalanceState#MODES} */
+    record SetBalanceMode(String mode) implements MetadataCommand<Outcome<String>> {}
+
+    /**
+     * @param target node ids in order of preference; empty: cancel the move
+     * @param partitionEpoch on which an automatic move is based
+     */
+    record Move(TopicPartition partition, Optional<List<Integer>> target, int partitionEpoch) {
+        public Move(TopicPartition partition, Optional<List<Integer>> target) {
+            this(partition, target, 0);
+        }
+    }
 
     /** Assigns the next {@code size} producer ids to a node; the result is the first of them. */
     record TakeProducerIds(int node, int size) implements MetadataCommand<Outcome<Long>> {}

@@ -46,7 +46,7 @@ public enum NamedConfigs {
     /**
      * What a key of {@link ClusterImage#nodeConfigs} belongs to, for people and programs to read.
      *
-     * @param type {@code node}, {@code group} or {@code clientMetrics}
+     * @param type {@code node}, {@code group}, {@code balancer} or {@code clientMetrics}
      * @param name empty for the default of all nodes
      */
     public record Owner(String type, String name) {
@@ -54,6 +54,7 @@ public enum NamedConfigs {
         public String toString() {
             return switch (type) {
                 case "node" -> name.isEmpty() ? "all nodes" : "node " + name;
+                case "balancer" -> name.isEmpty() ? "the balancer" : "the balancer for topic " + name;
                 case "group" -> "group " + name;
                 default -> "client metrics subscription " + name;
             };
@@ -61,6 +62,9 @@ public enum NamedConfigs {
     }
 
     public static Owner owner(String key) {
+        if (key.startsWith(BalanceState.NAME)) {
+            return new Owner("balancer", key.substring(BalanceState.NAME.length()));
+        }
         return of(key).map(kind -> new Owner(kind == GROUP ? "group" : "clientMetrics", kind.name(key)))
                 .orElseGet(() -> new Owner("node", key));
     }
@@ -71,6 +75,13 @@ public enum NamedConfigs {
                 .filter(key -> key.startsWith(prefix))
                 .map(this::name)
                 .toList();
+    }
+
+    /** The number that {@link #MAX_NAMES} limits. */
+    public static long count(ClusterImage image) {
+        return image.allNodeConfigs().keySet().stream()
+                .filter(key -> !key.startsWith(BalanceState.NAME))
+                .count();
     }
 
     public ConfigTable table() {

@@ -30,6 +30,13 @@ public record PartitionImage(
         this(partition, replicas, isr, eligible, leader, leaderEpoch, partitionEpoch, List.of(), List.of());
     }
 
+    /** The replicas once the current move, if any, is complete. */
+    public List<Integer> target() {
+        return removing.isEmpty()
+                ? replicas
+                : replicas.stream().filter(node -> !removing.contains(node)).toList();
+    }
+
     public boolean isMoving() {
         return !adding.isEmpty() || !removing.isEmpty();
     }

@@ -18,6 +18,7 @@ import io.jofka.node.metadata.decide.MachineFixture;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -69,7 +70,7 @@ final class NamedConfigsTest {
     })
     void badSettingsAreRefused(String resource, String key, String value) {
         assertThat(alter(resource, set(key, value)), is(Optional.of(Fault.INVALID_CONFIG)));
-        assertThat(cluster.image.allNodeConfigs(), is(Map.of()));
+        assertThat(cluster.image.allNodeConfigs().keySet(), is(Set.of(BalanceState.NAME)));
     }
 
     @Test

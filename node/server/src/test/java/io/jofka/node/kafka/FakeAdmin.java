@@ -8,10 +8,12 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.ClusterAdmin;
 import io.jofka.node.controller.TopicAdmin;
+import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.TopicImage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -180,6 +182,21 @@ public final class FakeAdmin implements TopicAdmin, ClusterAdmin, ProducerIds, R
             moved.add(move);
             return new Outcome.Ok<>(move.target().get());
         });
+    }
+
+    @Override
+    public CompletableFuture<Answer<List<Integer>>> movePlanned(MetadataCommand.MoveReplicas command, int timeoutMs) {
+        throw new UnsupportedOperationException("nothing is balanced");
+    }
+
+    @Override
+    public CompletableFuture<Answer<String>> pin(String topic, OptionalInt partition, boolean pinned, int timeoutMs) {
+        throw new UnsupportedOperationException("nothing is balanced");
+    }
+
+    @Override
+    public CompletableFuture<Answer<String>> setBalanceMode(String mode, int timeoutMs) {
+        throw new UnsupportedOperationException("nothing is balanced");
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.QuorumAdmin;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -388,6 +390,21 @@ public final class FakeCluster implements MetadataImages, TopicAdmin, ClusterAdm
                             removing));
         }
         return new Outcome.Ok<>(target);
+    }
+
+    @Override
+    public CompletableFuture<Answer<List<Integer>>> movePlanned(MetadataCommand.MoveReplicas command, int timeoutMs) {
+        throw new UnsupportedOperationException("one node is balanced");
+    }
+
+    @Override
+    public CompletableFuture<Answer<String>> pin(String topic, OptionalInt partition, boolean pinned, int timeoutMs) {
+        return each(List.of(topic), Outcome.Ok::new);
+    }
+
+    @Override
+    public CompletableFuture<Answer<String>> setBalanceMode(String mode, int timeoutMs) {
+        return each(List.of(mode), Outcome.Ok::new);
     }
 
     @Override

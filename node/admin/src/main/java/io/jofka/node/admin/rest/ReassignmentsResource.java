@@ -139,7 +139,7 @@ public final class ReassignmentsResource {
             return Response.ok(new ReassignmentPage(plan, null, plan.size(), rate == null ? now : unlimited(rate)))
                     .build();
         }
-        long index = moves.begin(planned, spec.throttleBytesPerSecond(), timeoutMs);
+        long index = moves.begin(planned, spec, timeoutMs);
         return Response.status(Response.Status.ACCEPTED)
                 .header(HttpHeaders.LOCATION, ADDRESS)
                 .header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), index)

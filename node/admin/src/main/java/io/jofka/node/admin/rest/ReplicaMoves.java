@@ -3,7 +3,9 @@ package io.jofka.node.admin.rest;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.ReassignmentSpec;
 import io.jofka.api.model.ReplicaMove;
+import io.jofka.node.balance.plan.BalancePlanner;
 import io.jofka.node.common.Outcome;
+import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.ClusterAdmin.Move;
 import io.jofka.node.controller.ClusterAdmin.Place;
 import io.jofka.node.controller.TopicAdmin.Answer;
@@ -11,9 +13,11 @@ import io.jofka.node.controller.TopicAdmin.ConfigChange;
 import io.jofka.node.controller.TopicAdmin.ConfigOp;
 import io.jofka.node.controller.TopicAdmin.Resource;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.MetadataCommand;
+import io.jofka.node.metadata.MetadataCommand.MoveReplicas;
+import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.NodeConfigKeys;
-import io.jofka.node.metadata.decide.ReassignmentPlanner;
 import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
@@ -24,6 +28,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a reassignment request into replica moves, validates all of them, and only then starts them. Thread-safe. */
@@ -61,9 +66,11 @@ record ReplicaMoves(Platform platform, MetadataChanges changes) {
         }
         ClusterImage image = platform.images().current();
         Set<String> wanted = topics(image, spec.topics());
-        return ReassignmentPlanner.plan(image, topic -> wanted.isEmpty() || wanted.contains(topic.name()), most)
-                .stream()
-                .map(step -> new ReplicaMove(step.topic(), step.partition(), step.replicas()))
+        BiPredicate<TopicImage, PartitionImage> movable =
+                (topic, partition) -> !partition.isMoving() && (wanted.isEmpty() || wanted.contains(topic.name()));
+        return BalancePlanner.plan(image, Set.of(), Set.of(), movable).stream()
+                .limit(most)
+                .map(move -> new ReplicaMove(move.topic(), move.id().partition(), move.to()))
                 .toList();
     }
 
@@ -108,7 +115,8 @@ record ReplicaMoves(Platform platform, MetadataChanges changes) {
      * Starts the moves. Sets the rate limit first, so that no move runs without it. Returns the metadata index that
      * contains all changes.
      */
-    long begin(List<ReplicaMove> planned, @Nullable Long rate, int timeoutMs) {
+    long begin(List<ReplicaMove> planned, ReassignmentSpec spec, int timeoutMs) {
+        Long rate = spec.throttleBytesPerSecond();
         long index = platform.images().current().index();
         if (rate != null) {
             ConfigOp op = rate == 0
@@ -124,10 +132,24 @@ record ReplicaMoves(Platform platform, MetadataChanges changes) {
         if (planned.isEmpty()) {
             return index;
         }
-        Answer<List<Integer>> answer =
-                changes.join(platform.metadata().cluster().moveReplicas(moves(planned), false, timeoutMs), timeoutMs);
+        Answer<List<Integer>> answer = changes.join(
+                spec.moves() == null
+                        ? platform.metadata().cluster().movePlanned(withoutPins(planned), timeoutMs)
+                        : platform.metadata().cluster().moveReplicas(moves(planned), false, timeoutMs),
+                timeoutMs);
         refuse(answer, " The other moves in the request have started.");
         return answer.index();
+    }
+
+    private MoveReplicas withoutPins(List<ReplicaMove> planned) {
+        TopicViews views = new TopicViews(platform);
+        return new MoveReplicas(
+                planned.stream()
+                        .map(move -> new MetadataCommand.Move(
+                                new TopicPartition(views.find(move.topic()).id(), move.partition()),
+                                Optional.of(move.replicas())))
+                        .toList(),
+                MoveReplicas.Origin.PLANNED);
     }
 
     private static void refuse(Answer<List<Integer>> answer, String others) {

@@ -194,6 +194,18 @@ class MovesTest {
         assertThat("one node is balanced", nothing.path("total").asInt(), is(0));
     }
 
+    @Test
+    void theBalancerRejectsWhatItDoesNotKnow() {
+        assertThat(send(200, "GET", "/api/v1/balance", "").path("mode").asText(), is("auto"));
+        assertThat(send(200, "GET", "/api/v1/balance/pins", "").path("total").asInt(), is(0));
+        assertThat(refused(422, "PUT", "/api/v1/balance", "{}"), is("INVALID_BODY /mode"));
+        assertThat(refused(422, "PUT", "/api/v1/balance", "{\"mode\":\"on\"}"), is("INVALID_BODY /mode"));
+        assertThat(refused(404, "PUT", "/api/v1/balance/pins/none", ""), is("UNKNOWN_TOPIC_OR_PARTITION -"));
+        assertThat(
+                refused(404, "DELETE", "/api/v1/balance/pins/t?partition=2", ""), is("UNKNOWN_TOPIC_OR_PARTITION -"));
+        assertThat(refused(400, "DELETE", "/api/v1/balance/pins/t?partition=", ""), is("INVALID_PARAMETER ?partition"));
+    }
+
     private static final String NODE = "/api/v1/nodes/1";
 
     @Test

@@ -25,6 +25,7 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.common.TrafficListener;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.RemoteCommits;
+import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.ConfigKey;
@@ -36,6 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.function.ToLongBiFunction;
 
 /** The broker layer of a node: created, started and closed once. Its services are thread-safe. */
 public final class Broker {
@@ -59,6 +61,7 @@ public final class Broker {
     private final Scrubber scrubber;
     private final PartitionDamage damage;
     private final ReplicaFetchers fetchers;
+    private ToLongBiFunction<ClusterImage, ClusterImage> defaultMoveRate = (_, _) -> ReplicaThrottle.UNLIMITED;
     private final FollowerFetchHandler service;
     private final LeaderReplicas leaders;
     private final FollowerReplicas followers;
@@ -155,6 +158,11 @@ public final class Broker {
                 LeaderReplicas::offlineCount);
     }
 
+    /** Sets the bytes per second that this node fetches for moves without a throttle, after each change of the image. Call it before the start. */
+    public void defaultMoveRate(ToLongBiFunction<ClusterImage, ClusterImage> rate) {
+        defaultMoveRate = rate;
+    }
+
     /** Sets the listener for replication traffic from this node to its followers. */
     public void watched(TrafficListener traffic) {
         service.watched(traffic);
@@ -167,7 +175,9 @@ public final class Broker {
     public CompletableFuture<Void> start() {
         images.onChange(partitions);
         images.onChange((before, after) -> {
-            fetchers.limit(Long.parseLong(configs.nodeValue(after, MOVE_RATE)));
+            long throttle = Long.parseLong(configs.nodeValue(after, MOVE_RATE));
+            long otherwise = defaultMoveRate.applyAsLong(before, after);
+            fetchers.limit(throttle == ReplicaThrottle.UNLIMITED ? otherwise : throttle);
             service.limit(Long.parseLong(configs.nodeValue(after, LEAVE_RATE)));
         });
         housekeeper.start();

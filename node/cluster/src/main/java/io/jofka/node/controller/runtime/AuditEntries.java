@@ -69,13 +69,9 @@ final class AuditEntries {
                 each(
                         elect.partitions(),
                         partition -> new Item("electLeader", partition(partition, image), "election=" + elect.kind()));
-            case MetadataCommand.MoveReplicas move ->
-                each(
-                        move.moves(),
-                        one -> new Item(
-                                one.target().isPresent() ? "moveReplicas" : "cancelReassignment",
-                                partition(one.partition(), image),
-                                one.target().map(target -> "replicas=" + target).orElse("")));
+            case MetadataCommand.MoveReplicas move -> each(move.moves(), one -> moved(one, image));
+            case MetadataCommand.PinPartitions pin -> List.of(pinned(pin));
+            case MetadataCommand.SetBalanceMode set -> List.of(new Item("setBalanceMode", "cluster", set.mode()));
             case MetadataCommand.RegisterNode _,
                     MetadataCommand.FenceNode _,
                     MetadataCommand.AlterIsr _,
@@ -87,6 +83,20 @@ final class AuditEntries {
                     MetadataCommand.RaiseMetadataLevel _,
                     MetadataCommand.NameCluster _ -> List.of();
         };
+    }
+
+    private static Item moved(MetadataCommand.Move move, ClusterImage image) {
+        return new Item(
+                move.target().isPresent() ? "moveReplicas" : "cancelReassignment",
+                partition(move.partition(), image),
+                move.target().map(target -> "replicas=" + target).orElse(""));
+    }
+
+    private static Item pinned(MetadataCommand.PinPartitions pin) {
+        return new Item(
+                pin.pinned() ? "pinPartitions" : "releasePins",
+                "topic " + pin.topic(),
+                pin.partition().isPresent() ? "partition=" + pin.partition().getAsInt() : "");
     }
 
     private static Item deleted(List<AclRule> acls) {

@@ -105,6 +105,8 @@ public final class CommandSubmitter {
             case MetadataCommand.RegisterNode _,
                     MetadataCommand.FenceNode _,
                     MetadataCommand.DrainNode _,
+                    MetadataCommand.PinPartitions _,
+                    MetadataCommand.SetBalanceMode _,
                     MetadataCommand.DecommissionNode _,
                     MetadataCommand.TakeProducerIds _,
                     MetadataCommand.RaiseMetadataLevel _,

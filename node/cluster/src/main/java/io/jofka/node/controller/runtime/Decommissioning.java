@@ -130,7 +130,7 @@ final class Decommissioning {
                 .toList();
         if (!moves.isEmpty()) {
             commandPending = true;
-            var _ = loop.call(new MoveReplicas(moves), false, COMMAND_MS)
+            var _ = loop.call(new MoveReplicas(moves, MoveReplicas.Origin.PLANNED), false, COMMAND_MS)
                     .thenAccept(reply -> told("moving replicas off node " + node.id(), reply));
         }
     }

@@ -49,6 +49,22 @@ record LocalClusterAdmin(ItemCommands commands) implements ClusterAdmin {
     }
 
     @Override
+    public CompletableFuture<Answer<List<Integer>>> movePlanned(MetadataCommand.MoveReplicas command, int timeoutMs) {
+        return commands.submit(command, command.moves().size(), false, timeoutMs, results -> results);
+    }
+
+    @Override
+    public CompletableFuture<Answer<String>> pin(String topic, OptionalInt partition, boolean pinned, int timeoutMs) {
+        return commands.submit(
+                new MetadataCommand.PinPartitions(topic, partition, pinned), 1, false, timeoutMs, List::of);
+    }
+
+    @Override
+    public CompletableFuture<Answer<String>> setBalanceMode(String mode, int timeoutMs) {
+        return commands.submit(new MetadataCommand.SetBalanceMode(mode), 1, false, timeoutMs, List::of);
+    }
+
+    @Override
     public CompletableFuture<Answer<Integer>> drain(int node, boolean draining, boolean validateOnly, int timeoutMs) {
         return one(new DrainNode(node, draining), validateOnly, timeoutMs);
     }

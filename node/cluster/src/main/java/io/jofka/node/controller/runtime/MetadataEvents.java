@@ -1,6 +1,7 @@
 package io.jofka.node.controller.runtime;
 
 import io.jofka.node.common.EventSink;
+import io.jofka.node.metadata.BalanceState;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.NamedConfigs;
@@ -53,6 +54,11 @@ record MetadataEvents(EventSink events) {
                     }
                 }
                 case MetadataRecord.TopicConfig config -> configured(config, before, after);
+                case MetadataRecord.NodeConfig config
+                when config.node().startsWith(BalanceState.NAME)
+                        && !config.entries().containsKey(BalanceState.MODE) -> {
+                    // mostly part of a change that has its own event
+                }
                 case MetadataRecord.NodeConfig config -> {
                     NamedConfigs.Owner owner = NamedConfigs.owner(config.node());
                     events.publish(

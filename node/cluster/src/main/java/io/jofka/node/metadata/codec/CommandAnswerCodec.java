@@ -128,7 +128,8 @@ public final class CommandAnswerCodec {
                 only(message, CommandAnswerCodec::integer);
             case MetadataCommand.TakeProducerIds _, MetadataCommand.Restore _, MetadataCommand.ChangeTable _ ->
                 only(message, VerdictMessage::getNumber);
-            case MetadataCommand.NameCluster _ -> only(message, VerdictMessage::getText);
+            case MetadataCommand.NameCluster _, MetadataCommand.PinPartitions _, MetadataCommand.SetBalanceMode _ ->
+                only(message, VerdictMessage::getText);
         };
         return new ControllerReply.Done<>(message.getIndex(), (A) answer);
     }

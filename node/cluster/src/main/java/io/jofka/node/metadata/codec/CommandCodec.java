@@ -42,8 +42,6 @@ import io.jofka.node.metadata.proto.GrowTopicsMessage;
 import io.jofka.node.metadata.proto.GrowthMessage;
 import io.jofka.node.metadata.proto.Ints;
 import io.jofka.node.metadata.proto.IsrChangeMessage;
-import io.jofka.node.metadata.proto.MoveMessage;
-import io.jofka.node.metadata.proto.MoveReplicasMessage;
 import io.jofka.node.metadata.proto.NewTopicMessage;
 import io.jofka.node.metadata.proto.NodeStateMessage;
 import io.jofka.node.metadata.proto.RegisterNodeMessage;
@@ -99,7 +97,9 @@ final class CommandCodec {
                         .setDesignated(c.kind() == ElectLeaders.Election.DESIGNATED)
                         .addAllChosen(c.chosen())
                         .addAllPartitions(each(c.partitions(), ProtoIds::key)));
-            case MoveReplicas c -> message.setMoveReplicas(message(c));
+            case MoveReplicas c -> message.setMoveReplicas(MoveCodec.message(c));
+            case MetadataCommand.PinPartitions c -> message.setPinPartitions(MoveCodec.message(c));
+            case MetadataCommand.SetBalanceMode c -> message.setSetBalanceMode(c.mode());
             case TakeProducerIds c ->
                 message.setTakeProducerIds(
                         TakeProducerIdsMessage.newBuilder().setNode(c.node()).setSize(c.size()));
@@ -165,16 +165,6 @@ final class CommandCodec {
         return message.build();
     }
 
-    private static MoveReplicasMessage message(MoveReplicas moves) {
-        MoveReplicasMessage.Builder message = MoveReplicasMessage.newBuilder();
-        moves.moves().forEach(move -> {
-            MoveMessage.Builder one = MoveMessage.newBuilder().setKey(ProtoIds.key(move.partition()));
-            move.target().ifPresent(target -> one.setTarget(ints(target)));
-            message.addMoves(one);
-        });
-        return message.build();
-    }
-
     /** Throws {@link UnreadableMetadata} on anything that this version does not understand. */
     static MetadataCommand<?> command(CommandMessage message) {
         return switch (message.getCommandCase()) {
@@ -221,15 +211,9 @@ final class CommandCodec {
                         election(message.getElectLeaders()),
                         each(message.getElectLeaders().getPartitionsList(), CommandCodec::partition),
                         List.copyOf(message.getElectLeaders().getChosenList()));
-            case MOVE_REPLICAS ->
-                new MoveReplicas(message.getMoveReplicas().getMovesList().stream()
-                        .map(move -> new MetadataCommand.Move(
-                                partition(move.getKey()),
-                                move.hasTarget()
-                                        ? Optional.of(
-                                                List.copyOf(move.getTarget().getValuesList()))
-                                        : Optional.empty()))
-                        .toList());
+            case MOVE_REPLICAS -> MoveCodec.command(message.getMoveReplicas());
+            case PIN_PARTITIONS -> MoveCodec.command(message.getPinPartitions());
+            case SET_BALANCE_MODE -> new MetadataCommand.SetBalanceMode(message.getSetBalanceMode());
             case TAKE_PRODUCER_IDS ->
                 new TakeProducerIds(
                         message.getTakeProducerIds().getNode(),
@@ -314,7 +298,7 @@ final class CommandCodec {
         return incarnations;
     }
 
-    private static TopicPartition partition(PartitionKey key) {
+    static TopicPartition partition(PartitionKey key) {
         var _ = requireNumber(key.getPartition());
         return ProtoIds.partition(key);
     }

@@ -232,7 +232,7 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
             Map<String, Optional<String>> entries = difference(before, after);
             if (before.isEmpty()
                     && !entries.isEmpty()
-                    && image.allNodeConfigs().size() + records.size() >= NamedConfigs.MAX_NAMES) {
+                    && NamedConfigs.count(image) + records.size() >= NamedConfigs.MAX_NAMES) {
                 return Outcome.refused(
                         Fault.POLICY_VIOLATION,
                         "At most " + NamedConfigs.MAX_NAMES + " groups, subscriptions and nodes can have settings");

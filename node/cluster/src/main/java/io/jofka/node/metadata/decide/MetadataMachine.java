@@ -67,6 +67,8 @@ public final class MetadataMachine {
             case AlterIsr alter -> replicas.alterIsr(image, alter);
             case ElectLeaders elect -> replicas.elect(image, elect);
             case MoveReplicas move -> replicas.move(image, move);
+            case MetadataCommand.PinPartitions pin -> BalanceDecisions.pin(image, pin);
+            case MetadataCommand.SetBalanceMode set -> BalanceDecisions.setMode(set);
             case TakeProducerIds take -> nodes.takeProducerIds(image, take);
             case AlterUsers alter -> users.alter(image, alter);
             case CreateAcls create -> access.create(image, create);

@@ -217,7 +217,8 @@ record NodeDecisions(MetadataLimits limits) {
         return new Decision<>(
                 List.of(
                         new MetadataRecord.Cluster(command.clusterId()),
-                        new Feature(Feature.METADATA, Feature.FIRST_LEVEL)),
+                        new Feature(Feature.METADATA, Feature.FIRST_LEVEL),
+                        BalanceDecisions.ofNewCluster()),
                 new Ok<>(command.clusterId()));
     }
 

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,10 +15,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Plans moves of replicas that spread replicas and leaders evenly over all usable nodes, or that empty a node. Greedy:
- * each step moves one replica from the fullest node that it can leave to the emptiest that can take it. Finally the
- * order of replicas is changed, which moves no data. A partition never spans fewer racks than before, and one that is
- * already moving is left alone. The same image gives the same plan. Pure; confined to one plan.
+ * Plans the moves that empty a node. Each replica goes to another rack if possible, and there to the node with the fewest
+ * replicas. The same image gives the same plan. Pure; confined to one plan.
  */
 public final class ReassignmentPlanner {
     /** The planned replicas of a partition. */
@@ -44,120 +41,25 @@ public final class ReassignmentPlanner {
             Optional<String> firstStuck,
             Optional<String> waitsFor) {}
 
-    private record Key(String topic, int partition) {}
-
     private final Map<Integer, NodeImage> usable = new HashMap<>();
     private final List<Integer> order;
     private final Map<Integer, Integer> replicas = new HashMap<>();
-    private final Map<Integer, Integer> preferred = new HashMap<>();
-    private final Map<Integer, Set<Key>> held = new HashMap<>();
-    private final Map<Key, List<Integer>> now = new HashMap<>();
-    private final Set<Key> changed = new LinkedHashSet<>();
+    private final List<Step> steps = new ArrayList<>();
 
-    private ReassignmentPlanner(ClusterImage image, Predicate<TopicImage> wanted) {
+    private ReassignmentPlanner(ClusterImage image) {
         image.nodes().stream().filter(NodeImage::isUsable).forEach(node -> usable.put(node.id(), node));
         order = usable.keySet().stream().sorted().toList();
         for (TopicImage topic : image.topics()) {
-            boolean may = wanted.test(topic);
-            for (PartitionImage partition : topic.partitions()) {
-                List<Integer> target = PartitionDraft.without(partition.replicas(), partition.removing());
-                count(target, 1);
-                if (may && !partition.isMoving()) {
-                    Key key = new Key(topic.name(), partition.partition());
-                    now.put(key, target);
-                    target.forEach(node -> held.computeIfAbsent(node, _ -> new LinkedHashSet<>())
-                            .add(key));
-                }
-            }
+            topic.partitions().forEach(partition -> count(partition.target(), 1));
         }
     }
 
     private void count(List<Integer> nodes, int sign) {
-        for (int i = 0; i < nodes.size(); i++) {
-            replicas.merge(nodes.get(i), sign, Integer::sum);
-            if (i == 0) {
-                preferred.merge(nodes.get(i), sign, Integer::sum);
-            }
-        }
+        nodes.forEach(node -> replicas.merge(node, sign, Integer::sum));
     }
 
     private int replicas(int node) {
         return replicas.getOrDefault(node, 0);
-    }
-
-    private int preferred(int node) {
-        return preferred.getOrDefault(node, 0);
-    }
-
-    private List<Integer> at(Key key) {
-        return now.getOrDefault(key, List.of());
-    }
-
-    private void change(Key key, List<Integer> next) {
-        List<Integer> before = at(key);
-        count(before, -1);
-        count(next, 1);
-        before.forEach(node -> held.getOrDefault(node, new HashSet<>()).remove(key));
-        next.forEach(
-                node -> held.computeIfAbsent(node, _ -> new LinkedHashSet<>()).add(key));
-        now.put(key, List.copyOf(next));
-        changed.add(key);
-    }
-
-    private List<Step> steps() {
-        return changed.stream()
-                .map(key -> new Step(key.topic(), key.partition(), at(key)))
-                .toList();
-    }
-
-    /** Changes at most {@code max} partitions, all of them in {@code wanted} topics; the load of all topics counts. */
-    public static List<Step> plan(ClusterImage image, Predicate<TopicImage> wanted, int max) {
-        ReassignmentPlanner plan = new ReassignmentPlanner(image, wanted);
-        while (plan.changed.size() < max && plan.spreadReplicas()) {
-            // one replica per round
-        }
-        while (plan.changed.size() < max && plan.spreadLeaders()) {
-            // one leader per round
-        }
-        return plan.steps();
-    }
-
-    private boolean spreadReplicas() {
-        List<Integer> byLoad = order.stream()
-                .sorted(Comparator.comparingInt(this::replicas).thenComparingInt(id -> id))
-                .toList();
-        for (int full : byLoad.reversed()) {
-            for (int empty : byLoad) {
-                if (replicas(full) - replicas(empty) < 2) {
-                    break;
-                }
-                Optional<Key> key = leaving(full, empty);
-                if (key.isPresent()) {
-                    change(key.get(), replaced(at(key.get()), full, empty));
-                    return true;
-                }
-            }
-        }
-        return false;
-    }
-
-    /**
-     * A partition with a replica that can move from {@code full} to {@code empty}, preferably a leader if {@code full}
-     * leads more.
-     */
-    private Optional<Key> leaving(int full, int empty) {
-        boolean leadsMore = preferred(full) > preferred(empty);
-        Optional<Key> other = Optional.empty();
-        for (Key key : held.getOrDefault(full, Set.of())) {
-            List<Integer> nodes = at(key);
-            if (!nodes.contains(empty) && racks(replaced(nodes, full, empty)) >= racks(nodes)) {
-                if ((nodes.getFirst() == full) == leadsMore) {
-                    return Optional.of(key);
-                }
-                other = other.or(() -> Optional.of(key));
-            }
-        }
-        return other;
     }
 
     private static List<Integer> replaced(List<Integer> nodes, int from, int to) {
@@ -173,30 +75,6 @@ public final class ReassignmentPlanner {
         return racks.size();
     }
 
-    private boolean spreadLeaders() {
-        List<Integer> byLeaders = order.stream()
-                .sorted(Comparator.comparingInt(this::preferred).thenComparingInt(id -> id))
-                .toList();
-        for (int much : byLeaders.reversed()) {
-            for (int little : byLeaders) {
-                if (preferred(much) - preferred(little) < 2) {
-                    break;
-                }
-                for (Key key : held.getOrDefault(much, Set.of())) {
-                    List<Integer> nodes = at(key);
-                    if (nodes.getFirst() == much && nodes.contains(little)) {
-                        List<Integer> next = new ArrayList<>(nodes);
-                        next.set(nodes.indexOf(little), much);
-                        next.set(0, little);
-                        change(key, next);
-                        return true;
-                    }
-                }
-            }
-        }
-        return false;
-    }
-
     /**
      * Plans to empty a node, with at most {@code max} partitions. A move to a node that is gone or is being
      * decommissioned gets a new target.
@@ -204,7 +82,7 @@ public final class ReassignmentPlanner {
      * @param gone nodes that are not expected to return
      */
     public static Leaving leave(ClusterImage image, int node, int max, Set<Integer> gone) {
-        ReassignmentPlanner plan = new ReassignmentPlanner(image, topic -> true);
+        ReassignmentPlanner plan = new ReassignmentPlanner(image);
         Predicate<Integer> lost = to -> to == node
                 || gone.contains(to)
                 || image.node(to).filter(known -> !known.decommissioning()).isEmpty();
@@ -225,7 +103,7 @@ public final class ReassignmentPlanner {
                             () -> Optional.of(name + " has no leader: none of its in-sync replicas, on nodes "
                                     + partition.isr() + ", is running"));
                 }
-                List<Integer> target = PartitionDraft.without(partition.replicas(), partition.removing());
+                List<Integer> target = partition.target();
                 boolean allLeave = target.stream().allMatch(lost);
                 if (partition.isMoving()
                         && !allLeave
@@ -243,14 +121,14 @@ public final class ReassignmentPlanner {
                 if (next.isEmpty()) {
                     stuck++;
                     first = first.or(() -> Optional.of(name));
-                } else if (plan.changed.size() < max) {
-                    Key key = new Key(topic.name(), partition.partition());
-                    plan.now.put(key, target);
-                    plan.change(key, next.get());
+                } else if (plan.steps.size() < max) {
+                    plan.count(target, -1);
+                    plan.count(next.get(), 1);
+                    plan.steps.add(new Step(topic.name(), partition.partition(), next.get()));
                 }
             }
         }
-        return new Leaving(plan.steps(), held, moving, stuck, first, waitsFor);
+        return new Leaving(List.copyOf(plan.steps), held, moving, stuck, first, waitsFor);
     }
 
     private static Optional<Integer> silent(ClusterImage image, PartitionImage partition) {

@@ -10,6 +10,7 @@ import io.jofka.node.metadata.MetadataCommand.ElectLeaders;
 import io.jofka.node.metadata.MetadataCommand.IsrChange;
 import io.jofka.node.metadata.MetadataCommand.Move;
 import io.jofka.node.metadata.MetadataCommand.MoveReplicas;
+import io.jofka.node.metadata.MetadataCommand.MoveReplicas.Origin;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.MetadataLimits;
 import io.jofka.node.metadata.MetadataRecord;
@@ -239,13 +240,16 @@ record ReplicaDecisions(MetadataLimits limits) {
 
     /** The results are the future replicas. */
     Decision<List<Outcome<List<Integer>>>> move(MetadataImage image, MoveReplicas command) {
-        return each(
-                image,
-                command.moves(),
-                Move::partition,
-                (move, named, leadership) -> move.target().isEmpty()
-                        ? cancel(named, leadership)
-                        : move(move.target().get(), image, named, leadership));
+        var decided = each(image, command.moves(), Move::partition, (move, named, leadership) -> {
+            if (command.origin() == Origin.AUTOMATIC
+                    && BalanceDecisions.isOutdated(image, move, named.draft().old())) {
+                return Outcome.<List<Integer>>refused(Fault.PRECONDITION_FAILED, "The automatic move is out of date");
+            }
+            return move.target().isEmpty()
+                    ? cancel(named, leadership)
+                    : move(move.target().get(), image, named, leadership);
+        });
+        return command.origin() == Origin.MANUAL ? BalanceDecisions.withPins(image, command.moves(), decided) : decided;
     }
 
     private static Outcome<List<Integer>> cancel(Named named, LeaderSelection leadership) {

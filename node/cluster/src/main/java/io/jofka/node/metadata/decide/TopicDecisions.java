@@ -16,8 +16,10 @@ import io.jofka.node.metadata.MetadataLimits;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.TopicNames;
+import io.jofka.node.metadata.codec.RecordCodec;
 import io.jofka.node.metadata.config.QuotedText;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -69,6 +71,7 @@ record TopicDecisions(
                         case Ok<TopicImage>(TopicImage topic) -> {
                             records.add(new MetadataRecord.RemoveTopic(topic.id()));
                             TierDecisions.retire(image, topic, records);
+                            records.addAll(BalanceDecisions.changePins(image, topic.id(), BitSet::clear));
                             yield new Ok<>(new RemovedTopic(topic.name(), topic.id()));
                         }
                     });
@@ -178,6 +181,9 @@ record TopicDecisions(
             }
             int first = topic.get().partitions().size();
             batch.addPartitions(topic.get().id(), first, assignment, partitions);
+            if (!growth.assignment().isEmpty()) {
+                batch.pin(topic.get().id(), first, growth.totalPartitions());
+            }
             return new Ok<>(growth.totalPartitions());
         });
     }
@@ -210,6 +216,9 @@ record TopicDecisions(
             boolean internal = TopicNames.isInternal(topic.name());
             records.add(new MetadataRecord.Topic(topic.name(), topic.id(), internal, -1, -1));
             addPartitions(topic.id(), 0, assignment, partitions);
+            if (!topic.assignment().isEmpty()) {
+                pin(topic.id(), 0, assignment.size());
+            }
             if (!topic.configs().isEmpty()) {
                 Map<String, Optional<String>> entries = new HashMap<>();
                 stripped(topic.configs()).forEach((key, value) -> entries.put(key, Optional.of(value)));
@@ -219,6 +228,13 @@ record TopicDecisions(
                 TierDecisions.activate(image, topic.id(), records);
             }
             collidingNames.put(TopicNames.collisionKey(topic.name()), topic.name());
+        }
+
+        void pin(UUID id, int first, int end) {
+            for (MetadataRecord record : BalanceDecisions.changePins(image, id, pins -> pins.set(first, end))) {
+                records.add(record);
+                bytes += RecordCodec.bytes(record).length;
+            }
         }
 
         void addPartitions(UUID id, int first, List<List<Integer>> assignment, PartitionDecisions partitions) {

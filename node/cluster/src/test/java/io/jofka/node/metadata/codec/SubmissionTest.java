@@ -89,6 +89,16 @@ final class SubmissionTest {
                         new AlterIsr(4, ID, List.of(new IsrChange(ID, 3, 5, 6, List.of(1, 4), Map.of(4, ID)))), one(7)),
                 Arguments.of(new ElectLeaders(Election.UNCLEAN, List.of(KEY)), one(4)),
                 Arguments.of(new ElectLeaders(Election.DESIGNATED, List.of(KEY), List.of(2)), one(2)),
+                Arguments.of(
+                        new MoveReplicas(
+                                List.of(new Move(KEY, Optional.of(List.of()), 7)), MoveReplicas.Origin.AUTOMATIC),
+                        one(List.of(4))),
+                Arguments.of(
+                        new MoveReplicas(List.of(new Move(KEY, Optional.empty())), MoveReplicas.Origin.PLANNED),
+                        one(List.of(4))),
+                Arguments.of(new MetadataCommand.PinPartitions("t", OptionalInt.of(0), true), new Outcome.Ok<>("t")),
+                Arguments.of(new MetadataCommand.PinPartitions("t", OptionalInt.empty(), false), new Outcome.Ok<>("t")),
+                Arguments.of(new MetadataCommand.SetBalanceMode("off"), new Outcome.Ok<>("off")),
                 Arguments.of(new MoveReplicas(List.of(new Move(KEY, Optional.of(List.of(4, 1))))), one(List.of(4, 1))),
                 Arguments.of(
                         new MoveReplicas(List.of(new Move(KEY, Optional.empty()))),

@@ -1,0 +1,127 @@
+package io.jofka.node.admin.rest;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.api.model.BalanceSpec;
+import io.jofka.api.model.BalanceStatus;
+import io.jofka.api.model.TopicPins;
+import io.jofka.api.model.TopicPinsPage;
+import io.jofka.node.balance.Balancing;
+import io.jofka.node.controller.TopicAdmin.Answer;
+import io.jofka.node.metadata.BalanceState;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.MetadataRecord.Feature;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.rest.MetadataIndexFilter;
+import io.jofka.node.rest.Paging;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.rest.resource.MetadataChanges;
+import io.jofka.node.server.Platform;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+
+/** The balancer's state and mode, and the pinned partitions. */
+@Path("/balance")
+@Produces(MediaType.APPLICATION_JSON)
+public final class BalanceResource {
+    private final Platform platform;
+    private final Balancing balancing;
+    private final MetadataChanges changes = new MetadataChanges();
+
+    public BalanceResource(Platform platform, Balancing balancing) {
+        this.platform = platform;
+        this.balancing = balancing;
+    }
+
+    @GET
+    public BalanceStatus status(@Context UriInfo uri) {
+        var _ = new Parameters(uri.getQueryParameters());
+        return balancing.status().orElseThrow(() -> {
+            requireBalancer();
+            return new ProblemException(Fault.NOT_CONTROLLER, "The active controller did not answer.");
+        });
+    }
+
+    @PUT
+    @Consumes(MediaType.APPLICATION_JSON)
+    public Response setMode(BalanceSpec spec, @Context UriInfo uri) {
+        int timeoutMs = MetadataChanges.timeoutMs(new Parameters(uri.getQueryParameters(), "timeoutMs"));
+        if (!BalanceState.MODES.contains(spec.mode())) {
+            throw BodyFields.invalid("/mode", "'mode' must be auto, propose, off or default.");
+        }
+        requireBalancer();
+        return done(platform.metadata().cluster().setBalanceMode(spec.mode(), timeoutMs), timeoutMs);
+    }
+
+    @GET
+    @Path("/pins")
+    public TopicPinsPage pins(@Context UriInfo uri) {
+        Paging paging = Paging.of(new Parameters(uri.getQueryParameters(), "limit", "pageToken"));
+        ClusterImage image = platform.images().current();
+        List<TopicPins> all = image.topics().stream()
+                .map(topic -> new TopicPins(
+                        topic.name(),
+                        BalanceState.pins(image, topic.id()).stream().boxed().toList()))
+                .filter(pins -> !pins.partitions().isEmpty())
+                .toList();
+        Paging.Slice<TopicPins> slice = paging.byText(all, TopicPins::topic);
+        return new TopicPinsPage(slice.items(), slice.nextPageToken().orElse(null), slice.total());
+    }
+
+    @PUT
+    @Path("/pins/{topic}")
+    public Response pin(@PathParam("topic") String name, @Context UriInfo uri) {
+        return setPinned(name, true, uri);
+    }
+
+    @DELETE
+    @Path("/pins/{topic}")
+    public Response release(@PathParam("topic") String name, @Context UriInfo uri) {
+        return setPinned(name, false, uri);
+    }
+
+    private Response setPinned(String name, boolean pinned, UriInfo uri) {
+        Parameters parameters = new Parameters(uri.getQueryParameters(), "partition", "timeoutMs");
+        int timeoutMs = MetadataChanges.timeoutMs(parameters);
+        TopicViews views = new TopicViews(platform);
+        TopicImage topic = views.find(name);
+        OptionalInt partition = parameters.text("partition").stream()
+                .mapToInt(number -> views.find(topic, number).partition())
+                .findFirst();
+        requireBalancer();
+        return done(platform.metadata().cluster().pin(topic.name(), partition, pinned, timeoutMs), timeoutMs);
+    }
+
+    private void requireBalancer() {
+        int controller = platform.metadata().quorum().pulse().leader();
+        if (controller != platform.nodeId()
+                && platform.images()
+                        .current()
+                        .node(controller)
+                        .filter(node -> node.metadataLevel() < Feature.TIERING_LEVEL)
+                        .isPresent()) {
+            throw new ProblemException(
+                    Fault.FEATURE_OFF, "The active controller, node " + controller + ", has no balancer. Upgrade it.");
+        }
+    }
+
+    private Response done(CompletableFuture<Answer<String>> change, int timeoutMs) {
+        long index = changes.await(change, timeoutMs, "").index();
+        return Response.noContent()
+                .header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), index)
+                .build();
+    }
+}

@@ -1,0 +1,5 @@
+/** Tests of the balancer. */
+@NullMarked
+package io.jofka.node.balance;
+
+import org.jspecify.annotations.NullMarked;
