@@ -13,6 +13,7 @@ import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.S3Server;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What stops a restore from the store. One node runs at a time. */
+/** Restores of a single node, and what stops them. One node runs at a time. */
 @Tag("slow")
 class RestoreChecksIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
@@ -50,23 +51,7 @@ class RestoreChecksIT {
         try (NodeProcess node = NodeProcess.start(options("checks-lost").withProperty("log.retention.ms", "-1"))) {
             Rest api = node.api();
             assertThat(restore(node, "").err(), containsString("no snapshot of another cluster"));
-            api.createTopic("t", 2, Map.of("remote.storage.enable", "true"));
-            api.post("/topics/t/records", "{\"records\":[{\"partition\":0,\"value\":1},{\"partition\":1,\"value\":2}]}")
-                    .orFail();
-            Await.until(
-                    DEADLINE,
-                    "the uploads",
-                    () -> api.get("/topics/t/partitions")
-                            .json()
-                            .findValuesAsText("remoteEndOffset")
-                            .equals(List.of("1", "1")));
-            Await.until(DEADLINE, "an idle cluster uploads no snapshots for ten periods", () -> {
-                JsonNode before = api.get("/tier/generations").json();
-                return before.findPath("topics").asInt() == 1
-                        && !Await.within(
-                                Duration.ofSeconds(1),
-                                () -> !api.get("/tier/generations").json().equals(before));
-            });
+            fill(api);
             node.kill();
         }
         try (Stream<Path> files = Files.walk(store)) {
@@ -102,5 +87,57 @@ class RestoreChecksIT {
                     shell.run("jofka tier adopt && jofka tier status -o json").orFail(),
                     not(containsString("\"restored\"")));
         }
+    }
+
+    @Test
+    void metadataThatNeedsSeveralStepsComesBackFromMinio() {
+        try (S3Server minio = S3Server.minio()) {
+            String schemas;
+            try (NodeProcess node = NodeProcess.start(minio.configure(options("minio-lost")))) {
+                Rest api = node.api();
+                for (int i = 0; i < 4; i++) {
+                    String schema = "{\"type\":\"record\",\"name\":\"R" + i + "\",\"fields\":[],\"doc\":\""
+                            + "x".repeat(400_000) + "\"}";
+                    api.post(
+                                    "//subjects/s" + i + "/versions",
+                                    Rest.text(Rest.JSON.createObjectNode().put("schema", schema)))
+                            .orFail();
+                }
+                schemas = api.get("//schemas").orFail().text();
+                fill(api);
+                node.kill();
+            }
+            try (NodeProcess node = NodeProcess.start(minio.configure(options("minio-new")))) {
+                assertThat(
+                        new Shell(node, store)
+                                .run("jofka restore " + minio.url()
+                                        + " >&2 && jofka consume t --end --format value | sort")
+                                .orFail(),
+                        is("1\n2\n"));
+                assertThat(
+                        "the schemas are the same",
+                        node.api().get("//schemas").text().equals(schemas));
+            }
+        }
+    }
+
+    private static void fill(Rest api) {
+        api.createTopic("t", 2, Map.of("remote.storage.enable", "true"));
+        api.post("/topics/t/records", "{\"records\":[{\"partition\":0,\"value\":1},{\"partition\":1,\"value\":2}]}")
+                .orFail();
+        Await.until(
+                DEADLINE,
+                "the uploads",
+                () -> api.get("/topics/t/partitions")
+                        .json()
+                        .findValuesAsText("remoteEndOffset")
+                        .equals(List.of("1", "1")));
+        Await.until(DEADLINE, "an idle cluster uploads no snapshots for ten periods", () -> {
+            JsonNode before = api.get("/tier/generations").json();
+            return before.findPath("topics").asInt() == 1
+                    && !Await.within(
+                            Duration.ofSeconds(1),
+                            () -> !api.get("/tier/generations").json().equals(before));
+        });
     }
 }
