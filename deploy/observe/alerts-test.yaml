@@ -214,3 +214,21 @@ tests:
       - {series: 'jofka_tier_damaged_objects{job="jofka", instance="b"}', values: '1x4 0x36'}
     promql_expr_test:
       - {expr: 'count by (alertname, instance) (ALERTS{alertstate="firing"})', eval_time: 17m, exp_samples: [{labels: '{alertname="JofkaObjectsDamaged", instance="a"}', value: 1}]}
+
+  - name: moves are planned, and none runs
+    interval: 1m
+    input_series:
+      - {series: 'jofka_balance_moves_proposed{job="jofka", instance="a"}', values: '5x70'}
+      - {series: 'jofka_balance_moves_ongoing{job="jofka", instance="a"}', values: '0x70'}
+      - {series: 'jofka_balance_moves_proposed{job="jofka-2", instance="a"}', values: '5x70'}
+      - {series: 'jofka_balance_moves_ongoing{job="jofka-2", instance="a"}', values: '4x70'}
+    promql_expr_test:
+      - {expr: 'count by (alertname, job) (ALERTS{alertstate="firing"})', eval_time: 65m, exp_samples: [{labels: '{alertname="JofkaBalancingWaits", job="jofka"}', value: 1}]}
+
+  - name: moves are cancelled again and again
+    interval: 1m
+    input_series:
+      - {series: 'jofka_balance_moves_cancelled_total{job="jofka", instance="a"}', values: '0 1x20 2x20 3x20 4x10'}
+      - {series: 'jofka_balance_moves_cancelled_total{job="jofka-2", instance="a"}', values: '0x50 8x20'}
+    promql_expr_test:
+      - {expr: 'count by (alertname, job) (ALERTS{alertstate="firing"})', eval_time: 65m, exp_samples: [{labels: '{alertname="JofkaMovesKeepFailing", job="jofka"}', value: 1}]}

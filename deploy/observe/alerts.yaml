@@ -148,6 +148,22 @@ groups:
           summary: "{{ $labels.instance }} has found {{ $value }} missing or damaged objects"
           description: The event tier.object.damaged names them. Restore them from a copy or an earlier version of the bucket.
 
+      - alert: JofkaBalancingWaits
+        expr: max by (job) (jofka_balance_moves_proposed) > 0 and max by (job) (jofka_balance_moves_ongoing) == 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} planned moves of {{ $labels.job }} have not started"
+          description: The balancer only proposes them, or waits for a node. See docs/operate/balancing.md.
+
+      - alert: JofkaMovesKeepFailing
+        expr: sum by (job) (increase(jofka_balance_moves_cancelled_total[30m])) > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "The balancer of {{ $labels.job }} keeps cancelling moves"
+          description: The event balance.cancelled says why. Check the disk and network of the receiving node.
+
       - alert: JofkaRequestsRejected
         expr: sum by (job, instance, limit) (rate(jofka_rest_data_refusals_total{limit=~"requests|bodyBytes|longPolls|tails"}[5m])) > 0
         for: 5m
