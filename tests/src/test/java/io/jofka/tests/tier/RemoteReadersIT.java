@@ -223,6 +223,10 @@ class RemoteReadersIT {
 
     @Test
     void offsetsAndEpochsAreThoseOfAnUntieredTopic() {
+        assertThat(
+                "while it loads",
+                fetch("offsets", 0, -1, 0).required("errorCode").asInt(),
+                is(0));
         for (long time : List.of(0L, OLD_MS + 3, OLD_MS + 10, recentMs, Long.MAX_VALUE, -1L, -2L)) {
             assertThat("time " + time, listOffset("offsets", time), is(listOffset(UNTIERED, time)));
         }
@@ -292,6 +296,10 @@ class RemoteReadersIT {
     }
 
     private static JsonNode fetch(String topic, long offset, int lastEpoch) {
+        return fetch(topic, offset, lastEpoch, 20_000);
+    }
+
+    private static JsonNode fetch(String topic, long offset, int lastEpoch, int waitMs) {
         try (RawConnection connection = new RawConnection(node.kafka())) {
             JsonNode id = connection
                     .call(ApiKeys.METADATA, "{topics: [{name: \"" + topic + "\"}]}")
@@ -300,8 +308,8 @@ class RemoteReadersIT {
                     "{fetchOffset: %d, lastFetchedEpoch: %d, partitionMaxBytes: 1}".formatted(offset, lastEpoch);
             return call(
                     ApiKeys.FETCH,
-                    "{maxWaitMs: 20000, minBytes: 1, topics: [{topicId: %s, partitions: [%s]}]}"
-                            .formatted(id, position));
+                    "{maxWaitMs: %d, minBytes: 1, topics: [{topicId: %s, partitions: [%s]}]}"
+                            .formatted(waitMs, id, position));
         }
     }
 

@@ -8,6 +8,7 @@ import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.broker.OffsetService;
+import io.jofka.node.broker.ParallelLookups;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
@@ -111,11 +112,14 @@ record OffsetResets(GroupCalls groups, MetadataImages images, OffsetService offs
         OffsetSpec to = wanted.to() == null
                 ? new OffsetSpec.Earliest()
                 : parse(wanted.to()).among(offsets, partitions, Isolation.READ_COMMITTED);
+        Long shift = wanted.shiftBy();
+        if (shift == null) {
+            moves.addAll(ParallelLookups.map(
+                    to instanceof OffsetSpec.AtTime, List.copyOf(partitions), one -> move(committed, one, to)));
+            return moves;
+        }
         for (TopicPartition partition : partitions) {
-            Long shift = wanted.shiftBy();
-            if (shift == null) {
-                moves.add(move(committed, partition, to));
-            } else if (committed.containsKey(partition)) {
+            if (committed.containsKey(partition)) {
                 long shifted = Math.max(0, committed.getOrDefault(partition, 0L) + shift);
                 moves.add(move(committed, partition, new OffsetSpec.At(shifted)));
             }

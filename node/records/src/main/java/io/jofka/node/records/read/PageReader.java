@@ -25,6 +25,8 @@ import java.util.concurrent.TimeUnit;
 final class PageReader {
     /** Minimum share of each partition when a page covers many, so that not too much of each read is wasted. */
     private static final int MIN_SHARE_BYTES = 64 << 10;
+    /** How long a page waits for other partitions before it reports a failure of the object store. The next one retries. */
+    private static final int STORE_RETRY_MS = 1_000;
 
     private final FetchService log;
     private final AdmissionLimit budget;
@@ -64,6 +66,11 @@ final class PageReader {
                     : positions.stream().filter(p -> p.refused() == null).toList();
             if (open.isEmpty()) {
                 break;
+            }
+            if (open.size() < positions.size()
+                    && leftMs(deadline) > STORE_RETRY_MS
+                    && positions.stream().map(Position::refused).anyMatch(why -> why != null && why.needsStore())) {
+                deadline = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(STORE_RETRY_MS);
             }
             int waitMs = scanner.records() > 0 ? 0 : leftMs(deadline);
             long fetched = fetch(open, options, scanner, (int) Math.max(1, maxBytes - bytes), waitMs);
