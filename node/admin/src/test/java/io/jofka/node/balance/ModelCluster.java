@@ -2,6 +2,7 @@ package io.jofka.node.balance;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.greaterThanOrEqualTo;
+import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThanOrEqualTo;
@@ -204,6 +205,9 @@ final class ModelCluster implements BalancedCluster {
         assertThat("overwrites a move", before.isMoving(), is(false));
         assertThat(before.leader(), is(not(-1)));
         assertThat(after.target(), hasSize(before.replicas().size()));
+        if (after.target().stream().anyMatch(id -> after.isr().contains(id) && node(id).isUsable())) {
+            assertThat("a replica that stays leads", after.target(), hasItem(after.leader()));
+        }
         assertThat(after.isr(), hasSize(before.isr().size()));
         List<Integer> inSync = after.target().stream()
                 .filter(id -> after.isr().contains(id) || after.adding().contains(id))

@@ -245,11 +245,24 @@ record ReplicaDecisions(MetadataLimits limits) {
                     && BalanceDecisions.isOutdated(image, move, named.draft().old())) {
                 return Outcome.<List<Integer>>refused(Fault.PRECONDITION_FAILED, "The automatic move is out of date");
             }
+            if (command.origin() != Origin.MANUAL) {
+                move.target().ifPresent(target -> handOver(named.draft(), target, leadership));
+            }
             return move.target().isEmpty()
                     ? cancel(named, leadership)
                     : move(move.target().get(), image, named, leadership);
         });
         return command.origin() == Origin.MANUAL ? BalanceDecisions.withPins(image, command.moves(), decided) : decided;
+    }
+
+    /** A leader that is to leave hands over first: only as a follower can it learn the outcome of its open appends. */
+    private static void handOver(PartitionDraft draft, List<Integer> target, LeaderSelection leadership) {
+        if (!target.contains(draft.leader)) {
+            draft.leader = target.stream()
+                    .filter(node -> draft.isr.contains(node) && leadership.mayLead(node))
+                    .findFirst()
+                    .orElse(draft.leader);
+        }
     }
 
     private static Outcome<List<Integer>> cancel(Named named, LeaderSelection leadership) {
