@@ -49,6 +49,9 @@ public final class ManifestChoice {
     private long listedVersion;
     private long knownVersion;
     private int leaderEpoch;
+    /** Of the newest complete manifest. Attempts of earlier leaders can have records that an unclean election has dropped. */
+    private int completeEpoch;
+
     private ManifestRef bestRef = ManifestRef.NONE;
     private Manifest best = Manifest.getDefaultInstance();
     private Trailer bestTrailer = Trailer.getDefaultInstance();
@@ -96,7 +99,9 @@ public final class ManifestChoice {
     /** Newest first, until one is complete and no other attempt at its version is left. */
     private CompletableFuture<Void> tryNext() {
         ObjectKey next = candidates.pollLast();
-        if (next == null || (bestEnd >= uploadedEnd && next.version() < bestRef.version())) {
+        if (next == null
+                || next.leaderEpoch() < completeEpoch
+                || (bestEnd >= uploadedEnd && next.version() < bestRef.version())) {
             return CompletableFuture.allOf();
         }
         String key = next.toString();
@@ -121,7 +126,11 @@ public final class ManifestChoice {
             uploadedEnd = Math.max(uploadedEnd, object.getEndOffset());
             steps = steps.thenCompose(_ -> check(key, manifest, crc, object));
         }
-        return steps;
+        return steps.thenRun(() -> {
+            if (Math.max(logStart, bestEnd) >= uploadedEnd) {
+                completeEpoch = Math.max(completeEpoch, key.leaderEpoch());
+            }
+        });
     }
 
     /** Reads the trailer of an object that the listing lacks, or that would be the last: a leader needs that one. */
