@@ -332,7 +332,8 @@ final class QuorumController extends ReplicaController implements SimulatedContr
         for (ReplicaNode node : world.nodes.values()) {
             SimulatedPlane plane = planes.get(node.id);
             if (!node.isGone() && (plane == null || plane.image().index() != image().index())) {
-                return "node " + node.id + " knows " + (plane == null ? "nothing" : plane.image()) + " of " + image();
+                return "node " + node.id + " knows " + (plane == null ? "nothing" : plane.image()) + " of " + image()
+                        + controllers;
             }
         }
         return "";

@@ -13,7 +13,7 @@ enum TierBug {
     NO_EPOCH_CHECK("I2"),
     /** The previous manifest is deleted when the commit of its successor is sent. */
     DELETION_BEFORE_COMMIT("I2"),
-    /** Leaders report their local start as the start of the log. */
+    /** Leaders commit their local start as the start of the log. */
     LOCAL_START_AS_LOG_START("I3"),
     UPLOAD_TO_HIGH_WATERMARK("I3");
 
@@ -26,18 +26,16 @@ enum TierBug {
 
     /** A leader as the uploader sees it. */
     TieredLeader plant(TieredLeader leader) {
-        return this == LOCAL_START_AS_LOG_START || this == UPLOAD_TO_HIGH_WATERMARK
-                ? new WrongOffsets(this, leader)
-                : leader;
+        return this == UPLOAD_TO_HIGH_WATERMARK ? new AllStable(leader) : leader;
     }
 
-    private record WrongOffsets(TierBug bug, TieredLeader leader) implements TieredLeader {
+    private record AllStable(TieredLeader leader) implements TieredLeader {
         @Override
         public PartitionOffsets offsets() {
             PartitionOffsets real = leader.offsets();
             return new PartitionOffsets(
-                    bug == LOCAL_START_AS_LOG_START ? log().logStartOffset() : real.logStartOffset(),
-                    bug == UPLOAD_TO_HIGH_WATERMARK ? real.highWatermark() : real.lastStableOffset(),
+                    real.logStartOffset(),
+                    real.highWatermark(),
                     real.highWatermark(),
                     real.logEndOffset(),
                     real.leaderEpoch());

@@ -24,6 +24,7 @@ final class TierHistory {
 
     private final TierWorld tier;
     private final ReplicaWorld world;
+    private final PlainLog beforeLoss = new PlainLog();
     private final Map<Integer, Leadership> leaders = new HashMap<>();
     /** Base offsets of batches whose marker an unclean election has removed: their outcome is unspecified. */
     private final Set<Long> undecided = new HashSet<>();
@@ -84,6 +85,10 @@ final class TierHistory {
     /** Whether the model describes the log of a leader in this epoch. */
     boolean covers(int epoch) {
         return lossUnknown ? epoch < uncleanEpoch : epoch >= uncleanEpoch;
+    }
+
+    PlainLog logOf(int epoch) {
+        return covers(epoch) ? log : beforeLoss;
     }
 
     /** The decision is final once any leader has a marker, even before that is committed. */
@@ -250,6 +255,7 @@ final class TierHistory {
                 || (common < remoteEnd() && pointer.orElseThrow().hasRecords())) {
             throw violation("I1 an unclean election has lost the remote records from " + common + " on");
         }
+        log.from(0).forEach(beforeLoss::add);
         log.truncate(common);
         log.from(0).stream()
                 .filter(batch -> batch.base() < remoteEnd() && log.isOpen(batch))

@@ -26,7 +26,7 @@ final class TierObjects {
     private final TierWorld tier;
     private final Map<String, byte[]> written = new HashMap<>();
     private final Map<String, Long> writtenNanos = new HashMap<>();
-    private final Set<String> verified = new HashSet<>();
+
     private final Set<String> everNamed = new HashSet<>();
     /** The keys that each partition's pointer leads to. */
     private final Map<Integer, Set<String>> named = new TreeMap<>();
@@ -60,7 +60,7 @@ final class TierObjects {
     /** Called when the pointer has changed. */
     void check(TierHistory history) {
         Set<String> keys =
-                history.pointer().map(remote -> verify(history, remote, "I2")).orElse(Set.of());
+                history.pointer().map(remote -> verify(history, remote)).orElse(Set.of());
         named.put(history.partition, keys);
         everNamed.addAll(keys);
     }
@@ -77,27 +77,39 @@ final class TierObjects {
     }
 
     /** Returns the keys that the pointer leads to. */
-    Set<String> verify(TierHistory history, RemoteLog remote, String invariant) {
+    private Set<String> verify(TierHistory history, RemoteLog remote) {
+        String key = remote.manifest().key();
+        Manifest manifest = key.isEmpty() ? Manifest.getDefaultInstance() : manifest(existing(history, key, "I2"));
+        Set<String> keys = verify(history, history.log, remote, manifest, "I2");
+        if (!key.isEmpty()) {
+            keys.add(key);
+        }
+        return keys;
+    }
+
+    /** Returns the keys of the data objects. */
+    Set<String> verify(TierHistory history, PlainLog model, RemoteLog remote, Manifest manifest, String invariant) {
         Set<String> keys = new HashSet<>();
         long first = Long.MAX_VALUE;
         long next = -1;
-        if (!remote.manifest().key().isEmpty()) {
-            keys.add(remote.manifest().key());
-            Manifest manifest = manifest(existing(history, remote.manifest().key(), invariant));
-            for (DataObject object : manifest.getObjectsList()) {
-                String key = key(manifest, object);
-                keys.add(key);
-                byte[] bytes = existing(history, key, invariant);
-                if (next >= 0 && object.getBaseOffset() != next) {
-                    throw history.violation(
-                            invariant + " " + key + " starts at " + object.getBaseOffset() + ", not " + next);
-                }
-                if (verified.add(invariant + key)) {
-                    verify(history, object, ByteBuffer.wrap(bytes, 0, object.getBatchBytes()), invariant + " " + key);
-                }
-                first = Math.min(first, object.getBaseOffset());
-                next = object.getEndOffset();
+        for (DataObject object : manifest.getObjectsList()) {
+            String key = key(manifest, object);
+            keys.add(key);
+            byte[] bytes = existing(history, key, invariant);
+            if (next >= 0 && object.getBaseOffset() != next) {
+                throw history.violation(
+                        invariant + " " + key + " starts at " + object.getBaseOffset() + ", not " + next);
             }
+            if (!everNamed.contains(key)) {
+                verify(
+                        history,
+                        model,
+                        object,
+                        ByteBuffer.wrap(bytes, 0, object.getBatchBytes()),
+                        invariant + " " + key);
+            }
+            first = Math.min(first, object.getBaseOffset());
+            next = object.getEndOffset();
         }
         if (remote.logStart() < remote.remoteEnd() && (first > remote.logStart() || next != remote.remoteEnd())) {
             throw history.violation(invariant + " the objects of " + remote + " hold " + first + " to " + next);
@@ -105,19 +117,18 @@ final class TierObjects {
         return keys;
     }
 
-    private void verify(TierHistory history, DataObject object, ByteBuffer batches, String what) {
+    private void verify(TierHistory history, PlainLog model, DataObject object, ByteBuffer batches, String what) {
         long next = object.getBaseOffset();
         for (PlainBatch batch : PlainBatch.split(batches)) {
-            if (!history.log.at(next).equals(Optional.of(batch))) {
-                throw history.violation(what + " has " + batch + " instead of " + history.log.at(next));
+            if (!model.at(next).equals(Optional.of(batch))) {
+                throw history.violation(what + " has " + batch + " instead of " + model.at(next));
             }
-            if (history.log.isOpen(batch) && !history.isUndecided(batch)) {
+            if (model.isOpen(batch) && !history.isUndecided(batch)) {
                 throw history.violation("I3 " + batch + " of an open transaction was uploaded");
             }
             tier.reachedIf(
                     batch.isTransactionalData()
-                            && history.log
-                                    .markerOf(batch)
+                            && model.markerOf(batch)
                                     .filter(marker -> marker.base() >= object.getEndOffset())
                                     .isPresent(),
                     TierPath.MARKER_IN_LATER_OBJECT);

@@ -8,7 +8,9 @@ import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.MetadataCommand.DeleteTopics;
 import io.jofka.node.metadata.MetadataCommand.ElectLeaders;
 import io.jofka.node.metadata.MetadataCommand.ElectLeaders.Election;
+import io.jofka.node.metadata.PartitionImage;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,6 +96,20 @@ final class TierOperator {
                     new AlterConfigs(List.of(new ConfigChange(true, "t", ops, Optional.empty()))), _ -> {});
         }
         world.after(50 * MS, this::keepSettings);
+    }
+
+    /** Unless records are flushed, a restart of the last eligible replica leaves the election to the operator. */
+    void electWhereNoneIsElectable() {
+        for (TierHistory history : tier.histories) {
+            PartitionImage state = history.state();
+            if (!world.forced && state.isr().isEmpty() && state.eligible().isEmpty()) {
+                state.replicas().stream()
+                        .map(tier::node)
+                        .max(Comparator.comparingLong(node -> node.logEnd(history.partition)))
+                        .ifPresent(node -> elect(Election.UNCLEAN, history, node));
+            }
+        }
+        world.after(1_000 * MS, this::electWhereNoneIsElectable);
     }
 
     void deleteTopic() {

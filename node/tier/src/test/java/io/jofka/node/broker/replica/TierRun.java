@@ -55,6 +55,7 @@ final class TierRun {
         world.runUntil(world.now + FAULTS);
         faults.end();
         tier.end();
+        world.after(1_000 * MS, operator::electWhereNoneIsElectable);
         transactional.values().forEach(ReplicaTransactionalProducer::end);
         await(() -> operator.areSettingsApplied() ? unsettled() : "the settings are not applied");
         if (!tier.isDeleted()) {

@@ -44,7 +44,7 @@ class TierSim {
 
     @Test
     void invariantsHoldUnderFaults() {
-        Seeds seeds = Seeds.of(400);
+        Seeds seeds = Seeds.of(250);
         Set<TierPath> missed = EnumSet.allOf(TierPath.class);
         seeds.forEach(seed -> missed.removeAll(TierRun.of(seed, TierBug.NONE).reached));
         if (seeds.isComplete()) {

@@ -10,6 +10,7 @@ import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.sim.SimulatedSeed;
 import io.jofka.node.storage.Log;
+import io.jofka.node.tier.format.ObjectKey;
 import io.jofka.node.tier.read.StoreReads;
 import io.jofka.node.tier.restore.ManifestChoice;
 import io.jofka.node.tier.upload.UploadSettings;
@@ -46,6 +47,7 @@ final class TierWorld implements ReplicaFeature {
     final Set<TierPath> reached = EnumSet.noneOf(TierPath.class);
 
     private final UploadSettings settings;
+    private final Map<String, Object> traced = new HashMap<>();
     private final int callFaultsPerMille;
     private final int commitFaultsPerMille;
     private long shortestRetentionMs = Long.MAX_VALUE;
@@ -197,12 +199,19 @@ final class TierWorld implements ReplicaFeature {
             RemoteLog known = world.random.nextBoolean()
                     ? committed
                     : new RemoteLog(committed.folder(), 0, 0, RemoteLog.ManifestRef.NONE);
-            RemoteLog restored = ManifestChoice.of(objects.store, known).join().log();
+            ManifestChoice.Choice choice =
+                    ManifestChoice.of(objects.store, known).join();
+            RemoteLog restored = choice.log();
+            // until the next manifest, the store cannot know of an unclean election
+            PlainLog model = ObjectKey.parse(restored.manifest().key())
+                    .filter(key -> key.version() > committed.manifest().version())
+                    .map(key -> history.logOf(key.leaderEpoch()))
+                    .orElse(history.log);
             if (committed.hasRecords() && restored.remoteEnd() < committed.remoteEnd()) {
                 throw history.violation("I6 a restore yields only " + restored);
             }
             history.checkStart(restored.logStart(), "I6 a restored log");
-            var _ = objects.verify(history, restored, "I6");
+            var _ = objects.verify(history, model, restored, choice.manifest(), "I6");
             reachedIf(restored.hasRecords(), TierPath.RESTORED);
             reachedIf(restored.remoteEnd() > committed.remoteEnd(), TierPath.RESTORED_FROM_UNCOMMITTED_MANIFEST);
         });
@@ -304,8 +313,6 @@ final class TierWorld implements ReplicaFeature {
     }
 
     // ---------------------------------------------------------------- -Dtrace=true
-
-    private final Map<String, Object> traced = new HashMap<>();
 
     void trace(Supplier<String> event) {
         if (TRACE) {

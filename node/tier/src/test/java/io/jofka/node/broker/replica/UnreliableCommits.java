@@ -11,6 +11,7 @@ import io.jofka.node.metadata.MetadataCommand.CommitRemote;
 import io.jofka.node.metadata.MetadataCommand.RemoteCommit;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.TierTables;
+import io.jofka.node.storage.Log;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,11 @@ record UnreliableCommits(TierWorld tier, ReplicaBroker broker) implements Remote
         int epoch = history.state().leaderEpoch();
         tier.reachedIf(commit.leaderEpoch() < epoch, TierPath.COMMIT_OF_FORMER_LEADER);
         tier.reachedIf(history.pointer().equals(Optional.of(commit.log())), TierPath.COMMIT_REPEATED);
+        Log local = broker.log(history.partition);
+        if (tier.bug == TierBug.LOCAL_START_AS_LOG_START && local != null) {
+            return new RemoteCommit(
+                    commit.partition(), commit.leaderEpoch(), commit.log().startingAt(local.logStartOffset()));
+        }
         return tier.bug == TierBug.NO_EPOCH_CHECK ? new RemoteCommit(commit.partition(), epoch, commit.log()) : commit;
     }
 
