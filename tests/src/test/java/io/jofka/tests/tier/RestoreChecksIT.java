@@ -1,6 +1,7 @@
 package io.jofka.tests.tier;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.matchesPattern;
@@ -78,7 +79,9 @@ class RestoreChecksIT {
             assertThat(restore(node, " --dry-run").exit(), is(6));
             assertThat(restore(node, "").err(), containsString("t-0: Offsets 0 to 0 are unreadable"));
             assertThat(node.api().get("/topics/t").status(), is(404));
-            assertThat(restore(node, "/ --accept-loss -o json").orFail(), containsString("t-0: Offsets 0 to 0"));
+            assertThat(
+                    restore(node, "/ --accept-loss -o json").orFail(),
+                    allOf(containsString("t-0: Offsets 0 to 0"), containsString("\"notes\":[]")));
             Shell shell = new Shell(node, store);
             assertThat(shell.run("jofka consume t --end --format value").orFail(), is("2\n"));
             assertThat(

@@ -6,6 +6,7 @@ import io.jofka.node.access.AclRule;
 import io.jofka.node.access.Permission;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.BalanceState;
 import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.metadata.ImageRecords;
 import io.jofka.node.metadata.MetadataImage;
@@ -168,11 +169,12 @@ final class RestorePlan {
                         && !own.users().credentials(user).equals(lost.users().credentials(user)))
                 .forEach(user -> notes.add("User " + user + " keeps the password that it has in this cluster."));
         lost.allNodeConfigs().keySet().stream()
-                .filter(RestorePlan::isNode)
-                .forEach(node -> notes.add("The settings that were made only for node " + node + " are not restored."));
+                .filter(RestorePlan::isTiedToNodes)
+                .forEach(key -> notes.add(
+                        "The settings of " + NamedConfigs.owner(key) + " are not restored: the nodes are new."));
         return ImageRecords.of(lost).stream()
                 .filter(record -> switch (record) {
-                    case MetadataRecord.NodeConfig config -> !isNode(config.node());
+                    case MetadataRecord.NodeConfig config -> !isTiedToNodes(config.node());
                     case MetadataRecord.UserSeed _ -> own.users().seed().isEmpty();
                     case MetadataRecord.UserCredential(String user, var _) ->
                         lost.users()
@@ -196,8 +198,11 @@ final class RestorePlan {
         return new MetadataRecord.NodeConfig(config.node(), entries);
     }
 
-    private static boolean isNode(String configKey) {
-        return !configKey.isEmpty() && NamedConfigs.of(configKey).isEmpty();
+    /** The settings of one node, and the pins of a topic. */
+    private static boolean isTiedToNodes(String configKey) {
+        return !configKey.isEmpty()
+                && !configKey.equals(BalanceState.NAME)
+                && NamedConfigs.of(configKey).isEmpty();
     }
 
     /** To be committed together, so that no leader ever sees a partition without its pointer. */
