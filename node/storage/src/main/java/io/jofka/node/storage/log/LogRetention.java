@@ -87,7 +87,7 @@ final class LogRetention {
             boolean below = (!last && extent.endOffset() <= log.startOffset()) || extent.endOffset() <= remoteStart();
             boolean old = config.delete()
                     && config.retentionMs() >= 0
-                    && nowMs - newestMs(segment, extent) > config.retentionMs();
+                    && nowMs - newestMs(segment, extent, nowMs) > config.retentionMs();
             boolean large = config.delete() && config.retentionBytes() >= 0 && excess >= extent.sizeBytes();
             if (!below && !old && !large) {
                 break;
@@ -98,9 +98,13 @@ final class LogRetention {
         return due;
     }
 
-    /** The age of records without timestamps is that of the last write to their file, even across restarts. */
-    private long newestMs(Segment segment, SegmentExtent extent) {
-        if (extent.maxTimestampMs() >= 0 || extent.sizeBytes() == 0) {
+    /**
+     * The age of records without timestamps is that of the last write to their file, even across restarts. So is that of
+     * uploaded records with future timestamps, which would keep all later segments on disk.
+     */
+    private long newestMs(Segment segment, SegmentExtent extent, long nowMs) {
+        boolean uploadedEarly = config.remote().isPresent() && extent.maxTimestampMs() > nowMs;
+        if ((extent.maxTimestampMs() >= 0 && !uploadedEarly) || extent.sizeBytes() == 0) {
             return extent.maxTimestampMs();
         }
         try {

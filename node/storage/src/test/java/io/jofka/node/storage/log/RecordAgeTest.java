@@ -59,4 +59,20 @@ class RecordAgeTest {
         retainAfter(9_000);
         assertThat(LogKit.values(log), equalTo(List.of("first", "second")));
     }
+
+    @Test
+    void aFutureTimestampDoesNotKeepUploadedRecordsOnDisk() {
+        LogKit.append(log, 0, kit.clock.wallMs() + 3_000_000, "early");
+        retainAfter(11_000);
+        assertThat(log.logStartOffset(), is(0L));
+
+        directory.close();
+        var uploaded = Optional.of(new LogConfig.Remote(0, 1));
+        log = LogKit.log(
+                kit.open(), new LogConfig(4096, 3_600_000, 256, 20_000, -1, true, false, 0, 0, 1, 0.5, 1, uploaded));
+        retainAfter(0);
+        assertThat(log.logStartOffset(), is(0L));
+        retainAfter(10_000);
+        assertThat(log.logStartOffset(), is(1L));
+    }
 }

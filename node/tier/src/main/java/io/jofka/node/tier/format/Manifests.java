@@ -8,6 +8,8 @@ import java.util.List;
 
 /** Derives manifests from earlier ones, and pointers from manifests. Pure. */
 public final class Manifests {
+    public static final int MAX_BYTES = 16 << 20;
+
     private Manifests() {}
 
     /** Without the objects and epochs that end at or below the log start. */

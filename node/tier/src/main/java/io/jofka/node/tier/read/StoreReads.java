@@ -13,6 +13,7 @@ import io.jofka.node.storage.Log.TimestampedOffset;
 import io.jofka.node.storage.LogSlice;
 import io.jofka.node.storage.MemorySlice;
 import io.jofka.node.tier.format.Frame;
+import io.jofka.node.tier.format.Manifests;
 import io.jofka.node.tier.format.ObjectKey;
 import io.jofka.node.tier.proto.Block;
 import io.jofka.node.tier.proto.DataObject;
@@ -48,7 +49,6 @@ public final class StoreReads implements RemoteReads {
     /** Trailers that are read ahead must not evict the manifest and trailer that their reader needs. */
     private static final double MAX_TRAILER_SHARE = 0.25;
 
-    private static final int MAX_MANIFEST_BYTES = 16 << 20;
     private static final int MANIFEST_BYTES_PER_VERSION = 64;
     /** A parsed manifest or trailer takes about this many times its stored size. */
     private static final int PARSED_FACTOR = 3;
@@ -94,7 +94,7 @@ public final class StoreReads implements RemoteReads {
             return completedFuture(Manifest.newBuilder().setMaxProducerId(-1).build());
         }
         int expected = (int) Math.min(MAX_REQUEST_BYTES, ref.version() * MANIFEST_BYTES_PER_VERSION);
-        return index(new Range(ref.key(), 0, MAX_MANIFEST_BYTES), expected, Frame.MANIFEST, ref.crc())
+        return index(new Range(ref.key(), 0, Manifests.MAX_BYTES), expected, Frame.MANIFEST, ref.crc())
                 .thenApply(Manifest.class::cast);
     }
 

@@ -13,6 +13,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -38,6 +39,11 @@ public record FolderStore(Path root, int pageSize) implements BlockingStore {
         Path part = Files.createDirectories(path(UNFINISHED))
                 .resolve(UUID.randomUUID().toString());
         try {
+            if (root.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                // the group may be that of the other nodes
+                Files.createFile(
+                        part, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-rw----")));
+            }
             MessageDigest md5 = ObjectStore.Content.digest();
             try (InputStream in = new DigestInputStream(content.source().open(), md5);
                     FileOutputStream out = new FileOutputStream(part.toFile())) {

@@ -2,6 +2,7 @@ package io.jofka.node.tier.upload;
 
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.tier.format.Frame;
+import io.jofka.node.tier.format.Manifests;
 import io.jofka.node.tier.format.ObjectKey;
 import io.jofka.node.tier.proto.Block;
 import io.jofka.node.tier.proto.DataObject;
@@ -34,7 +35,7 @@ final class Sweep {
     private long dueMs = Long.MAX_VALUE;
     private long gapMs;
     private long scrubbedMs;
-    private long undecidedVersion;
+    private long neededVersion;
 
     Sweep(UploadContext context, Garbage garbage, String partition, Supplier<RemoteLog> pointer) {
         this.context = context;
@@ -58,9 +59,9 @@ final class Sweep {
         return context.nowMs() >= dueMs && job.isReady();
     }
 
-    /** Whether there are objects that a late commit could still name. The next manifest makes them orphans. */
+    /** Whether the manifest is lost, or a late commit could still name objects that the next one makes orphans. */
     boolean needsManifest() {
-        return undecidedVersion == pointer.get().manifest().version() + 1;
+        return neededVersion == pointer.get().manifest().version() + 1;
     }
 
     Set<DataObject> damaged() {
@@ -77,12 +78,23 @@ final class Sweep {
     boolean foundDamage(String key, DataObject object) {
         boolean added = damaged.add(object);
         if (added) {
-            String sentence = "Object " + key + " with offsets " + object.getBaseOffset() + " to "
-                    + (object.getEndOffset() - 1) + " of " + partition + " is missing or damaged.";
-            LOG.log(System.Logger.Level.ERROR, sentence);
-            context.node.events().publish("tier.object.damaged", sentence, Map.of("partition", partition, "key", key));
+            report(key, "Object " + key + describe(object));
         }
         return added;
+    }
+
+    Optional<String> problem() {
+        return job.problem().or(() -> damaged.stream().findFirst().map(object -> "The object" + describe(object)));
+    }
+
+    private String describe(DataObject object) {
+        return " with offsets " + object.getBaseOffset() + " to " + (object.getEndOffset() - 1) + " of " + partition
+                + " is missing or damaged.";
+    }
+
+    private void report(String key, String sentence) {
+        LOG.log(System.Logger.Level.ERROR, sentence);
+        context.node.events().publish("tier.object.damaged", sentence, Map.of("partition", partition, "key", key));
     }
 
     /** @param epoch from the same image as the pointer, so no earlier leader can commit anything after it */
@@ -95,20 +107,11 @@ final class Sweep {
                             Map<String, DataObject> named = new LinkedHashMap<>();
                             manifest.getObjectsList()
                                     .forEach(object -> named.put(ObjectKey.of(manifest, object), object));
-                            Set<String> listed = new HashSet<>();
-                            return context.list(log.folder(), "", page -> {
-                                        for (ObjectStore.Entry entry : page) {
-                                            if (named.containsKey(entry.key())) {
-                                                listed.add(entry.key());
-                                            } else if (!entry.key()
-                                                    .equals(log.manifest().key())) {
-                                                ObjectKey.parse(entry.key()).ifPresent(key -> unnamed(key, log, epoch));
-                                            }
-                                        }
-                                        return CompletableFuture.allOf();
-                                    })
+
+                            return checkManifest(log)
+                                    .thenComposeAsync(_ -> list(log, epoch, named), context.executor)
                                     .thenComposeAsync(
-                                            _ -> {
+                                            listed -> {
                                                 named.entrySet()
                                                         .removeIf(entry -> (listed.contains(entry.getKey())
                                                                         || !entry.getKey()
@@ -128,6 +131,45 @@ final class Sweep {
                         context.executor));
     }
 
+    /** The cache may have the last copy of the manifest, which must then be stored again. */
+    private CompletableFuture<Void> checkManifest(RemoteLog log) {
+        RemoteLog.ManifestRef ref = log.manifest();
+        if (ref.key().isEmpty()) {
+            return CompletableFuture.allOf();
+        }
+        return context.read(ref.key(), 0, Manifests.MAX_BYTES, Frame.MANIFEST, ref.crc())
+                .thenAcceptAsync(
+                        stored -> {
+                            if (stored.isEmpty() && ref.equals(pointer.get().manifest())) {
+                                report(
+                                        ref.key(),
+                                        "Manifest " + ref.key() + " of " + partition
+                                                + " is missing or damaged, and will be written again.");
+                                neededVersion = ref.version() + 1;
+                            }
+                        },
+                        context.executor);
+    }
+
+    /** Discards orphans, and returns the named keys whose objects have the right size. */
+    private CompletableFuture<Set<String>> list(RemoteLog log, int epoch, Map<String, DataObject> named) {
+        Set<String> listed = new HashSet<>();
+        return context.list(log.folder(), "", page -> {
+                    for (ObjectStore.Entry entry : page) {
+                        DataObject object = named.get(entry.key());
+                        if (object == null && !entry.key().equals(log.manifest().key())) {
+                            ObjectKey.parse(entry.key()).ifPresent(key -> unnamed(key, log, epoch));
+                        } else if (object != null
+                                && entry.bytes()
+                                        == (long) object.getBatchBytes() + object.getTrailerBytes() + Integer.BYTES) {
+                            listed.add(entry.key());
+                        }
+                    }
+                    return CompletableFuture.allOf();
+                })
+                .thenApply(_ -> listed);
+    }
+
     private void unnamed(ObjectKey key, RemoteLog log, int epoch) {
         if (!key.folder().equals(log.folder())) {
             return;
@@ -135,7 +177,7 @@ final class Sweep {
         if (key.version() <= log.manifest().version() || key.leaderEpoch() < epoch) {
             discard(key.toString());
         } else if (key.leaderEpoch() == epoch) {
-            undecidedVersion = key.version();
+            neededVersion = key.version();
         }
     }
 

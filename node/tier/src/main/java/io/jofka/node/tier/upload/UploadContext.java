@@ -1,5 +1,6 @@
 package io.jofka.node.tier.upload;
 
+import com.google.protobuf.MessageLite;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.storage.StorageFailure;
@@ -67,9 +68,14 @@ final class UploadContext {
 
     /** Empty if the object is missing or its trailer is damaged. */
     CompletableFuture<Optional<Trailer>> trailer(String key, DataObject object) {
-        return read(key, object.getBatchBytes(), object.getTrailerBytes(), bytes -> {
+        return read(key, object.getBatchBytes(), object.getTrailerBytes(), Frame.TRAILER, object.getTrailerCrc());
+    }
+
+    <M extends MessageLite> CompletableFuture<Optional<M>> read(
+            String key, long from, int length, Frame<M> frame, int crc) {
+        return read(key, from, length, bytes -> {
             try {
-                return Optional.of(Frame.TRAILER.decode(key, bytes, object.getTrailerCrc()));
+                return Optional.of(frame.decode(key, bytes, crc));
             } catch (IOException damaged) {
                 return Optional.empty();
             }

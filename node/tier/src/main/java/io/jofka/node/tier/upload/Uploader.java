@@ -245,7 +245,7 @@ public final class Uploader {
             remoteBytes += plan.log().manifest().dataBytes();
             damaged += led.sweep.damaged().size();
             problem =
-                    problem.or(led.uploading::problem).or(led.expiring::problem).or(led.sweep.job::problem);
+                    problem.or(led.uploading::problem).or(led.expiring::problem).or(led.sweep::problem);
         }
         problem = problem.or(
                 () -> garbage.jobs().flatMap(job -> job.problem().stream()).findFirst());

@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -125,5 +126,11 @@ final class StoreFaultsTest {
         assertThat(List.of(Files.exists(old), Files.exists(running)), contains(false, true));
         assertThat(
                 assertThrows(IOException.class, () -> store.delete("../a")).getMessage(), containsString("leads out"));
+    }
+
+    @Test
+    void otherUsersCannotReadTheObjectsInAFolder(@TempDir Path root) throws IOException {
+        new FolderStore(root).put("a/b", ObjectStore.Content.of(new byte[1]));
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve("a/b"))), endsWith("---"));
     }
 }

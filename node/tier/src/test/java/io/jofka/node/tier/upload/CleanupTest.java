@@ -142,6 +142,7 @@ class CleanupTest {
         tier.pass(DAY);
         assertThat(tier.pointer().remoteEnd(), is(9L));
         assertThat(tier.uploader.status().damagedObjects(), is(1));
+        assertThat(tier.problem(), containsString("offsets 0 to 3 of t-0"));
         tier.store.objects().put(key, bytes);
         tier.pass(2 * DAY);
         assertThat(tier.uploader.status().damagedObjects(), is(0));
@@ -169,5 +170,30 @@ class CleanupTest {
         tier.pass(HOUR);
         assertThat(tier.ranges(), is("4-9"));
         assertThat(tier.unnamed(), empty());
+    }
+
+    @Test
+    void aLostOrDamagedManifestIsWrittenAgainFromTheCache() {
+        tier.uploadSegments(1);
+        tier.cached.put(tier.pointer(), tier.manifest());
+        tier.store.objects().remove(tier.pointer().manifest().key());
+        tier.pass(20 * MINUTE);
+        assertThat(tier.ranges(), is("0-4"));
+
+        tier.cached.put(tier.pointer(), tier.manifest());
+        tier.object(tier.pointer().manifest().key())[9]++;
+        tier.restart();
+        tier.pass(20 * MINUTE);
+        assertThat(tier.ranges(), is("0-4"));
+        assertThat(tier.events, contains("tier.object.damaged", "tier.object.damaged"));
+    }
+
+    @Test
+    void aTruncatedObjectIsUploadedAgainAfterTheNextListing() {
+        tier.uploadSegments(3);
+        tier.store.objects().put(tier.key(0), new byte[0]);
+        tier.store.objects().put(tier.key(1), Arrays.copyOf(tier.object(tier.key(1)), 100));
+        tier.pass(20 * MINUTE);
+        assertThat(tier.ranges(), is("0-4 4-8 8-12"));
     }
 }

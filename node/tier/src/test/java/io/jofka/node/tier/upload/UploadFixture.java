@@ -69,6 +69,7 @@ final class UploadFixture {
                     4096, 30 * DAY, 256, -1, -1, true, false, DAY, 0, Long.MAX_VALUE, 0.5, DAY, Optional.empty()));
     final List<String> events = new ArrayList<>();
     final List<RemoteCommit> unanswered = new ArrayList<>();
+    final Map<RemoteLog, Manifest> cached = new HashMap<>();
     final TopicPartition partition;
     UploadSettings settings = UploadSettings.of(HOUR, 5 * MINUTE, 0, 100, DAY).withSizes(40_000, 2_000, 10_000);
     TopicSettings topic = TopicSettings.of(Map.of("retention.ms", "-1"));
@@ -104,8 +105,10 @@ final class UploadFixture {
                 settings,
                 parts,
                 store,
-                pointer -> store.get(pointer.manifest().key(), 0, 1 << 20)
-                        .thenApply(bytes -> decode(Frame.MANIFEST, bytes)),
+                pointer -> cached.containsKey(pointer)
+                        ? CompletableFuture.completedFuture(cached.get(pointer))
+                        : store.get(pointer.manifest().key(), 0, 1 << 20)
+                                .thenApply(bytes -> decode(Frame.MANIFEST, bytes)),
                 node,
                 tasks::add,
                 nanos -> pausedNanos += nanos);
