@@ -102,6 +102,10 @@ class BalancingIT {
                                                     > FIRST.size()
                                             ? "controller"
                                             : "both")
+                            // up to ten nodes share the machine: a slow one must not count as failed
+                            .withProperty("jofka.controller.session", "20s")
+                            .withProperty("jofka.controller.fetch", "15s")
+                            .withProperty("jofka.replica.lag-max", "30s")
                             .withProperty("jofka.groups.partitions", "3")
                             .withProperty("jofka.controller.balance-interval", "1s")
                             .withProperty("jofka.balance.mode", "default")
