@@ -27,4 +27,44 @@ public record Partition(
         @Nullable String offlineReason,
         @Nullable Long localStartOffset,
         @Nullable Long remoteEndOffset,
-        @Nullable Long remoteBytes) {}
+        @Nullable Long remoteBytes) {
+    /** A partition that is not tiered. */
+    public Partition(
+            String topic,
+            int partition,
+            @Nullable Integer leader,
+            int leaderEpoch,
+            int partitionEpoch,
+            List<Replica> replicas,
+            List<Integer> isr,
+            List<Integer> eligible,
+            @Nullable List<Integer> adding,
+            @Nullable List<Integer> removing,
+            @Nullable Long logStartOffset,
+            @Nullable Long lastStableOffset,
+            @Nullable Long highWatermark,
+            @Nullable Long logEndOffset,
+            @Nullable Long sizeBytes,
+            @Nullable String offlineReason) {
+        this(
+                topic,
+                partition,
+                leader,
+                leaderEpoch,
+                partitionEpoch,
+                replicas,
+                isr,
+                eligible,
+                adding,
+                removing,
+                logStartOffset,
+                lastStableOffset,
+                highWatermark,
+                logEndOffset,
+                sizeBytes,
+                offlineReason,
+                null,
+                null,
+                null);
+    }
+}
