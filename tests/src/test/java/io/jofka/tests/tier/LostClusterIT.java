@@ -70,13 +70,16 @@ class LostClusterIT {
             writeRecords(cluster);
             writeTheRest(cluster.node(1), webhook.getAddress().getPort());
             List<String> metadata = metadata(cluster.node(1).api());
-            rehearse(cluster.node(1));
+            String secured = rehearse(cluster.node(1));
 
             cluster.killAll();
             cluster.ids().forEach(cluster::wipe);
             List<Path> objects = files(first);
             cluster.startAll();
             cluster.awaitOnline();
+            assertThat(
+                    restore(cluster.node(2), "--generation " + secured).err(),
+                    containsString("jofka.security.mode=enforce"));
             restoreWithAnInterruption(cluster.node(2), first);
             assertThat(metadata(cluster.node(3).api()), is(metadata));
             cluster.awaitInSync("orders", 3);
@@ -154,7 +157,8 @@ class LostClusterIT {
         Await.until(DEADLINE, "the push", () -> pushes.get() > 0);
     }
 
-    private void rehearse(NodeProcess running) throws IOException {
+    /** Returns the generation of the copy. */
+    private String rehearse(NodeProcess running) throws IOException {
         Path users = Files.writeString(folder.resolve("users"), "admin:admin-secret\n");
         try (NodeProcess node = NodeProcess.start(withStore(NodeOptions.fresh("rehearsal"))
                 .withProperty("jofka.security.mode", "enforce")
@@ -177,7 +181,16 @@ class LostClusterIT {
             node.awaitLog("restoreCluster");
             awaitSnapshots(running, 4);
             assertThat(run(node, admin + "tier adopt").err(), containsString("has written to the store since"));
+            Await.until(
+                    DEADLINE,
+                    "the lease",
+                    () -> run(node, admin + "tier adopt").err().contains("has been running"));
+            assertThat(run(node, admin + "restore " + url()).err(), containsString("needs a new cluster"));
             run(node, admin + "topic delete orders").orFail();
+            return get(running, "/tier/generations").findValuesAsText("id").stream()
+                    .filter(id -> !id.equals(generation(running)))
+                    .findFirst()
+                    .orElseThrow();
         }
     }
 

@@ -49,12 +49,28 @@ class RestoreChecksIT {
 
     @BeforeAll
     static void loseANodeAndAnObject() throws IOException {
-        try (NodeProcess node = NodeProcess.start(options("checks-lost").withProperty("log.retention.ms", "-1"))) {
+        try (NodeProcess node = NodeProcess.start(options("checks-lost")
+                .withProperty("log.retention.ms", "-1")
+                .withProperty("message.max.bytes", "5000000"))) {
             Rest api = node.api();
             assertThat(restore(node, "").err(), containsString("no snapshot of another cluster"));
-            fill(api);
+            api.createTopic(
+                    "frozen",
+                    1,
+                    Map.of(
+                            "remote.storage.enable",
+                            "true",
+                            "remote.log.copy.disable",
+                            "true",
+                            "retention.ms",
+                            "99999",
+                            "local.retention.ms",
+                            "99999"));
+            fill(api, 2);
+            new Shell(node, store).run("jofka backup .backup").orFail();
             node.kill();
         }
+        Files.writeString(Files.createDirectory(store.resolve("foreign")).resolve("cluster"), "not a generation");
         try (Stream<Path> files = Files.walk(store)) {
             Files.delete(files.filter(file -> file.toString().matches(".*/0/[^/]*data"))
                     .findFirst()
@@ -68,7 +84,8 @@ class RestoreChecksIT {
             node.api().post("/producers", "{}").orFail();
             assertThat(restore(node, "").err(), containsString("Clients have used this cluster"));
         }
-        try (NodeProcess node = NodeProcess.start(options("checks-new"))) {
+        try (NodeProcess node =
+                NodeProcess.start(options("checks-new").withProperty("log.cleanup.policy", "compact"))) {
             assertThat(restore(node, "/other").err(), containsString("only from its own store"));
             assertThat(restore(node, " --generation ../x").err(), containsString("Choose one"));
             assertThat(restore(node, " --topic t").err(), containsString("only for backups"));
@@ -81,11 +98,23 @@ class RestoreChecksIT {
             assertThat(node.api().get("/topics/t").status(), is(404));
             assertThat(
                     restore(node, "/ --accept-loss -o json").orFail(),
-                    allOf(containsString("t-0: Offsets 0 to 0"), containsString("\"notes\":[]")));
+                    allOf(
+                            containsString("t-0: Offsets 0 to 0"),
+                            containsString("old default cleanup.policy=delete"),
+                            not(containsString("are not restored"))));
             Shell shell = new Shell(node, store);
             assertThat(shell.run("jofka consume t --end --format value").orFail(), is("2\n"));
             assertThat(
-                    shell.run("jofka config list --topic t").orFail(), matchesPattern("(?s).*\\nretention.ms +-1 .*"));
+                    shell.run("jofka config list --topic t").orFail(),
+                    matchesPattern("(?s).*\\nmax.message.bytes +5000000 .*\\nretention.ms +-1 .*"));
+            assertThat(
+                    shell.run("jofka restore .backup --prefix b. >&2 && jofka consume b.t --end --format value | sort")
+                            .orFail(),
+                    is("1\n2\n"));
+            Await.until(
+                    DEADLINE,
+                    "the end of the lease",
+                    () -> node.api().post("/tier/adopt", "").status() == 204);
             assertThat(
                     shell.run("jofka tier adopt && jofka tier status -o json").orFail(),
                     not(containsString("\"restored\"")));
@@ -107,7 +136,7 @@ class RestoreChecksIT {
                             .orFail();
                 }
                 schemas = api.get("//schemas").orFail().text();
-                fill(api);
+                fill(api, 1);
                 node.kill();
             }
             try (NodeProcess node = NodeProcess.start(minio.configure(options("minio-new")))) {
@@ -124,7 +153,7 @@ class RestoreChecksIT {
         }
     }
 
-    private static void fill(Rest api) {
+    private static void fill(Rest api, int topics) {
         api.createTopic("t", 2, Map.of("remote.storage.enable", "true"));
         api.post("/topics/t/records", "{\"records\":[{\"partition\":0,\"value\":1},{\"partition\":1,\"value\":2}]}")
                 .orFail();
@@ -137,7 +166,7 @@ class RestoreChecksIT {
                         .equals(List.of("1", "1")));
         Await.until(DEADLINE, "an idle cluster uploads no snapshots for ten periods", () -> {
             JsonNode before = api.get("/tier/generations").json();
-            return before.findPath("topics").asInt() == 1
+            return before.findPath("topics").asInt() == topics
                     && !Await.within(
                             Duration.ofSeconds(1),
                             () -> !api.get("/tier/generations").json().equals(before));

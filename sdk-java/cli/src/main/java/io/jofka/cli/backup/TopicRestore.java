@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class TopicRestore {
     private static final String MAX_BYTES = "max.message.bytes";
     private static final String TIME_TYPE = "message.timestamp.type";
+    private static final String TIERED = "remote.storage.enable";
+    private static final String NO_UPLOADS = "remote.log.copy.disable";
     private static final String AFTER = "message.timestamp.after.max.ms";
     private static final String BEFORE = "message.timestamp.before.max.ms";
 
@@ -114,7 +116,9 @@ final class TopicRestore {
             partitions.add(new PartitionRestore(client, files, saved, name, i));
         }
         if (existing == null) {
-            obstacles.check("Topic " + name, () -> topics.planCreate(wanted));
+            Map<String, @Nullable Object> all = new HashMap<>(configs());
+            all.putAll(pinned);
+            obstacles.check("Topic " + name, () -> topics.planCreate(spec(all)));
         } else if (existing.partitions() != partitions.size()) {
             obstacles.add("Topic " + name + " exists with " + existing.partitions() + " partitions; the backup has "
                     + partitions.size() + ". Delete it, or restore with --prefix.");
@@ -225,7 +229,9 @@ final class TopicRestore {
         if (existing == null) {
             Map<String, @Nullable Object> marked = new HashMap<>(configs());
             marked.put(AFTER, Long.toString(UNFINISHED));
-            topics.create(new TopicSpec(name, wanted.partitions(), wanted.replicationFactor(), null, marked));
+            // the defaults of this cluster may break the rules of tiered topics
+            marked.remove(TIERED);
+            topics.create(spec(marked));
             Map<String, String> defaults = TopicBackup.effectiveConfigs(topics, name);
             for (int i = 0; i < keys.size(); i++) {
                 shared |= Objects.equals(defaults.get(keys.get(i)), pinned.get(keys.get(i))) ? 1L << i : 0;
@@ -237,10 +243,21 @@ final class TopicRestore {
         topics.updateConfigs(name, interim);
     }
 
+    private TopicSpec spec(Map<String, @Nullable Object> configs) {
+        return new TopicSpec(name, wanted.partitions(), wanted.replicationFactor(), null, configs);
+    }
+
     /** A typed topic may have records from before it was typed. Clusters of earlier versions do not know these settings. */
     private Map<String, String> interim() {
         Map<String, String> all = new HashMap<>(INTERIM);
         Stream.of("schema.key", "schema.value").filter(configs()::containsKey).forEach(key -> all.put(key, "off"));
+        if (configs().get(TIERED) != null) {
+            all.put(TIERED, String.valueOf(configs().get(TIERED)));
+        }
+        if (configs().containsKey(NO_UPLOADS)) {
+            // without uploads, the local retention would have to equal the interim one
+            all.put(NO_UPLOADS, "false");
+        }
         return all;
     }
 

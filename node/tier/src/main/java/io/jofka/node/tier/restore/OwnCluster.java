@@ -10,7 +10,9 @@ import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.security.AccessPolicy;
 import io.jofka.node.server.Platform;
 import io.jofka.node.tier.proto.Lineage;
 import io.jofka.node.tier.proto.Lineage.Stage;
@@ -41,6 +43,15 @@ record OwnCluster(Platform platform, ConsumerGroups groups, ObjectStore store) {
     String generation() {
         return TierTables.generation(platform.images().current())
                 .orElseThrow(() -> refusal("The cluster does not use its store yet."));
+    }
+
+    AccessPolicy policy() {
+        return platform.security().control().authorizer().policy();
+    }
+
+    /** The value on this node for topics that do not set the key. */
+    String topicDefault(ClusterImage image, ConfigKey key) {
+        return platform.metadata().configs().topicValue(image, Map.of(), key);
     }
 
     SnapshotFolder snapshots(String generation) {

@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Restores and adopts generations. The online broker with the lowest id also uploads snapshots and cleans up. Thread-safe. */
@@ -32,6 +33,8 @@ public final class Recovery implements AutoCloseable {
     private static final long TICK_MS = 1_000;
     private static final long SNAPSHOT_PERIOD_MS = 60_000;
     private static final long RETRY_MS = 10_000;
+    private static final int LEASE_PERIODS = 3;
+    private static final Pattern GENERATION = Pattern.compile("[\\p{XDigit}-]{36}");
 
     /** Delete delays between two listings of old generations while there is nothing to delete. */
     private static final int IDLE_ROUNDS = 12;
@@ -59,6 +62,12 @@ public final class Recovery implements AutoCloseable {
 
     public void start() {
         long periodMs = Math.min(SNAPSHOT_PERIOD_MS, deleteDelayMs);
+        long renewalMs = Math.max(periodMs, TICK_MS);
+        repeat("lease", OwnCluster::lineage, () -> {
+            cluster.snapshots(cluster.generation())
+                    .renewLease(cluster.platform().clock().wallMs() + LEASE_PERIODS * renewalMs);
+            return renewalMs;
+        });
         repeat("metadata", SnapshotUploads::essentials, () -> {
             uploads.saveMetadata();
             return periodMs;
@@ -123,7 +132,9 @@ public final class Recovery implements AutoCloseable {
     List<TierGeneration> generations() {
         Lineage lineage = OwnCluster.lineage(cluster.image());
         List<TierGeneration> found = new ArrayList<>();
-        for (String name : cluster.store().folders("").join()) {
+        for (String name : cluster.store().folders("").join().stream()
+                .filter(GENERATION.asMatchPredicate())
+                .toList()) {
             long timeMs = cluster.snapshots(name).lastTimeMs();
             Optional<SavedMetadata> saved = cluster.snapshots(name)
                     .read(SnapshotFolder.METADATA, _ -> {})
@@ -153,7 +164,12 @@ public final class Recovery implements AutoCloseable {
         MetadataImage own = cluster.image();
         Lineage lineage = OwnCluster.lineage(own);
         String source = lineage.getStage() == Stage.NONE ? choose(wanted) : lineage.getSource();
-        if (lineage.getStage() == Stage.ADOPTED || !wanted.orElse(source).equals(source)) {
+        // a repeated report would describe what has not been restored
+        boolean outdated = lineage.getStage() == Stage.RESTORED
+                && cluster.snapshots(source).lastTimeMs() > lineage.getAncestorsOrThrow(source);
+        if (outdated
+                || lineage.getStage() == Stage.ADOPTED
+                || !wanted.orElse(source).equals(source)) {
             throw OwnCluster.refusal(
                     "A restore needs a new cluster, but this one comes from generation " + source + ".");
         }
@@ -207,11 +223,21 @@ public final class Recovery implements AutoCloseable {
                 .forEach(entry -> cluster.store().delete(entry.key()).join());
     }
 
-    private static void requireUnharmed(Lineage lineage, TierGeneration other) {
-        boolean runs = other.savedAt().toEpochMilli() > lineage.getAncestorsOrDefault(other.id(), Long.MAX_VALUE);
-        if (runs || (other.role().equals("other") && other.ancestors().stream().anyMatch(lineage::containsAncestors))) {
-            throw OwnCluster.refusal("The cluster of generation " + other.id()
-                    + (runs ? " has written to the store since it was restored" : " was restored from the same objects")
+    private void requireUnharmed(Lineage lineage, TierGeneration other) {
+        List<String> reasons = new ArrayList<>();
+        if (lineage.containsAncestors(other.id())
+                && cluster.snapshots(other.id())
+                        .isLeased(cluster.platform().clock().wallMs())) {
+            reasons.add("has been running in the last three minutes");
+        }
+        if (other.savedAt().toEpochMilli() > lineage.getAncestorsOrDefault(other.id(), Long.MAX_VALUE)) {
+            reasons.add("has written to the store since it was restored");
+        }
+        if (other.role().equals("other") && other.ancestors().stream().anyMatch(lineage::containsAncestors)) {
+            reasons.add("was restored from the same objects");
+        }
+        if (!reasons.isEmpty()) {
+            throw OwnCluster.refusal("The cluster of generation " + other.id() + " " + String.join(", ", reasons)
                     + ", and would lose records. If it is gone for good, add --force.");
         }
     }

@@ -17,7 +17,7 @@ import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
-import io.jofka.node.metadata.TopicSettings;
+import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.tier.format.ObjectKey;
 import io.jofka.node.tier.proto.SavedMetadata;
 import io.jofka.node.tier.proto.SavedOffsets;
@@ -33,9 +33,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** What the store has of a lost cluster, as records for this one. Blocks. */
 final class RestorePlan {
@@ -59,6 +59,7 @@ final class RestorePlan {
     private final OwnCluster cluster;
     private final MetadataImage own;
     private final Map<TopicPartition, Long> highWatermarks;
+    private final Map<String, String> oldDefaults = new TreeMap<>();
 
     RestorePlan(OwnCluster cluster, MetadataImage own, String source) {
         this.cluster = cluster;
@@ -74,6 +75,7 @@ final class RestorePlan {
             damage.add("The offsets of groups and queues are missing.");
         }
         this.highWatermarks = SnapshotUploads.offsets(savedOffsets().getHighWatermarks());
+        findOldDefaults();
     }
 
     SavedOffsets savedOffsets() {
@@ -223,8 +225,8 @@ final class RestorePlan {
         if (TierTables.activation(lost, topic.id()).isPresent()) {
             records.add(OwnCluster.row(
                     TierTables.STATE, TierTables.TOPIC + topic.id(), ByteString.copyFromUtf8(activation(topic))));
-            keepRetention(configs);
         }
+        oldDefaults.forEach((key, value) -> configs.putIfAbsent(key, Optional.of(value)));
         records.add(new MetadataRecord.TopicConfig(topic.id(), configs));
         for (int number = 0; parts.containsKey(new TopicPartition(topic.id(), number)); number++) {
             Part part = Objects.requireNonNull(parts.get(new TopicPartition(topic.id(), number)));
@@ -240,17 +242,18 @@ final class RestorePlan {
         return records;
     }
 
-    /** Other defaults in the settings of the new nodes must not make the records expire. */
-    private void keepRetention(Map<String, Optional<String>> configs) {
-        SavedMetadata before = metadata.content();
-        List<TopicSettings> defaults = Stream.of(own, lost)
-                .map(image -> cluster.platform().metadata().configs().settings(image, Map.of()))
-                .toList();
-        if (defaults.stream()
-                .anyMatch(now -> now.retentionMs() != before.getRetentionMs()
-                        || now.retentionBytes() != before.getRetentionBytes())) {
-            configs.putIfAbsent("retention.ms", Optional.of(Long.toString(before.getRetentionMs())));
-            configs.putIfAbsent("retention.bytes", Optional.of(Long.toString(before.getRetentionBytes())));
+    /** Other defaults in the settings of the new nodes must not expire or reject records, or fill the disks. */
+    private void findOldDefaults() {
+        for (ConfigKey key : SnapshotUploads.KEPT_DEFAULTS) {
+            String now = cluster.topicDefault(own, key);
+            boolean staysSet = own.allNodeConfigs().values().stream().anyMatch(set -> set.containsKey(key.nodeKey()));
+            String after = staysSet ? now : lost.nodeConfigs("").getOrDefault(key.nodeKey(), now);
+            String before = metadata.content().getTopicDefaultsOrDefault(key.name(), after);
+            if (!before.equals(after)) {
+                oldDefaults.put(key.name(), before);
+                notes.add("Topics keep the old default " + key.name() + "=" + before + "; that of this cluster is "
+                        + after + ".");
+            }
         }
     }
 }

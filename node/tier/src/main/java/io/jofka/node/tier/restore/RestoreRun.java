@@ -15,9 +15,11 @@ import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.codec.RecordCodec;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.security.AccessPolicy.Enforcement;
 import io.jofka.node.security.ModeChange;
 import io.jofka.node.tier.proto.Lineage;
 import io.jofka.node.tier.proto.Lineage.Stage;
+import io.jofka.node.tier.proto.SavedMetadata;
 import io.jofka.node.tier.proto.SavedPosition;
 import io.jofka.node.tier.proto.SavedPositions;
 import java.util.ArrayList;
@@ -59,11 +61,7 @@ final class RestoreRun {
     }
 
     RestoreReport run(boolean dryRun, boolean acceptLoss) {
-        if (!ModeChange.isAllowed(
-                CallerAccess.current().isSuperUser(), plan.lost.nodeConfigs("").keySet())) {
-            throw new ProblemException(
-                    Fault.FORBIDDEN, "The snapshot has a security mode. " + ModeChange.REFUSAL + ".");
-        }
+        requireProtection();
         boolean changes = !dryRun && stage != Stage.RESTORED;
         if (stage == Stage.RESTORED) {
             plan.notes.add("This generation was restored before; nothing has changed now.");
@@ -115,6 +113,22 @@ final class RestoreRun {
                 plan.parts.values().stream().map(RestorePlan.Part::view).toList(),
                 plan.damage.stream().distinct().sorted().toList(),
                 plan.notes);
+    }
+
+    /** The settings of the nodes are not restored, and forgetting them must not open the records to everyone. */
+    private void requireProtection() {
+        SavedMetadata before = plan.metadata.content();
+        boolean dropsLogin = before.getLoginRequired() && !cluster.policy().loginRequired();
+        if (cluster.policy().enforcement() != Enforcement.ENFORCE && (before.getAclsEnforced() || dropsLogin)) {
+            throw OwnCluster.refusal("This cluster would protect the records less than generation " + plan.source
+                    + " did. Start its nodes with jofka.security.mode="
+                    + (before.getAclsEnforced() ? "enforce." : "authenticated."));
+        }
+        if (!ModeChange.isAllowed(
+                CallerAccess.current().isSuperUser(), plan.lost.nodeConfigs("").keySet())) {
+            throw new ProblemException(
+                    Fault.FORBIDDEN, "The snapshot has a security mode. " + ModeChange.REFUSAL + ".");
+        }
     }
 
     /** Ids of producers and schemas that this cluster has assigned would mean something else in the restored records. */

@@ -11,6 +11,7 @@ import io.jofka.node.metadata.UnreadableMetadata;
 import io.jofka.node.metadata.codec.RecordCodec;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.tier.format.Frame;
+import io.jofka.node.tier.proto.Lease;
 import io.jofka.node.tier.proto.SavedMetadata;
 import io.jofka.node.tier.proto.SavedOffsets;
 import io.jofka.node.tier.store.ObjectStore;
@@ -38,6 +39,9 @@ record SnapshotFolder(ObjectStore store, String generation) {
     static final Kind<SavedMetadata> METADATA =
             new Kind<>(".metadata", new Frame<>(0x4A544D44, SavedMetadata.parser()));
     static final Kind<SavedOffsets> OFFSETS = new Kind<>(".offsets", new Frame<>(0x4A544F46, SavedOffsets.parser()));
+
+    private static final Frame<Lease> LEASE = new Frame<>(0x4A544C53, Lease.parser());
+    private static final int MAX_LEASE_BYTES = 1_024;
 
     /** The earlier ones stand in for a damaged one, and for one that a listing lacks. */
     private static final int KEPT = 3;
@@ -90,6 +94,29 @@ record SnapshotFolder(ObjectStore store, String generation) {
         earlier.stream()
                 .skip(KEPT - 1)
                 .forEach(entry -> store.delete(entry.key()).join());
+    }
+
+    /** Tells other clusters that this one runs, even if it is idle or its snapshots fail. */
+    void renewLease(long untilMs) {
+        store.put(
+                        leaseKey(),
+                        ObjectStore.Content.of(LEASE.encode(
+                                Lease.newBuilder().setUntilMs(untilMs).build())))
+                .join();
+    }
+
+    /** A damaged lease counts: it may be half written. */
+    boolean isLeased(long nowMs) {
+        List<String> damage = new ArrayList<>();
+        return new VerifiedReads(store)
+                .read(leaseKey(), 0, MAX_LEASE_BYTES, bytes -> LEASE.decode(leaseKey(), bytes), damage::add)
+                .join()
+                .map(lease -> lease.getUntilMs() > nowMs)
+                .orElse(!damage.isEmpty());
+    }
+
+    private String leaseKey() {
+        return generation + "/cluster/lease";
     }
 
     static ByteString pack(MetadataImage image) {

@@ -8,7 +8,9 @@ import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.TierTables;
-import io.jofka.node.metadata.TopicSettings;
+import io.jofka.node.metadata.config.ConfigKey;
+import io.jofka.node.metadata.config.TopicConfigKeys;
+import io.jofka.node.security.AccessPolicy.Enforcement;
 import io.jofka.node.server.Platform;
 import io.jofka.node.tier.proto.Lineage.Stage;
 import io.jofka.node.tier.proto.SavedMetadata;
@@ -27,11 +29,26 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /** Uploads the metadata and the offsets of groups and queues when they have changed. Thread-safe; blocks. */
 final class SnapshotUploads {
     private static final int GROUPS_AT_ONCE = 16;
     private static final int PARTITIONS_AT_ONCE = 1_000;
+
+    /** The configurations that decide which records a topic takes, and where it keeps them for how long. */
+    static final List<ConfigKey> KEPT_DEFAULTS = Stream.of(
+                    "cleanup.policy",
+                    "retention.ms",
+                    "retention.bytes",
+                    "local.retention.ms",
+                    "local.retention.bytes",
+                    "delete.retention.ms",
+                    "min.compaction.lag.ms",
+                    "max.message.bytes",
+                    "message.timestamp.type")
+            .map(name -> TopicConfigKeys.table().key(name).orElseThrow())
+            .toList();
 
     private final OwnCluster cluster;
     private final Platform platform;
@@ -59,13 +76,15 @@ final class SnapshotUploads {
 
     void saveMetadata() {
         save(SnapshotFolder.METADATA, image -> {
-            TopicSettings defaults = platform.metadata().configs().settings(image, Map.of());
+            Map<String, String> defaults = KEPT_DEFAULTS.stream()
+                    .collect(Collectors.toMap(ConfigKey::name, key -> cluster.topicDefault(image, key)));
             return SavedMetadata.newBuilder()
                     .setCluster(image.clusterId())
                     .setTopics(OwnCluster.topics(image).size())
                     .setRecords(SnapshotFolder.pack(image))
-                    .setRetentionMs(defaults.retentionMs())
-                    .setRetentionBytes(defaults.retentionBytes())
+                    .putAllTopicDefaults(defaults)
+                    .setLoginRequired(cluster.policy().loginRequired())
+                    .setAclsEnforced(cluster.policy().enforcement() == Enforcement.ENFORCE)
                     .addAllAncestors(OwnCluster.lineage(image).getAncestorsMap().keySet())
                     .build();
         });

@@ -35,6 +35,17 @@ class SnapshotFolderTest {
     }
 
     @Test
+    void aLeaseHoldsUntilItsEndOrWhileItIsDamaged() {
+        assertThat(folder.isLeased(0), is(false));
+        folder.renewLease(5_000);
+        assertThat(folder.isLeased(4_999), is(true));
+        assertThat(folder.isLeased(5_000), is(false));
+        assertThat(folder.entries(""), hasSize(3));
+        store.objects().put(store.objects().lastKey(), new byte[20]);
+        assertThat(folder.isLeased(5_000), is(true));
+    }
+
+    @Test
     void theLastThreeStayAlthoughTheClockGoesBack() {
         assertThat(store.objects().keySet(), hasSize(3));
         assertThat(topics(), is(5));
