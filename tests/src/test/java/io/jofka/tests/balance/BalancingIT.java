@@ -1,7 +1,6 @@
 package io.jofka.tests.balance;
 
 import static org.hamcrest.MatcherAssert.assertThat;
-import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,9 +12,7 @@ import io.jofka.tests.harness.Ports;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestCluster;
 import io.jofka.tests.history.Checker;
-import io.jofka.tests.history.Event;
 import io.jofka.tests.history.History;
-import io.jofka.tests.history.RecordId;
 import io.jofka.tests.history.Verdict;
 import io.jofka.tests.workload.Load;
 import io.jofka.tests.workload.Readers;
@@ -171,14 +168,7 @@ class BalancingIT {
                     + history.unknown() + " with unknown outcome";
             System.out.println(counts);
             if (withoutFailures) {
-                assertThat(counts, history.refused(), is(0L));
-                // a leader that loses its replica cannot tell the outcome to the one producer that never retries
-                assertThat(
-                        history.events().stream()
-                                .filter(event -> event instanceof Event.Unknown(RecordId id)
-                                        && history.isIdempotent(id.client()))
-                                .toList(),
-                        empty());
+                assertThat(counts, history.refused() + history.unknown(), is(0L));
             }
         }
 

@@ -5,12 +5,10 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.PartitionOffsets;
-import io.jofka.node.broker.replica.proto.Diverged;
 import io.jofka.node.broker.replica.proto.ReplicaFetchRequest;
 import io.jofka.node.broker.replica.proto.ReplicaFetchResponse;
 import io.jofka.node.broker.replica.proto.ReplicaFetchResult;
 import io.jofka.node.broker.replica.proto.ReplicaPosition;
-import io.jofka.node.broker.replica.proto.Restart;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.TopicPartition;
@@ -19,7 +17,6 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.partition.LeaderEvent;
 import io.jofka.node.storage.DamagedRecords;
-import io.jofka.node.storage.Log.EpochEnd;
 import io.jofka.node.storage.LogSlice;
 import io.jofka.node.storage.StorageFailure;
 import java.util.ArrayList;
@@ -48,6 +45,8 @@ final class FollowerFetchHandler {
     private static final long NANOS_PER_MS = 1_000_000L;
     /** How long a leader that may lack its end waits for an electable replica before it continues with others. */
     private static final long COMPARISON_NANOS = 30_000 * NANOS_PER_MS;
+
+    private static final long HANDOVER_NANOS = 1_500 * NANOS_PER_MS;
 
     private static final int BULK_BYTES = 32 << 10;
     private static final long GATHER_NANOS = 3 * NANOS_PER_MS;
@@ -137,7 +136,7 @@ final class FollowerFetchHandler {
             if (mustWait(from, leader)) {
                 continue;
             }
-            ReplicaFetchResult objection = objection(position, leader);
+            ReplicaFetchResult objection = PositionCheck.objection(position, leader);
             if (objection != null) {
                 if (!objection.hasRefused() && (position.getKeepsCommitted() || position.getKeepsLongerLog())) {
                     if (isElectable(from, leader)) {
@@ -166,9 +165,21 @@ final class FollowerFetchHandler {
                             position.hasReadable() ? position.getReadable().getStart() : Long.MAX_VALUE);
             // a throttled replica must not count as in sync: acknowledgements would wait for it
             if (!isLimited(from, leader.partition()) || throttle.available(clock.nanos()) > 0) {
-                leader.step(fetched(from, incarnation, position, position.getOffset(), mayJoin));
+                leader.step(fetched(
+                        from, incarnation, position, position.getOffset(), mayJoin && !awaitsHandover(from, leader)));
             }
         }
+    }
+
+    /** Completing a move at once could remove the previous leader before it knows the outcome of its last appends. */
+    private boolean awaitsHandover(int follower, LeaderReplica leader) {
+        return clock.nanos() - leader.startNanos() < HANDOVER_NANOS
+                && images.current()
+                        .partition(leader.partition())
+                        .filter(image -> image.leaderEpoch() > 0
+                                && !image.removing().isEmpty()
+                                && image.adding().contains(follower))
+                        .isPresent();
     }
 
     private LeaderEvent<LeaderCommand> fetched(
@@ -418,18 +429,21 @@ final class FollowerFetchHandler {
         }
     }
 
-    private static long one(
-            ReplicaPosition position, LeaderReplica leader, Room room, ReplicaFetchResult.Builder part) {
+    private long one(ReplicaPosition position, LeaderReplica leader, Room room, ReplicaFetchResult.Builder part) {
         PartitionOffsets offsets = leader.offsets();
         part.setLogStart(offsets.logStartOffset())
                 .setHighWatermark(offsets.highWatermark())
                 .setLogEnd(offsets.logEndOffset());
-        ReplicaFetchResult objection = objection(position, leader);
+        ReplicaFetchResult objection = PositionCheck.objection(position, leader);
         if (objection != null) {
             part.mergeFrom(objection);
             return 0;
         }
-        if (position.getDoubtful()) {
+        if (position.getDoubtful()
+                && images.current()
+                        .partition(leader.partition())
+                        .filter(leader.followers()::addedHaveFetched)
+                        .isPresent()) {
             agreedEpoch(leader).ifPresent(part::setAgreedEpoch);
         }
         part.setBatches(ByteString.EMPTY);
@@ -452,38 +466,5 @@ final class FollowerFetchHandler {
                 .completeOnTimeout(OptionalInt.empty(), ASK_MS, TimeUnit.MILLISECONDS)
                 .exceptionally(_ -> OptionalInt.empty())
                 .join();
-    }
-
-    /** Why a position cannot be read; null if it can. */
-    private static @org.jspecify.annotations.Nullable ReplicaFetchResult objection(
-            ReplicaPosition position, LeaderReplica leader) {
-        PartitionOffsets offsets = leader.offsets();
-        if (leader.offline() != null || position.getLeaderEpoch() != offsets.leaderEpoch()) {
-            return ReplicaFetchResult.newBuilder()
-                    .setRefused("the partition is offline or at another leader epoch")
-                    .build();
-        }
-        boolean loading = leader.tier().isLoading();
-        Restart restart = leader.tier().restartOf(position);
-        if (restart != null) {
-            ReplicaFetchResult.Builder result = ReplicaFetchResult.newBuilder();
-            return (loading ? result.setRefused("the leader is not ready yet") : result.setRestart(restart)).build();
-        }
-        if (position.getLastEpoch() >= 0) {
-            EpochEnd end = leader.log().endOffsetFor(position.getLastEpoch());
-            if (end.epoch() >= 0 && (end.epoch() < position.getLastEpoch() || end.endOffset() < position.getOffset())) {
-                return ReplicaFetchResult.newBuilder()
-                        .setDiverged(Diverged.newBuilder()
-                                .setEpoch(end.epoch())
-                                .setEndOffset(end.endOffset())
-                                .setUnconfirmed(!leader.log().integrity().isEndConfirmed())
-                                .setNothingCommitted(end.endOffset() == leader.inheritedEnd()
-                                        && offsets.highWatermark() <= end.endOffset()))
-                        .build();
-            }
-        }
-        return position.getOffset() < offsets.logStartOffset() || position.getOffset() > offsets.logEndOffset()
-                ? ReplicaFetchResult.newBuilder().setOutOfRange(true).build()
-                : null;
     }
 }

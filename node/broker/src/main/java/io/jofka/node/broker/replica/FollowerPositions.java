@@ -77,6 +77,11 @@ final class FollowerPositions {
         return lowest;
     }
 
+    /** Whether the replicas that are being added have fetched, and so have no records that the leader lacks. */
+    boolean addedHaveFetched(PartitionImage partition) {
+        return partition.adding().stream().allMatch(node -> node == partition.leader() || followers.containsKey(node));
+    }
+
     /** Whether the node has not fetched for {@code forNanos}, or never. */
     boolean isSilent(int node, long nowNanos, long forNanos) {
         Seen seen = followers.get(node);

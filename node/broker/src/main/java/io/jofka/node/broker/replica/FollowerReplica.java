@@ -229,12 +229,15 @@ final class FollowerReplica {
     /**
      * Called when the in-sync replicas of this partition epoch have no records that the leader lacks. A replica that
      * is not in sync can have more, and may still lead (KIP-966); one that leaves the in-sync replicas later cannot.
+     * The leader has also checked the replicas that are being added.
      */
     synchronized void agreed(Position asked, int partitionEpoch) {
         if (current(asked) != null
                 && image.partitionEpoch() >= partitionEpoch
                 && image.replicas().stream()
-                        .allMatch(node -> node == opener.self() || image.isr().contains(node))) {
+                        .allMatch(node -> node == opener.self()
+                                || image.isr().contains(node)
+                                || (image.adding().contains(node) && !image.isElectable(node)))) {
             waiting.agreed();
         }
     }
