@@ -17,6 +17,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.feature.SupportedVersionRange;
 import org.apache.kafka.common.memory.MemoryPool;
+import org.apache.kafka.common.message.FetchSnapshotResponseData;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.LogContext;
@@ -215,8 +216,10 @@ final class SimulatedEngine {
         @Override
         public Optional<QueueEntry> poll(long timeoutMs) {
             waitMs = timeoutMs;
-            woken = false;
-            return Optional.ofNullable(messages.poll());
+            Message next = messages.poll();
+            // as the real thread does, ask for the next part at once: a slow transfer would not end within a term
+            woken = next != null && next.message().data() instanceof FetchSnapshotResponseData;
+            return Optional.ofNullable(next);
         }
 
         @Override
