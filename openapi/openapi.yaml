@@ -3678,7 +3678,7 @@ components:
       type: object
       description: Set either moves or strategy.
       properties:
-        strategy: {type: string, enum: [balance], description: "balance: spreads the replicas and preferred leaders of each topic, and then the totals, evenly over the nodes. Pinned partitions stay"}
+        strategy: {type: string, enum: [balance], description: "balance: spreads the replicas and preferred leaders of each topic, and then the totals, evenly over the nodes. Explicitly pinned partitions stay"}
         topics: {type: array, minItems: 1, maxItems: 1000, items: {type: string}, description: Move only these topics. Defaults to all topics}
         maxMoves: {type: integer, format: int32, minimum: 1, maximum: 10000, default: 1000, description: Maximum number of partitions that the strategy changes}
         moves: {type: array, minItems: 1, maxItems: 10000, items: {$ref: '#/components/schemas/ReplicaMove'}}

@@ -117,7 +117,7 @@ function BalanceDialog({ close }: { close: () => void }) {
       call={(dryRun) => (fetch) => api.POST('/api/v1/reassignments', { params: { query: { dryRun: dryRun || undefined } }, body: { strategy: 'balance' }, fetch })}
       plan={({ items, total }) => (
         <>
-          <p>{plural(total, 'partition')} will move. Pinned partitions stay where they are.</p>
+          <p>{plural(total, 'partition')} will move. This can include partitions that were pinned by a manual assignment or a cancelled move.</p>
           {total > 0 && <Moves moves={items.slice(0, SHOWN)} />}
         </>
       )}

@@ -141,7 +141,11 @@ final class Balancer {
         }
         working = !plan.isEmpty() && (begun > 0 || (movesOfRun > 0 && auto && !moving.isEmpty()));
         if (begun > 0 || !moving.isEmpty()) {
-            return view(mode, "moving", hold.filter(_ -> auto && !plan.isEmpty()), moving.size() + begun);
+            return view(
+                    mode,
+                    "moving",
+                    hold.filter(_ -> auto && !plan.isEmpty()).or(() -> leaderless(image, moving)),
+                    moving.size() + begun);
         }
         if (!auto && !plan.isEmpty()) {
             return view(mode, "proposed", Optional.empty(), 0);
@@ -168,7 +172,7 @@ final class Balancer {
         boolean outdated = !now.equals(basis) || (!working && plannedIndex != survey.changedIndex());
         if (outdated && beforeMs >= nextPlanMs) {
             plan.clear();
-            BalancePlanner.plan(image, now.gone(), closed, (_, _) -> true).forEach(move -> plan.put(move.id(), move));
+            BalancePlanner.plan(image, now.gone(), closed).forEach(move -> plan.put(move.id(), move));
             basis = now;
             plannedIndex = survey.changedIndex();
             nextPlanMs = beforeMs + PLANNING_PAUSE * (nowMs() - beforeMs);
@@ -179,7 +183,10 @@ final class Balancer {
     /** The planned moves that can start now. */
     private List<Move> next(ClusterImage image, Collection<PartitionImage> moving, boolean maySpread) {
         Map<Integer, Integer> receiving = new HashMap<>();
-        moving.forEach(partition -> partition.adding().forEach(to -> receiving.merge(to, 1, Integer::sum)));
+        // a move without a leader copies nothing, and may never end
+        moving.stream()
+                .filter(partition -> partition.leader() >= 0)
+                .forEach(partition -> partition.adding().forEach(to -> receiving.merge(to, 1, Integer::sum)));
         List<Move> moves = new ArrayList<>();
         for (PlannedMove move : plan.values()) {
             boolean replaces = move.reason() == Reason.REPLACE;
@@ -226,6 +233,15 @@ final class Balancer {
         movesOfRun += begun;
         started.add(begun);
         return begun;
+    }
+
+    private static Optional<String> leaderless(ClusterImage image, Map<TopicPartition, PartitionImage> moving) {
+        return moving.entrySet().stream()
+                .filter(move -> move.getValue().leader() < 0)
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .map(id -> image.topic(id.topicId()).orElseThrow().name() + "-" + id.partition()
+                        + " cannot move: it has no leader");
     }
 
     /** What is left to do although nothing moves. */

@@ -14,6 +14,9 @@ public final class MoveRate implements ToLongBiFunction<ClusterImage, ClusterIma
     private final BalanceConfig config;
     private final Set<UUID> arriving = new HashSet<>();
 
+    /** Outlasts a change of the mode: turning the balancer off must not speed up its moves. */
+    private boolean limited;
+
     public MoveRate(int self, BalanceConfig config) {
         this.self = self;
         this.config = config;
@@ -25,9 +28,9 @@ public final class MoveRate implements ToLongBiFunction<ClusterImage, ClusterIma
                 .ifPresentOrElse(arriving::addAll, () -> after.topics().forEach(topic -> arriving.add(topic.id())));
         arriving.removeIf(
                 id -> after.topic(id).filter(topic -> arrives(after, topic)).isEmpty());
-        return !arriving.isEmpty() && BalanceState.mode(after, config.mode()).equals(BalanceState.AUTO)
-                ? config.bytesPerSecond()
-                : Long.MAX_VALUE;
+        limited = !arriving.isEmpty()
+                && (limited || BalanceState.mode(after, config.mode()).equals(BalanceState.AUTO));
+        return limited ? config.bytesPerSecond() : Long.MAX_VALUE;
     }
 
     private boolean arrives(ClusterImage image, TopicImage topic) {

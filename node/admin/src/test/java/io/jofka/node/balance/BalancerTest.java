@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -122,6 +123,38 @@ final class BalancerTest {
         assertThat(cluster.status().pinned(), is(0));
     }
 
+    private void createOnNode1() {
+        List<Integer> one = List.of(1);
+        kit.create(new MetadataCommand.NewTopic(
+                "own", new UUID(9, 9), -1, -1, Map.of(0, one, 1, one, 2, one, 3, one), Map.of()));
+    }
+
+    private List<PlannedMove> planOnRequest() {
+        return BalancePlanner.onRequest(kit.image, (topic, _) -> topic.name().equals("own"));
+    }
+
+    @Test
+    void aPlanOnRequestSparesOnlyExplicitPins() {
+        createOnNode1();
+        assertThat(planOnRequest().size(), is(3));
+        kit.run(new MetadataCommand.PinPartitions("own", OptionalInt.empty(), true));
+        assertThat(planOnRequest().size(), is(0));
+        kit.run(new MetadataCommand.PinPartitions("own", OptionalInt.of(2), false));
+        assertThat(planOnRequest().size(), is(1));
+    }
+
+    @Test
+    void movesWithoutALeaderAreReportedAndDoNotHoldUpReplacements() {
+        createOnNode1();
+        List.of(0, 1, 2, 3)
+                .forEach(number -> cluster.moveByHand(new TopicPartition(new UUID(9, 9), number), List.of(4)));
+        cluster.releaseAll();
+        cluster.stop(1);
+        cluster.run(1_500);
+        assertThat(cluster.replicasOn(1), is(4));
+        waits(10, "own-0 cannot move: it has no leader");
+    }
+
     @Test
     void aDrainedBrokerIsNotReplaced() {
         kit.run(new MetadataCommand.DrainNode(1, true));
@@ -180,6 +213,9 @@ final class BalancerTest {
         assertThat(rate.applyAsLong(MetadataImage.empty(), kit.image), is(Long.MAX_VALUE));
         cluster.run(40);
         assertThat(rate.applyAsLong(MetadataImage.empty(), kit.image), is(1L << 20));
+        kit.run(new SetBalanceMode("off"));
+        assertThat(rate.applyAsLong(MetadataImage.empty(), kit.image), is(1L << 20));
+        kit.run(new SetBalanceMode("auto"));
         cluster.runUntilBalanced();
         assertThat(rate.applyAsLong(MetadataImage.empty(), kit.image), is(Long.MAX_VALUE));
     }
@@ -202,7 +238,7 @@ final class BalancerTest {
                     id, new PartitionImage(i % perTopic, nodes, nodes, List.of(), i % 6, 0, 0)));
         }
         ClusterImage image = ImageRecords.image(records, 1, 1);
-        List<PlannedMove> plan = BalancePlanner.plan(image, Set.of(), Set.of(), (_, _) -> true);
+        List<PlannedMove> plan = BalancePlanner.plan(image, Set.of(), Set.of());
         assertThat(
                 plan.stream().mapToInt(move -> move.adding().size()).sum(),
                 both(greaterThan(148_000)).and(lessThanOrEqualTo(150_000)));

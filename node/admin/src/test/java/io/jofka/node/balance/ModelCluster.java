@@ -217,7 +217,8 @@ final class ModelCluster implements BalancedCluster {
         for (int to : raced ? List.<Integer>of() : after.adding()) {
             assertThat(
                     partitions().values().stream()
-                            .filter(other -> other.adding().contains(to))
+                            .filter(other ->
+                                    other.leader() >= 0 && other.adding().contains(to))
                             .count(),
                     lessThanOrEqualTo(4L));
         }

@@ -23,6 +23,9 @@ public final class BalanceState {
     /** Key of a topic's pins: one bit for each partition, in Base64. */
     public static final String PINS = "pins";
 
+    /** Key of those pins that an operator has asked for, as opposed to those that come with an assignment. */
+    public static final String EXPLICIT_PINS = "explicit-pins";
+
     public static final String AUTO = "auto";
     public static final String PROPOSE = "propose";
     public static final String OFF = "off";
@@ -40,7 +43,16 @@ public final class BalanceState {
 
     /** Returns a copy. */
     public static BitSet pins(ClusterImage image, UUID topic) {
+        return bits(image, topic, PINS);
+    }
+
+    /** Returns a copy. */
+    public static BitSet explicitPins(ClusterImage image, UUID topic) {
+        return bits(image, topic, EXPLICIT_PINS);
+    }
+
+    private static BitSet bits(ClusterImage image, UUID topic, String key) {
         return BitSet.valueOf(
-                Base64.getDecoder().decode(image.nodeConfigs(NAME + topic).getOrDefault(PINS, "")));
+                Base64.getDecoder().decode(image.nodeConfigs(NAME + topic).getOrDefault(key, "")));
     }
 }

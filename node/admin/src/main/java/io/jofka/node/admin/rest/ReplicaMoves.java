@@ -68,7 +68,7 @@ record ReplicaMoves(Platform platform, MetadataChanges changes) {
         Set<String> wanted = topics(image, spec.topics());
         BiPredicate<TopicImage, PartitionImage> movable =
                 (topic, partition) -> !partition.isMoving() && (wanted.isEmpty() || wanted.contains(topic.name()));
-        return BalancePlanner.plan(image, Set.of(), Set.of(), movable).stream()
+        return BalancePlanner.onRequest(image, movable).stream()
                 .limit(most)
                 .map(move -> new ReplicaMove(move.topic(), move.id().partition(), move.to()))
                 .toList();

@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 
 /**
  * Plans, in this order: replacements for replicas on nodes that are gone, more racks for each partition, even replicas of
@@ -57,26 +59,36 @@ public final class BalancePlanner {
      *
      * @param gone nodes to replace
      * @param closed nodes that must not get more replicas
-     * @param movable the partitions that may move; all count
      */
-    public static List<PlannedMove> plan(
-            ClusterImage image,
-            Set<Integer> gone,
-            Set<Integer> closed,
-            BiPredicate<TopicImage, PartitionImage> movable) {
-        BalancePlanner planner = new BalancePlanner(image, gone, closed);
-        if (planner.usable.size() < 2) {
-            return List.of();
-        }
-        planner.load(image, movable);
-        planner.spread(false);
-        planner.spread(true);
-        return planner.moves();
+    public static List<PlannedMove> plan(ClusterImage image, Set<Integer> gone, Set<Integer> closed) {
+        return new BalancePlanner(image, gone, closed).run(image, id -> BalanceState.pins(image, id), (_, _) -> true);
     }
 
-    private void load(ClusterImage image, BiPredicate<TopicImage, PartitionImage> movable) {
+    /**
+     * The plan that an operator asks for. It overrides earlier assignments, but not explicit pins.
+     *
+     * @param movable the partitions that may move; all count
+     */
+    public static List<PlannedMove> onRequest(ClusterImage image, BiPredicate<TopicImage, PartitionImage> movable) {
+        return new BalancePlanner(image, Set.of(), Set.of())
+                .run(image, id -> BalanceState.explicitPins(image, id), movable);
+    }
+
+    private List<PlannedMove> run(
+            ClusterImage image, Function<UUID, BitSet> pinsOf, BiPredicate<TopicImage, PartitionImage> movable) {
+        if (usable.size() < 2) {
+            return List.of();
+        }
+        load(image, pinsOf, movable);
+        spread(false);
+        spread(true);
+        return moves();
+    }
+
+    private void load(
+            ClusterImage image, Function<UUID, BitSet> pinsOf, BiPredicate<TopicImage, PartitionImage> movable) {
         for (TopicImage topic : image.topics()) {
-            BitSet pins = BalanceState.pins(image, topic.id());
+            BitSet pins = pinsOf.apply(topic.id());
             List<Placement> partitions = new ArrayList<>(topic.partitions().size());
             for (PartitionImage partition : topic.partitions()) {
                 partitions.add(new Placement(

@@ -46,21 +46,36 @@ final class BalanceDecisions {
         int first = command.partition().orElse(0);
         int end =
                 command.partition().isPresent() ? first + 1 : topic.partitions().size();
-        return new Decision<>(
-                changePins(image, topic.id(), pins -> pins.set(first, end, command.pinned())),
-                new Outcome.Ok<>(topic.name()));
+        Consumer<BitSet> change = pins -> pins.set(first, end, command.pinned());
+        return new Decision<>(changePins(image, topic.id(), change, change), new Outcome.Ok<>(topic.name()));
     }
 
     /** The record of the change, if it changes anything. */
     static List<MetadataRecord> changePins(MetadataImage image, UUID topic, Consumer<BitSet> change) {
+        return changePins(image, topic, change, _ -> {});
+    }
+
+    private static List<MetadataRecord> changePins(
+            MetadataImage image, UUID topic, Consumer<BitSet> change, Consumer<BitSet> changeExplicit) {
         BitSet pins = BalanceState.pins(image, topic);
+        BitSet explicit = BalanceState.explicitPins(image, topic);
         change.accept(pins);
-        Optional<String> text = pins.isEmpty()
+        changeExplicit.accept(explicit);
+        explicit.and(pins);
+        Map<String, Optional<String>> changed = new LinkedHashMap<>();
+        if (!pins.equals(BalanceState.pins(image, topic))) {
+            changed.put(BalanceState.PINS, text(pins));
+        }
+        if (!explicit.equals(BalanceState.explicitPins(image, topic))) {
+            changed.put(BalanceState.EXPLICIT_PINS, text(explicit));
+        }
+        return changed.isEmpty() ? List.of() : List.of(new NodeConfig(BalanceState.NAME + topic, changed));
+    }
+
+    private static Optional<String> text(BitSet pins) {
+        return pins.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Base64.getEncoder().encodeToString(pins.toByteArray()));
-        return pins.equals(BalanceState.pins(image, topic))
-                ? List.of()
-                : List.of(new NodeConfig(BalanceState.NAME + topic, Map.of(BalanceState.PINS, text)));
     }
 
     /** Adds pins for the partitions whose moves were accepted. */
