@@ -61,7 +61,8 @@ public final class Tier implements NodeFeature {
                 settings.isFolder(),
                 node,
                 platform.images(),
-                platform.metadata().tables());
+                platform.metadata().tables(),
+                Recovery::storedRevision);
         recovery =
                 new Recovery(platform, context.feature(Groups.class).coordinators(), store, settings.deleteDelayMs());
         context.extensions().resources(() -> List.of(new RecoveryResource(platform, settings.url(), recovery)));

@@ -8,6 +8,7 @@ import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.server.Platform;
+import io.jofka.node.tier.proto.Lease;
 import io.jofka.node.tier.proto.Lineage;
 import io.jofka.node.tier.proto.Lineage.Stage;
 import io.jofka.node.tier.proto.SavedMetadata;
@@ -60,12 +61,26 @@ public final class Recovery implements AutoCloseable {
         return OwnCluster.lineage(image).getAncestorsMap().keySet();
     }
 
+    /** A revision of {@link TierTables#POINTERS} that the generation has committed; zero if none is known. Blocks. */
+    public static long storedRevision(ObjectStore store, String generation) {
+        return new SnapshotFolder(store, generation)
+                .lease(_ -> {})
+                .map(Lease::getRevision)
+                .orElse(0L);
+    }
+
     public void start() {
         long periodMs = Math.min(SNAPSHOT_PERIOD_MS, deleteDelayMs);
         long renewalMs = Math.max(periodMs, TICK_MS);
         repeat("lease", OwnCluster::lineage, () -> {
             cluster.snapshots(cluster.generation())
-                    .renewLease(cluster.platform().clock().wallMs() + LEASE_PERIODS * renewalMs);
+                    .renewLease(
+                            cluster.platform().clock().wallMs() + LEASE_PERIODS * renewalMs,
+                            cluster.platform()
+                                    .images()
+                                    .current()
+                                    .table(TierTables.POINTERS)
+                                    .revision());
             return renewalMs;
         });
         repeat("metadata", SnapshotUploads::essentials, () -> {
@@ -217,10 +232,7 @@ public final class Recovery implements AutoCloseable {
             throw OwnCluster.refusal(
                     "There is nothing to adopt: this cluster has not finished a restore from its store.");
         }
-        // nobody must restore a generation whose objects are going away
-        lineage.getAncestorsMap().keySet().stream()
-                .flatMap(old -> cluster.snapshots(old).entries("").stream())
-                .forEach(entry -> cluster.store().delete(entry.key()).join());
+        lineage.getAncestorsMap().keySet().forEach(old -> cluster.snapshots(old).retire());
     }
 
     private void requireUnharmed(Lineage lineage, TierGeneration other) {

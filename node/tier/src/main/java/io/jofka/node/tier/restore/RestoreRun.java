@@ -13,8 +13,10 @@ import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.codec.RecordCodec;
+import io.jofka.node.metadata.config.NodeConfigKeys;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.security.AccessPolicy;
 import io.jofka.node.security.AccessPolicy.Enforcement;
 import io.jofka.node.security.ModeChange;
 import io.jofka.node.tier.proto.Lineage;
@@ -117,18 +119,41 @@ final class RestoreRun {
 
     /** The settings of the nodes are not restored, and forgetting them must not open the records to everyone. */
     private void requireProtection() {
-        SavedMetadata before = plan.metadata.content();
-        boolean dropsLogin = before.getLoginRequired() && !cluster.policy().loginRequired();
-        if (cluster.policy().enforcement() != Enforcement.ENFORCE && (before.getAclsEnforced() || dropsLogin)) {
+        List<String> missing = missingProtection(
+                plan.metadata.content(), plan.lost.nodeConfigs(""), cluster.policy(), own.nodeConfigs(""));
+        if (!missing.isEmpty()) {
             throw OwnCluster.refusal("This cluster would protect the records less than generation " + plan.source
-                    + " did. Start its nodes with jofka.security.mode="
-                    + (before.getAclsEnforced() ? "enforce." : "authenticated."));
+                    + " did. Start its nodes with " + String.join(" and ", missing) + ".");
         }
         if (!ModeChange.isAllowed(
                 CallerAccess.current().isSuperUser(), plan.lost.nodeConfigs("").keySet())) {
             throw new ProblemException(
                     Fault.FORBIDDEN, "The snapshot has a security mode. " + ModeChange.REFUSAL + ".");
         }
+    }
+
+    /** The settings that the new nodes need. The maps are the cluster-wide configurations. */
+    static List<String> missingProtection(
+            SavedMetadata before, Map<String, String> oldConfigs, AccessPolicy now, Map<String, String> configs) {
+        String oldMode = oldConfigs.getOrDefault(NodeConfigKeys.SECURITY_MODE, "off");
+        boolean enforced = before.getAclsEnforced() || oldMode.equals("enforce");
+        boolean dropsLogin = before.getLoginRequired() && !now.loginRequired();
+        List<String> missing = new ArrayList<>();
+        if (now.enforcement() != Enforcement.ENFORCE) {
+            String mode = configs.getOrDefault(NodeConfigKeys.SECURITY_MODE, oldMode);
+            if (before.getAclsEnforced() || (enforced && !mode.equals("enforce"))) {
+                missing.add("jofka.security.mode=enforce");
+            } else if (dropsLogin) {
+                return List.of("jofka.security.mode=authenticated");
+            }
+        }
+        if (now.allowAnonymous() && (dropsLogin || (enforced && !before.getAllowAnonymous()))) {
+            missing.add("jofka.security.allow-anonymous=false");
+        }
+        if (now.allowIfNoAcl() && enforced && !before.getAllowIfNoAcl()) {
+            missing.add("jofka.security.allow-if-no-acl=false");
+        }
+        return missing;
     }
 
     /** Ids of producers and schemas that this cluster has assigned would mean something else in the restored records. */

@@ -97,22 +97,35 @@ record SnapshotFolder(ObjectStore store, String generation) {
     }
 
     /** Tells other clusters that this one runs, even if it is idle or its snapshots fail. */
-    void renewLease(long untilMs) {
+    void renewLease(long untilMs, long revision) {
         store.put(
                         leaseKey(),
-                        ObjectStore.Content.of(LEASE.encode(
-                                Lease.newBuilder().setUntilMs(untilMs).build())))
+                        ObjectStore.Content.of(LEASE.encode(Lease.newBuilder()
+                                .setUntilMs(untilMs)
+                                .setRevision(revision)
+                                .build())))
                 .join();
     }
 
     /** A damaged lease counts: it may be half written. */
     boolean isLeased(long nowMs) {
         List<String> damage = new ArrayList<>();
+        return lease(damage::add).map(lease -> lease.getUntilMs() > nowMs).orElse(!damage.isEmpty());
+    }
+
+    Optional<Lease> lease(Consumer<String> damage) {
         return new VerifiedReads(store)
-                .read(leaseKey(), 0, MAX_LEASE_BYTES, bytes -> LEASE.decode(leaseKey(), bytes), damage::add)
-                .join()
-                .map(lease -> lease.getUntilMs() > nowMs)
-                .orElse(!damage.isEmpty());
+                .read(leaseKey(), 0, MAX_LEASE_BYTES, bytes -> LEASE.decode(leaseKey(), bytes), damage)
+                .join();
+    }
+
+    /** Without its marker the cluster cannot change the store, and without snapshots nobody can restore it. */
+    void retire() {
+        String marker = generation + "/marker-";
+        store.list(generation + "/", marker).join().stream()
+                .filter(entry -> entry.key().startsWith(marker))
+                .forEach(entry -> store.delete(entry.key()).join());
+        entries("").forEach(entry -> store.delete(entry.key()).join());
     }
 
     private String leaseKey() {

@@ -85,6 +85,8 @@ final class SnapshotUploads {
                     .putAllTopicDefaults(defaults)
                     .setLoginRequired(cluster.policy().loginRequired())
                     .setAclsEnforced(cluster.policy().enforcement() == Enforcement.ENFORCE)
+                    .setAllowAnonymous(cluster.policy().allowAnonymous())
+                    .setAllowIfNoAcl(cluster.policy().allowIfNoAcl())
                     .addAllAncestors(OwnCluster.lineage(image).getAncestorsMap().keySet())
                     .build();
         });

@@ -24,14 +24,17 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.function.ToLongBiFunction;
 
 /**
- * A store that can only be read until it has passed two checks. The probe shows that it returns what was written. The
- * marker, which one node writes and then names in the metadata, shows that all nodes have the same store.
+ * A store that can only be read until it has passed three checks. The probe shows that it returns what was written. The
+ * marker, which one node writes and then names in the metadata, shows that all nodes have the same store. The
+ * revision shows that the metadata is not older than the store.
  */
 public final class CheckedStore implements ObjectStore {
     private static final System.Logger LOGGER = System.getLogger(CheckedStore.class.getName());
     private static final String MARKER_ROW = "marker";
+    private static final String OUTDATED_ROWS = "outdated/";
     private static final int COMMIT_MS = 10_000;
     private static final long RECHECK_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -41,6 +44,7 @@ public final class CheckedStore implements ObjectStore {
     private final NodeContext node;
     private final MetadataImages images;
     private final TableAdmin tables;
+    private final ToLongBiFunction<ObjectStore, String> storedRevision;
     private final CompletableFuture<Boolean> firstCheck = new CompletableFuture<>();
     private final AtomicBoolean suspect = new AtomicBoolean(true);
     private volatile Optional<String> problem = Optional.empty();
@@ -52,12 +56,18 @@ public final class CheckedStore implements ObjectStore {
 
     /** @param mounted whether an empty folder can take the store's place at any time, so that each call must be confirmed */
     public CheckedStore(
-            ObjectStore store, boolean mounted, NodeContext node, MetadataImages images, TableAdmin tables) {
+            ObjectStore store,
+            boolean mounted,
+            NodeContext node,
+            MetadataImages images,
+            TableAdmin tables,
+            ToLongBiFunction<ObjectStore, String> storedRevision) {
         this.store = store;
         this.mounted = mounted;
         this.node = node;
         this.images = images;
         this.tables = tables;
+        this.storedRevision = storedRevision;
     }
 
     /** Why the last check failed. */
@@ -82,6 +92,9 @@ public final class CheckedStore implements ObjectStore {
         try {
             if (row(MARKER_ROW).isPresent()) {
                 readMarker().join();
+                if (!verified) {
+                    requireCurrentMetadata(generation());
+                }
             }
             if (suspect.getAndSet(false)) {
                 verify(generation());
@@ -107,6 +120,34 @@ public final class CheckedStore implements ObjectStore {
         String sentence = "Node " + node.nodeId() + " " + what;
         LOGGER.log(level, sentence);
         node.events().publish(type, sentence, Map.of("node", node.nodeId()));
+    }
+
+    /** Outdated metadata takes newer objects for orphans. The finding is committed, since the revision can catch up. */
+    private void requireCurrentMetadata(String generation) throws IOException, InterruptedException {
+        long stored = storedRevision.applyAsLong(store, generation);
+        if (isBehind(stored) && !images.catchUp(COMMIT_MS)) {
+            throw new IOException("The metadata of this node is out of date");
+        }
+        for (String revision : TierTables.keys(images.current(), OUTDATED_ROWS)) {
+            requireConsent(generation, revision);
+        }
+        if (isBehind(stored)) {
+            requireConsent(generation, commitOnce(OUTDATED_ROWS + stored, Long.toString(stored)));
+        }
+    }
+
+    private boolean isBehind(long revision) {
+        return images.current().table(TierTables.POINTERS).revision() < revision;
+    }
+
+    private void requireConsent(String generation, String revision) throws IOException {
+        String folder = generation + "/cluster/";
+        String consent = folder + "accept-loss-" + revision;
+        if (store.list(folder, folder + "accept").join().stream()
+                .noneMatch(entry -> entry.key().equals(consent))) {
+            throw new IOException("The data folders are older than the store. Restore from the store into empty data"
+                    + " folders. To have the newer records deleted instead, create the object " + consent);
+        }
     }
 
     private void verify(String generation) throws IOException, InterruptedException {
@@ -145,7 +186,8 @@ public final class CheckedStore implements ObjectStore {
             verified = false;
             return CompletableFuture.failedFuture(new IOException("The store does not have the cluster's marker "
                     + marker + ". All nodes need the same store in jofka.tier.url"
-                    + (mounted ? ", and a folder must be mounted and shared" : " and jofka.tier.endpoint")));
+                    + (mounted ? ", and a folder must be mounted and shared" : " and jofka.tier.endpoint")
+                    + ". If a restored cluster has adopted the objects, stop this one"));
         });
     }
 

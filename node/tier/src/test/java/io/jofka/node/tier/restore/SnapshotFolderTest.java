@@ -10,6 +10,7 @@ import io.jofka.node.tier.store.ObjectStore;
 import io.jofka.node.tier.store.SimulatedStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
@@ -35,9 +36,19 @@ class SnapshotFolderTest {
     }
 
     @Test
+    void anAdoptedGenerationLosesItsMarkerAndSnapshotsAtOnce() {
+        String data = folder.generation() + "/topic.1/0/a.data";
+        store.objects().put(data, new byte[1]);
+        store.objects().put(folder.generation() + "/marker-2", new byte[1]);
+        folder.retire();
+        assertThat(store.objects().keySet(), is(Set.of(data)));
+    }
+
+    @Test
     void aLeaseHoldsUntilItsEndOrWhileItIsDamaged() {
         assertThat(folder.isLeased(0), is(false));
-        folder.renewLease(5_000);
+        folder.renewLease(5_000, 7);
+        assertThat(Recovery.storedRevision(store, folder.generation()), is(7L));
         assertThat(folder.isLeased(4_999), is(true));
         assertThat(folder.isLeased(5_000), is(false));
         assertThat(folder.entries(""), hasSize(3));

@@ -37,6 +37,7 @@ final class CheckedStoreTest implements MetadataImages, TableAdmin {
     private final SimulatedStore shared = new SimulatedStore();
     private final List<String> events = new ArrayList<>();
     private final List<Runnable> beforeCommit = new ArrayList<>();
+    private long storedRevision;
 
     @Override
     public ClusterImage current() {
@@ -75,11 +76,31 @@ final class CheckedStoreTest implements MetadataImages, TableAdmin {
                         (type, _, _) -> events.add(type),
                         new SimpleMeterRegistry()),
                 this,
-                this);
+                this,
+                (_, _) -> storedRevision);
     }
 
     private static String failure(CompletableFuture<?> call) {
         return assertThrows(CompletionException.class, call::join).toString();
+    }
+
+    @Test
+    void metadataThatWasOlderThanTheStoreChangesNothingUntilTheLossIsAccepted() throws Exception {
+        node(1, shared).check();
+        CheckedStore copy = node(1, shared);
+        String consent = copy.generation() + "/cluster/accept-loss-3";
+        for (long revision : new long[] {3, 0}) {
+            storedRevision = revision;
+            copy = node(1, shared);
+            copy.check();
+            assertThat(failure(copy.delete("a")), endsWith(consent));
+            assertThat(failure(copy.put("a", BYTES)), containsString("older than the store"));
+        }
+        storedRevision = 3;
+        shared.objects().put(consent, new byte[0]);
+        clock.advanceMs(2_000);
+        copy.check();
+        assertThat(copy.isReady(), is(true));
     }
 
     @Test
