@@ -236,6 +236,18 @@ final class FollowerLog {
         rebuild();
     }
 
+    /** Restarts the log empty at its end, and forgets its producers. */
+    synchronized void clear() {
+        long end = opened().logEndOffset();
+        incomplete = true;
+        // a snapshot at the end would outlast the records
+        opened().writeSnapshot(
+                        BaseSnapshots.at(end, new ProducerState(opener.config().maxProducers())));
+        BaseSnapshots.restart(opened(), end);
+        ending.truncate(0);
+        rebuild();
+    }
+
     /** Restarts the log empty at the end of the remote records. */
     synchronized void restartAt(StateSnapshot base) {
         opened().writeBaseSnapshot(base);

@@ -277,6 +277,13 @@ final class FollowerReplica {
         if (now == null) {
             return false;
         }
+        if (asked.offset() == leaderStart
+                && asked.lastEpoch() < asked.leaderEpoch()
+                && Math.max(highWatermark(), now.logStartOffset()) < leaderStart) {
+            // the leader has deleted these offsets with their epochs, and may have had other records there
+            waiting.unknown();
+            stored.clear();
+        }
         boolean empty = now.logStartOffset() == now.logEndOffset();
         List<BatchHeader> headers = FetchedBatches.headers(batches, asked, empty);
         if (!headers.isEmpty()) {

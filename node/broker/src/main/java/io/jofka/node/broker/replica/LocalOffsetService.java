@@ -40,6 +40,9 @@ record LocalOffsetService(PartitionLookup partitions, LeaderReplica.Context cont
     @Override
     public Outcome<TimestampedOffset> find(
             TopicPartition partition, Query query, Isolation isolation, int currentLeaderEpoch) {
+        if ((query instanceof Query.AtTime || query instanceof Query.MaxTimestamp) && !awaitLogStart(partition)) {
+            return new Outcome.Refused<>(Fault.LEADER_NOT_AVAILABLE, "The leader is deleting records.");
+        }
         return with(partition, currentLeaderEpoch, (leader, offsets) -> {
             long end = isolation == Isolation.READ_COMMITTED ? offsets.lastStableOffset() : offsets.highWatermark();
             Outcome<TimestampedOffset> outcome = await(find(leader, query, offsets, end));
@@ -51,6 +54,14 @@ record LocalOffsetService(PartitionLookup partitions, LeaderReplica.Context cont
             };
             return dependsOnEnd && !leader.isSettled(offsets) ? UnsettledLeader.lookupRejected() : outcome;
         });
+    }
+
+    /** Until the local log has the start of a new pointer, a search could find deleted records. False on a timeout. */
+    private boolean awaitLogStart(TopicPartition partition) {
+        return !(partitions.find(partition) instanceof PartitionLookup.Found.Here(LeaderReplica leader))
+                || leader.offline() != null
+                || leader.tier().logStart() <= leader.localStart()
+                || await(leader.ask(_ -> true)) instanceof Outcome.Ok<Boolean>;
     }
 
     private CompletableFuture<TimestampedOffset> find(

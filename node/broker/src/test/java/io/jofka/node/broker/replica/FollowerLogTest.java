@@ -75,6 +75,16 @@ final class FollowerLogTest {
     }
 
     @Test
+    void aClearedLogForgetsItsProducersDespiteASnapshot() {
+        append(Batches.transactional(7, (short) 0, 0, 1, List.of("a", "b")));
+        follower.checkpoint();
+        follower.clear();
+        append(Batches.producer(8, 0, 0, 1, "c"));
+        assertThat(log().logStartOffset(), is(2L));
+        assertThat(follower.producers().stream().map(ProducerEntry::producerId).toList(), contains(8L));
+    }
+
+    @Test
     void aTruncationInsideABatchLeavesNoMarkerToFlush() {
         append(Batches.transactional(7, (short) 0, 0, 1, List.of("a", "b")));
         append(new ControlRecord(ControlRecord.Outcome.COMMIT, 0).toBatch(0, 1, 7, (short) 0, 1));

@@ -163,11 +163,12 @@ final class TierReader {
     }
 
     private void lookUp(ReplicaBroker broker, LeaderReplica leader, Isolation isolation) {
+        // the lookup may apply a pending log start
+        Outcome<TimestampedOffset> outcome = broker.offsets().find(history.id(), query, isolation, -1);
         PartitionOffsets offsets = leader.offsets();
         long end = isolation == Isolation.READ_COMMITTED ? offsets.lastStableOffset() : offsets.highWatermark();
         Collection<TimestampedOffset> records = model.records(offsets.logStartOffset(), end);
-        if (broker.offsets().find(history.id(), query, isolation, -1)
-                instanceof Outcome.Ok<TimestampedOffset>(var found)) {
+        if (outcome instanceof Outcome.Ok<TimestampedOffset>(var found)) {
             TimestampedOffset expected = switch (query) {
                 case Query.AtTime at ->
                     records.stream()

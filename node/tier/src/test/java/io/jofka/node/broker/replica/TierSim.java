@@ -3,6 +3,7 @@ package io.jofka.node.broker.replica;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.startsWith;
 
 import io.jofka.node.sim.Seeds;
@@ -50,6 +51,16 @@ class TierSim {
         if (seeds.isComplete()) {
             assertThat("paths that no seed reaches", missed, empty());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            longs = {
+                1771, // a former leader diverges in records that the new one has deleted
+                2157, // a lookup by time while the log start moves
+            })
+    void invariantsHoldInRareHistories(long seed) {
+        assertThat(TierRun.of(seed, TierBug.NONE).reached, not(empty()));
     }
 
     @ParameterizedTest
