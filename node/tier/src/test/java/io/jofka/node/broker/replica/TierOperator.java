@@ -37,6 +37,7 @@ final class TierOperator {
     private final ReplicaWorld world;
     private final List<Action> actions = new ArrayList<>();
     private final Map<String, String> settings = new TreeMap<>();
+    private boolean expiringAll;
 
     TierOperator(TierWorld tier) {
         this.tier = tier;
@@ -64,7 +65,9 @@ final class TierOperator {
 
     private void chooseRetention(boolean limited) {
         settings.put("remote.log.copy.disable", "false");
-        settings.put("retention.ms", limited ? any("-1", "500", "1200") : "-1");
+        if (!expiringAll) {
+            settings.put("retention.ms", limited ? any("-1", "500", "1200") : "-1");
+        }
         settings.put("retention.bytes", limited ? any("-1", "500", "1500") : "-1");
         settings.put("local.retention.ms", any("1", "200", "-2"));
         settings.put("local.retention.bytes", any("1", "400", "-2"));
@@ -77,6 +80,7 @@ final class TierOperator {
 
     /** Lets all records expire. */
     void expireAll() {
+        expiringAll = true;
         settings.put("retention.ms", "1000");
         world.nodes.values().forEach(node -> node.wallOffsetMs = 7_200_000);
     }
