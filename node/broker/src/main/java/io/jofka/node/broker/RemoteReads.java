@@ -19,6 +19,7 @@ public interface RemoteReads {
     /**
      * Verified whole batches, starting with the one that contains the offset. If there is none from there on, the slice
      * is empty and its next offset is {@code remoteEnd}. Callers may lower {@code remoteEnd} to limit a read or search.
+     * A batch that starts below it is included, because a local log can start inside a batch.
      *
      * @param offset at least the pointer's {@code logStart}, and below its {@code remoteEnd}
      * @param atLeastOne whether the first batch may be larger than {@code maxBytes}

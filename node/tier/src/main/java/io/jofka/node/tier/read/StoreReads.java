@@ -182,7 +182,7 @@ public final class StoreReads implements RemoteReads {
                     if (batch.nextOffset() <= offset) {
                         end += batch.sizeBytes();
                         buffer.position(end);
-                    } else if (batch.nextOffset() > log.remoteEnd()
+                    } else if (batch.baseOffset() >= log.remoteEnd()
                             || (size + batch.sizeBytes() > maxBytes && (size > 0 || !atLeastOne))) {
                         isFull = true;
                         next = size == 0 && batch.baseOffset() >= log.remoteEnd() ? log.remoteEnd() : next;

@@ -58,6 +58,7 @@ class TierSim {
             longs = {
                 1771, // a former leader diverges in records that the new one has deleted
                 2157, // a lookup by time while the log start moves
+                5536, // the local log starts inside a remote batch
             })
     void invariantsHoldInRareHistories(long seed) {
         assertThat(TierRun.of(seed, TierBug.NONE).reached, not(empty()));
