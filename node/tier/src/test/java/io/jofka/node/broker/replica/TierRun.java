@@ -107,7 +107,12 @@ final class TierRun {
         if (tier.hasLateCalls()) {
             return "calls are on their way";
         } else if (tier.isDeleted()) {
-            return "";
+            // skipping time would turn a short lag into hours without a controller
+            boolean lags = world.nodes.values().stream()
+                    .map(ReplicaNode::broker)
+                    .anyMatch(broker -> broker != null
+                            && broker.current().topic(ReplicaController.TOPIC).isPresent());
+            return lags ? "a node still has the deleted topic" : "";
         }
         String cluster = world.checks.unsettled();
         boolean idle = producers.stream().allMatch(TierProducer::isIdle)
