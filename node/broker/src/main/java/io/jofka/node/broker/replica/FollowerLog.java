@@ -267,8 +267,12 @@ final class FollowerLog {
         }
         long offset = Math.min(settings.remoteEnd(), highWatermark);
         if (offset > storedBaseOffset && offset > now.logStartOffset() && !incomplete) {
+            // a new file must not hide that the producers of earlier records are missing
             boolean unknown =
-                    now.baseSnapshot().filter(BaseSnapshots::isUnknown).isPresent();
+                    now.baseSnapshot().filter(BaseSnapshots::isUnknown).isPresent()
+                            || settings.remote()
+                                    .filter(remote -> BaseSnapshots.isMissing(now, remote))
+                                    .isPresent();
             if (BaseSnapshots.store(
                     now, unknown ? BaseSnapshots.unknown(offset) : BaseSnapshots.at(offset, producers))) {
                 storedBaseOffset = offset;

@@ -59,6 +59,8 @@ class TierSim {
                 1771, // a former leader diverges in records that the new one has deleted
                 2157, // a lookup by time while the log start moves
                 5536, // the local log starts inside a remote batch
+                12471, // a follower lacks the producer state of its remote records
+                14056, // as 1771, and that replica leads again
             })
     void invariantsHoldInRareHistories(long seed) {
         assertThat(TierRun.of(seed, TierBug.NONE).reached, not(empty()));
