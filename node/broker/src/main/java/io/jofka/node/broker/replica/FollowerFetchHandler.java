@@ -46,8 +46,6 @@ final class FollowerFetchHandler {
     /** How long a leader that may lack its end waits for an electable replica before it continues with others. */
     private static final long COMPARISON_NANOS = 30_000 * NANOS_PER_MS;
 
-    private static final long HANDOVER_NANOS = 1_500 * NANOS_PER_MS;
-
     private static final int BULK_BYTES = 32 << 10;
     private static final long GATHER_NANOS = 3 * NANOS_PER_MS;
 
@@ -163,6 +161,7 @@ final class FollowerFetchHandler {
                     .readableFrom(
                             from,
                             position.hasReadable() ? position.getReadable().getStart() : Long.MAX_VALUE);
+            leader.followers().countSettledFetch(from, !position.getDoubtful() && leader.isSettled(leader.offsets()));
             // a throttled replica must not count as in sync: acknowledgements would wait for it
             if (!isLimited(from, leader.partition()) || throttle.available(clock.nanos()) > 0) {
                 leader.step(fetched(
@@ -173,12 +172,11 @@ final class FollowerFetchHandler {
 
     /** Completing a move at once could remove the previous leader before it knows the outcome of its last appends. */
     private boolean awaitsHandover(int follower, LeaderReplica leader) {
-        return clock.nanos() - leader.startNanos() < HANDOVER_NANOS
+        return clock.nanos() - leader.startNanos() < OrphanedAppends.HANDOVER_NANOS
                 && images.current()
                         .partition(leader.partition())
-                        .filter(image -> image.leaderEpoch() > 0
-                                && !image.removing().isEmpty()
-                                && image.adding().contains(follower))
+                        .filter(image -> image.adding().contains(follower)
+                                && !leader.followers().leavingKnowOutcomes(image))
                         .isPresent();
     }
 

@@ -10,10 +10,14 @@ import java.util.concurrent.TimeUnit;
 
 /** Offset and time of each follower's last fetch from a partition led here. Thread-safe; never blocks a reader. */
 final class FollowerPositions {
+    /** The second fetch shows that the response to the first has arrived. */
+    private static final int SETTLED_FETCHES = 2;
+
     private static final class Seen {
         private volatile long end;
         private volatile long atNanos;
         private volatile long compactedTo;
+        private volatile int settledFetches;
         private volatile long readableFrom = Long.MAX_VALUE;
     }
 
@@ -75,6 +79,25 @@ final class FollowerPositions {
             }
         }
         return lowest;
+    }
+
+    /** @param settled whether the response will decide all appends that the follower made as an earlier leader */
+    void countSettledFetch(int node, boolean settled) {
+        Seen seen = followers.get(node);
+        if (seen != null) {
+            int before = seen.settledFetches;
+            seen.settledFetches = settled ? Math.min(before + 1, SETTLED_FETCHES) : 0;
+        }
+    }
+
+    /** Whether the in-sync followers that a move removes have no undecided appends left. */
+    boolean leavingKnowOutcomes(PartitionImage partition) {
+        return partition.removing().stream()
+                .filter(node -> node != partition.leader() && partition.isr().contains(node))
+                .allMatch(node -> {
+                    Seen seen = followers.get(node);
+                    return seen != null && seen.settledFetches == SETTLED_FETCHES;
+                });
     }
 
     /** Whether the replicas that are being added have fetched, and so have no records that the leader lacks. */

@@ -218,7 +218,7 @@ final class FollowerReplica {
 
     /** Answers orphaned appends whose deadline has passed. */
     synchronized void checkDeadlines(long nowNanos) {
-        waiting.expire(nowNanos);
+        waiting.expire(nowNanos, allFollow());
     }
 
     /** Whether producers wait for confirmation that no other replica has the records truncated here. */
@@ -232,14 +232,16 @@ final class FollowerReplica {
      * The leader has also checked the replicas that are being added.
      */
     synchronized void agreed(Position asked, int partitionEpoch) {
-        if (current(asked) != null
-                && image.partitionEpoch() >= partitionEpoch
-                && image.replicas().stream()
-                        .allMatch(node -> node == opener.self()
-                                || image.isr().contains(node)
-                                || (image.adding().contains(node) && !image.isElectable(node)))) {
+        if (current(asked) != null && image.partitionEpoch() >= partitionEpoch && allFollow()) {
             waiting.agreed();
         }
+    }
+
+    private boolean allFollow() {
+        return image.replicas().stream()
+                .allMatch(node -> node == opener.self()
+                        || image.isr().contains(node)
+                        || (image.adding().contains(node) && !image.isElectable(node)));
     }
 
     synchronized void fail(String why) {

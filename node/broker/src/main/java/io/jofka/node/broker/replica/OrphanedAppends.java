@@ -9,6 +9,9 @@ import java.util.concurrent.TimeUnit;
  * them.
  */
 final class OrphanedAppends {
+    /** How long a planned change of the leader may take on busy nodes. */
+    static final long HANDOVER_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final List<OrphanedAppend> waiting = new ArrayList<>();
@@ -72,10 +75,12 @@ final class OrphanedAppends {
     }
 
     /**
-     * Ends waits past the deadline of the request. Waits for truncated records end after a second, since an in-sync
-     * replica may not fetch from the new leader.
+     * Ends waits past the deadline of the request. Waits for truncated records end earlier, since a replica may
+     * not fetch from the new leader.
+     *
+     * @param allFollow whether no replica is known to have failed
      */
-    void expire(long nowNanos) {
+    void expire(long nowNanos, boolean allFollow) {
         waiting.removeIf(append -> {
             boolean late = nowNanos - append.deadlineNanos() >= 0;
             if (late) {
@@ -83,7 +88,7 @@ final class OrphanedAppends {
             }
             return late;
         });
-        if (nowNanos - cutNanos > PATIENCE_NANOS) {
+        if (nowNanos - cutNanos > (allFollow ? HANDOVER_NANOS : PATIENCE_NANOS)) {
             cut.forEach(OrphanedAppend::unknown);
             cut.clear();
         }

@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceOutcome;
+import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.partition.AppendAnswer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -47,20 +48,41 @@ class OrphanedAppendsTest {
     }
 
     @Test
+    void whatWasCutWaitsLongerWhileAllReplicasFollow() {
+        appends.cut(8, 0);
+        appends.expire(4 * SECOND, true);
+        assertThat(second.isDone(), is(false));
+        appends.expire(6 * SECOND, true);
+        assertThat(unknown(second), is(Fault.NOT_LEADER));
+    }
+
+    @Test
+    void aMoveWaitsUntilTheLeavingReplicaHasHeardFromTheNewLeader() {
+        var moving = new PartitionImage(0, List.of(2, 3, 1), List.of(2, 1), List.of(), 2, 1, 1, List.of(3), List.of(1));
+        FollowerPositions followers = new FollowerPositions();
+        for (boolean settled : List.of(true, false, true, true)) {
+            assertThat(followers.leavingKnowOutcomes(moving), is(false));
+            followers.fetched(1, 8, 0, 0);
+            followers.countSettledFetch(1, settled);
+        }
+        assertThat(followers.leavingKnowOutcomes(moving), is(true));
+    }
+
+    @Test
     void whatWasCutIsUnknownWhenThatIsNotHeardInTime() {
         appends.cut(8, 2 * SECOND);
-        appends.expire(3 * SECOND);
+        appends.expire(3 * SECOND, false);
         assertThat(second.isDone(), is(false));
-        appends.expire(3 * SECOND + 1);
+        appends.expire(3 * SECOND + 1, false);
         assertThat(unknown(second), is(Fault.NOT_LEADER));
         assertThat(first.isDone(), is(false));
     }
 
     @Test
     void nobodyWaitsLongerThanTheRequestSaid() {
-        appends.expire(30 * SECOND - 1);
+        appends.expire(30 * SECOND - 1, false);
         assertThat(first.isDone(), is(false));
-        appends.expire(30 * SECOND);
+        appends.expire(30 * SECOND, false);
         assertThat(unknown(first), is(Fault.OUTCOME_UNKNOWN));
         assertThat(appends.any(), is(false));
     }
