@@ -111,7 +111,8 @@ final class BulkRecords {
                             partition,
                             next++,
                             record.path("offset").asLong(),
-                            Base64.getDecoder().decode(record.path("value").asText()));
+                            Base64.getDecoder()
+                                    .decode(record.path("valueBase64").asText()));
                 }
             }
         }
