@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class RangeCache<T> {
     private static final long FAILURE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
-    private static final long UNREAD_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long UNREAD_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final int ENTRY_BYTES = 1 << 10;
     private static final int REQUEST_BYTES = 64 << 10;
     private static final int MAX_QUEUED = 10_000;
