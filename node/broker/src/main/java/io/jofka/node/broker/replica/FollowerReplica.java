@@ -52,6 +52,7 @@ final class FollowerReplica {
     private boolean resting;
     private boolean damaged;
     private Kept kept = Kept.NOTHING;
+    private long keptFrom;
 
     FollowerReplica(TopicPartition partition, PartitionImage image, PartitionSettings settings, LeaderOpener opener) {
         this.partition = partition;
@@ -341,6 +342,7 @@ final class FollowerReplica {
                 return;
             }
             kept = isCommitted(now, common) ? Kept.COMMITTED : Kept.LONGER_LOG;
+            keptFrom = common;
             if (leaderStart > now.logStartOffset()) {
                 // it cannot join the in-sync replicas with deleted records
                 now.advanceStart(Math.min(leaderStart, common));
@@ -400,6 +402,7 @@ final class FollowerReplica {
     private void cut(Log now, long offset) {
         kept = isElectable() && isCommitted(now, offset) ? Kept.COMMITTED : Kept.NOTHING;
         if (kept == Kept.COMMITTED) {
+            keptFrom = offset;
             return;
         }
         if (isCommitted(now, offset)) {
@@ -450,6 +453,12 @@ final class FollowerReplica {
     /** What this node knows about the partition once the replica is closed. */
     PreviousRole role() {
         long known = highWatermark();
-        return new PreviousRole(known, UndecidedIsr.NONE, stored.ended(known));
+        return new PreviousRole(known, UndecidedIsr.NONE, stored.ended(known), shorterLeader());
+    }
+
+    private synchronized Optional<PreviousRole.ShorterLog> shorterLeader() {
+        return kept == Kept.NOTHING
+                ? Optional.empty()
+                : Optional.of(new PreviousRole.ShorterLog(image.leader(), keptFrom));
     }
 }

@@ -58,7 +58,9 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair) {
             PartitionImage image,
             PartitionSettings settings,
             PreviousRole previous) {
-        long highWatermark = requireCommitted(partition, log, previous, settings.remoteEnd());
+        long highWatermark = Math.min(
+                requireCommitted(partition, log, previous, settings.remoteEnd()),
+                Math.max(previous.maxHighWatermark(image), settings.remoteEnd()));
         boolean restarts = !settings.continuesRemote(log);
         if (restarts) {
             // the stored producers may be those of other records

@@ -469,7 +469,7 @@ public final class LeaderReplica {
 
     /** What this node knows about the partition once the replica is closed. */
     PreviousRole role() {
-        return new PreviousRole(offsets().highWatermark(), undecidedIsr, ended);
+        return new PreviousRole(offsets().highWatermark(), undecidedIsr, ended, Optional.empty());
     }
 
     List<OrphanedAppend> orphaned() {

@@ -56,6 +56,7 @@ class TierSim {
     @ParameterizedTest
     @ValueSource(
             longs = {
+                1220, // an election comes before the resignation of a leader with a shorter log
                 1771, // a former leader diverges in records that the new one has deleted
                 2157, // a lookup by time while the log start moves
                 5536, // the local log starts inside a remote batch
