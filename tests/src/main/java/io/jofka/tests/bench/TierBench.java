@@ -6,11 +6,13 @@ import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.S3Server;
 import io.jofka.tests.harness.TestCluster;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,7 +26,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /**
  * Benchmarks tiered storage in MinIO, and reads from followers, on three nodes. See tests/README.md.
  *
- * <p>usage: TierBench [runs=3] [gb=10] [rate=10] [out=FILE] [replica] [read] [latency] [racks] [partitions]
+ * <p>usage: TierBench [runs=3] [gb=10] [rate=10] [store=DIR] [out=FILE] [replica] [read] [latency] [racks] [partitions]
  */
 public final class TierBench {
     private static final int VALUE_BYTES = 100_000;
@@ -54,7 +56,9 @@ public final class TierBench {
         Figures figures = new Figures(options.out(Folders.root().resolve("tests/results/tiering.tsv")));
         String[] jvm = LauncherOptions.of(options, Map.of("JOFKA_HEAP", "256m")).toArray(String[]::new);
         AtomicInteger racks = new AtomicInteger();
-        try (S3Server store = S3Server.minio();
+        Path objects =
+                Path.of(options.text("store", System.getProperty("java.io.tmpdir")), "jofka-s3-" + UUID.randomUUID());
+        try (S3Server store = S3Server.minio(objects);
                 TestCluster cluster = TestCluster.start(
                         "bench",
                         3,
@@ -73,10 +77,10 @@ public final class TierBench {
         }
         repeat("replica", this::newReplica);
         repeat("read", this::coldRead);
-        repeat("latency", () -> List.of(false, true).forEach(this::latency));
         if (options.has("racks")) {
             new RackLoad(figures).run(cluster);
         }
+        repeat("latency", () -> List.of(false, true).forEach(this::latency));
         if (options.has("partitions")) {
             manyPartitions();
         }

@@ -38,13 +38,14 @@ public final class S3Server implements AutoCloseable {
             .version(HttpClient.Version.HTTP_1_1)
             .proxy(HttpClient.Builder.NO_PROXY)
             .build();
-    private final Path folder = Folders.temporary("s3");
+    private final Path folder;
     private final int port = Ports.free();
     private final String address = "127.0.0.1:" + port;
     private final ServerProcess process;
     private final StoreProxy proxy;
 
-    private S3Server(String command, Map<String, String> environment) {
+    private S3Server(Path folder, String command, Map<String, String> environment) {
+        this.folder = folder;
         Folders.make(folder.resolve("data"));
         List<String> words = Stream.of(command.split(" "))
                 .map(word -> word.replace("ADDRESS", address).replace("FOLDER", folder.toString()))
@@ -62,7 +63,13 @@ public final class S3Server implements AutoCloseable {
     }
 
     public static S3Server minio() {
+        return minio(Folders.temporary("s3"));
+    }
+
+    /** @param folder is deleted at the end */
+    public static S3Server minio(Path folder) {
         return new S3Server(
+                folder,
                 "minio server FOLDER/data --address ADDRESS --certs-dir FOLDER/certs",
                 Map.of(
                         "MINIO_ROOT_USER",
@@ -80,6 +87,7 @@ public final class S3Server implements AutoCloseable {
     /** The least capable store. */
     public static S3Server rclone() {
         return new S3Server(
+                Folders.temporary("s3"),
                 "rclone serve s3 FOLDER/data --addr ADDRESS --config /dev/null --auth-key " + ACCESS_KEY + ","
                         + SECRET_KEY,
                 Map.of());
