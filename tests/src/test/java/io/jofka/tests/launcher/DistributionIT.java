@@ -139,6 +139,17 @@ class DistributionIT {
             assertThat(run(environment, launcher, "cache"), containsString("/cache/node-"));
             assertThat(run(environment, launcher, "up"), is("the " + version + " node\n"));
         }
+        // descriptor 3 makes cat wait for the background process
+        String starts = """
+            cache=$("$0" cache) && rm "$cache"
+            flock "$cache.lock" "$0" up 3>&1 >/dev/null | cat
+            [ -f "$cache" ] || echo left to the other launcher
+            "$0" up 3>&1 >/dev/null | cat
+            [ -f "$cache" ] && echo created
+            """;
+        assertThat(
+                run(environment, "sh", "-c", starts, other + "/bin/jofka"),
+                is("left to the other launcher\ncreated\n"));
     }
 
     /** Makes a program that prints a line in place of a node. */
