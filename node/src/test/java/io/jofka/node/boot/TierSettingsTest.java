@@ -45,6 +45,8 @@ final class TierSettingsTest {
         "url, s3://records?secret=hidden",
         "endpoint, store:9000",
         "endpoint, http://key:hidden@store",
+        "ca, missing.crt",
+        "ca, /dev/null",
         "region, eu west",
         "credentials, role",
         "credentials, aws",

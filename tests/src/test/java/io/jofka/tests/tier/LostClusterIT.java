@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.greaterThanOrEqualTo;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.not;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
@@ -159,7 +160,8 @@ class LostClusterIT {
 
     /** Returns the generation of the copy. */
     private String rehearse(NodeProcess running) throws IOException {
-        Path users = Files.writeString(folder.resolve("users"), "admin:admin-secret\n");
+        Path users = Files.writeString(
+                folder.resolve("users"), "admin:admin-secret\nann:revoked-secret\ngone:gone-secret\n");
         try (NodeProcess node = NodeProcess.start(withStore(NodeOptions.fresh("rehearsal"))
                 .withProperty("jofka.security.mode", "enforce")
                 .withProperty("jofka.security.super-users", "User:admin")
@@ -173,11 +175,13 @@ class LostClusterIT {
                     run(node, admin + "restore " + url()).orFail(),
                     allOf(
                             containsString("User admin keeps the password"),
+                            containsString("User gone is deleted"),
                             containsString("Topic orders had 3 replicas"),
                             containsString("Queue mailer has a webhook, and is paused")));
             assertThat(run(node, ann + "consume orders --end").orFail(), containsString("committed"));
             assertThat(run(node, ann + "restore --dry-run " + url()).err(), containsString("Only a super user"));
             assertThat(run(node, ann + "tier adopt --force").err(), containsString("Only a super user"));
+            assertThat(run(node, admin + "user list").orFail(), not(containsString("gone")));
             node.awaitLog("restoreCluster");
             awaitSnapshots(running, 4);
             assertThat(run(node, admin + "tier adopt").err(), containsString("has written to the store since"));
@@ -221,6 +225,7 @@ class LostClusterIT {
 
         put(node, "/groups/billing/members/early", "{'topics':['orders']}");
         assertThat(restore(node, chosen).err(), containsString("The restore is unfinished"));
+        assertThat(get(node, "/tier").toString(), containsString("no snapshots are uploaded"));
         assertThat(node.api().post("/tier/adopt?force=true", "").status(), is(412));
         node.api().delete("/groups/billing/members/early").orFail();
         restore(node, "").orFail();

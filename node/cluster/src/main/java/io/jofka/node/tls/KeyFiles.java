@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * Reads and checks the files of a node's keys: {@code tls.crt}, {@code tls.key} and {@code ca.crt} as in a Kubernetes TLS
@@ -58,7 +59,12 @@ public final class KeyFiles {
 
     /** A context for clients that trusts only the authorities in a file. */
     public static SSLContext trusting(String file, byte[] content) throws BadKeys {
-        return ReloadableKeys.context(null, ReloadableKeys.trustManager(Pem.certificates(file, content)));
+        return ReloadableKeys.context(null, trustManager(file, content));
+    }
+
+    /** Trusts only the authorities in a file. */
+    public static X509ExtendedTrustManager trustManager(String file, byte[] content) throws BadKeys {
+        return ReloadableKeys.trustManager(Pem.certificates(file, content));
     }
 
     private static NodeKeys checked(Map<String, byte[]> files, Instant now) throws BadKeys {

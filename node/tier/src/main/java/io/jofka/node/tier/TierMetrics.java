@@ -1,6 +1,7 @@
 package io.jofka.node.tier;
 
 import io.jofka.node.server.Platform;
+import io.jofka.node.tier.restore.Recovery;
 import io.jofka.node.tier.store.CheckedStore;
 import io.jofka.node.tier.upload.Uploader;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -17,8 +18,12 @@ final class TierMetrics {
         gauge(
                 metrics,
                 "store.failing",
-                "1 while this node cannot use the object store",
-                () -> store.problem().isPresent() ? 1 : 0);
+                "1 while this node cannot use the object store, or a restore is unfinished",
+                () -> store.problem()
+                                .or(() -> Recovery.problem(platform.images().current()))
+                                .isPresent()
+                        ? 1
+                        : 0);
         Supplier<Uploader.Status> status = uploader::status;
         gauge(
                 metrics,

@@ -28,7 +28,9 @@ record TierReport(Platform platform, String url, CheckedStore store, Uploader up
     private static final int MAX_PREFIXES = 1_000;
 
     StoreReport own() {
-        Optional<String> problem = store.problem().or(uploader.status()::problem);
+        Optional<String> problem = store.problem()
+                .or(() -> Recovery.problem(platform.images().current()))
+                .or(uploader.status()::problem);
         String state = problem.isPresent() ? "failing" : store.isReady() ? "ready" : "checking";
         StoreReport.Builder report = StoreReport.newBuilder()
                 .setState(url.isEmpty() ? "unconfigured" : state)

@@ -1,24 +1,30 @@
 package io.jofka.node.tier;
 
+import io.jofka.api.TextFiles;
 import io.jofka.node.settings.Setting;
 import io.jofka.node.settings.Settings;
 import io.jofka.node.tier.store.BlockingStore;
 import io.jofka.node.tier.store.Bucket;
 import io.jofka.node.tier.store.FolderStore;
 import io.jofka.node.tier.store.S3Store;
+import io.jofka.node.tls.BadKeys;
+import io.jofka.node.tls.KeyFiles;
+import java.io.IOException;
 import java.net.URL;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.net.ssl.TrustManager;
 
 /**
- * The settings of tiered storage. Messages never repeat a value, which may contain a secret.
+ * The settings of tiered storage. Messages never repeat a value that may contain a secret.
  *
  * @param url empty if the node has no store
  * @param store opens the store, and only then loads its library
@@ -33,6 +39,7 @@ public record TierSettings(
         long deleteDelayMs) {
     public static final String URL = "jofka.tier.url";
     private static final String ENDPOINT = "jofka.tier.endpoint";
+    private static final String CA = "jofka.tier.ca";
     private static final String REGION = "jofka.tier.region";
     private static final String CREDENTIALS = "jofka.tier.credentials";
     private static final String ACCESS_KEY = "jofka.tier.access-key";
@@ -49,6 +56,10 @@ public record TierSettings(
                     "",
                     "The object store for tiered topics, the same on all nodes: `s3://bucket/prefix`, or `file:/path` for an existing folder that they share."),
             Setting.text(ENDPOINT, "", "URL of an S3-compatible server. Without it, the bucket is in AWS."),
+            Setting.text(
+                    CA,
+                    "",
+                    "PEM file with the certificate authorities of the server. Without it, those of the JVM apply."),
             Setting.text(
                     REGION,
                     "",
@@ -94,7 +105,7 @@ public record TierSettings(
     public static List<String> warnings(Settings settings) {
         TierSettings tier = of(settings);
         if (tier.isFolder()) {
-            return Stream.of(ENDPOINT, REGION, CREDENTIALS, ACCESS_KEY, SECRET_KEY)
+            return Stream.of(ENDPOINT, CA, REGION, CREDENTIALS, ACCESS_KEY, SECRET_KEY)
                     .filter(settings::isSet)
                     .map(key -> key + " has no effect with a folder in " + URL)
                     .toList();
@@ -163,7 +174,23 @@ public record TierSettings(
                 endpoint,
                 settings.text(REGION),
                 settings.text(ACCESS_KEY).strip(),
-                settings.text(SECRET_KEY).strip());
+                settings.text(SECRET_KEY).strip(),
+                trust(settings));
+    }
+
+    private static Optional<TrustManager> trust(Settings settings) {
+        if (settings.text(CA).isEmpty()) {
+            return Optional.empty();
+        }
+        require(!settings.text(ENDPOINT).startsWith("http:"), CA + " needs https in " + ENDPOINT);
+        try {
+            return Optional.of(KeyFiles.trustManager(
+                    settings.text(CA), TextFiles.read(settings.path(CA)).getBytes(StandardCharsets.UTF_8)));
+        } catch (IOException e) {
+            throw new Settings.BadSettings(List.of(CA + "=" + TextFiles.describe(e)));
+        } catch (BadKeys e) {
+            throw new Settings.BadSettings(List.of(CA + "=" + e.getMessage()));
+        }
     }
 
     private static void require(boolean condition, String fault) {

@@ -76,6 +76,11 @@ record OwnCluster(Platform platform, ConsumerGroups groups, ObjectStore store) {
         }
     }
 
+    static boolean isHalfRestored(ClusterImage image) {
+        Stage stage = lineage(image).getStage();
+        return stage == Stage.SETTINGS || stage == Stage.TOPICS;
+    }
+
     static MetadataRecord record(Lineage lineage, Stage stage) {
         return row(
                 TierTables.RESTORE,

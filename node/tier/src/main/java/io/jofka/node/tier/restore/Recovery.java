@@ -61,6 +61,14 @@ public final class Recovery implements AutoCloseable {
         return OwnCluster.lineage(image).getAncestorsMap().keySet();
     }
 
+    /** Why the cluster uploads no snapshots, although its topics may work. */
+    public static Optional<String> problem(ClusterImage image) {
+        return OwnCluster.isHalfRestored(image)
+                ? Optional.of(
+                        "The restore is unfinished, so no snapshots are uploaded. If it was interrupted, repeat it")
+                : Optional.empty();
+    }
+
     /** A revision of {@link TierTables#POINTERS} that the generation has committed; zero if none is known. Blocks. */
     public static long storedRevision(ObjectStore store, String generation) {
         return new SnapshotFolder(store, generation)

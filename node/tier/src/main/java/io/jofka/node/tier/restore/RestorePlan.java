@@ -34,6 +34,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
@@ -164,12 +165,44 @@ final class RestorePlan {
         return new MetadataRecord.ProducerIdBlock(-1, 0, used + PRODUCER_ID_MARGIN);
     }
 
-    /** Settings, schemas, ACLs, quotas and users. Denials come first, so that no step grants too much. */
+    /**
+     * Makes the users those of the lost cluster, if it had any: a bootstrap file may have users and passwords that were
+     * revoked. Each list is for one user.
+     *
+     * @param caller the principal that stays as it is, so that it can finish the restore
+     */
+    List<List<MetadataRecord>> users(String caller) {
+        Set<String> names = new TreeSet<>(lost.users().names());
+        if (!names.isEmpty()) {
+            names.addAll(own.users().names());
+        }
+        List<List<MetadataRecord>> changes = new ArrayList<>();
+        for (String user : names) {
+            var now = own.users().credentials(user);
+            var before = lost.users().credentials(user);
+            if (now.equals(before)) {
+                continue;
+            }
+            if (!now.isEmpty()) {
+                if (caller.equals("User:" + user)) {
+                    notes.add("User " + user + " keeps the password that it has in this cluster.");
+                    continue;
+                }
+                notes.add("User " + user
+                        + (before.isEmpty()
+                                ? " is deleted: the lost cluster did not have it."
+                                : " gets the password that it had in the lost cluster."));
+            }
+            List<MetadataRecord> change = new ArrayList<>();
+            now.keySet().forEach(mechanism -> change.add(new MetadataRecord.RemoveUserCredential(user, mechanism)));
+            before.values().forEach(credential -> change.add(new MetadataRecord.UserCredential(user, credential)));
+            changes.add(change);
+        }
+        return changes;
+    }
+
+    /** Settings, schemas, ACLs and quotas. Denials come first, so that no step grants too much. */
     List<MetadataRecord> settings() {
-        lost.users().names().stream()
-                .filter(user -> own.users().names().contains(user)
-                        && !own.users().credentials(user).equals(lost.users().credentials(user)))
-                .forEach(user -> notes.add("User " + user + " keeps the password that it has in this cluster."));
         lost.allNodeConfigs().keySet().stream()
                 .filter(RestorePlan::isTiedToNodes)
                 .forEach(key -> notes.add(
@@ -178,11 +211,6 @@ final class RestorePlan {
                 .filter(record -> switch (record) {
                     case MetadataRecord.NodeConfig config -> !isTiedToNodes(config.node());
                     case MetadataRecord.UserSeed _ -> own.users().seed().isEmpty();
-                    case MetadataRecord.UserCredential(String user, var _) ->
-                        lost.users()
-                                .credentials(user)
-                                .values()
-                                .containsAll(own.users().credentials(user).values());
                     case MetadataRecord.Acl _, MetadataRecord.Quota _ -> true;
                     case MetadataRecord.TableChange change -> change.table().equals(FeatureTable.SCHEMAS);
                     default -> false;

@@ -14,6 +14,7 @@ import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.codec.RecordCodec;
 import io.jofka.node.metadata.config.NodeConfigKeys;
+import io.jofka.node.metadata.config.StartKeys;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.security.AccessPolicy;
@@ -22,6 +23,7 @@ import io.jofka.node.security.ModeChange;
 import io.jofka.node.tier.proto.Lineage;
 import io.jofka.node.tier.proto.Lineage.Stage;
 import io.jofka.node.tier.proto.SavedMetadata;
+import io.jofka.node.tier.proto.SavedOffsets;
 import io.jofka.node.tier.proto.SavedPosition;
 import io.jofka.node.tier.proto.SavedPositions;
 import java.util.ArrayList;
@@ -69,9 +71,15 @@ final class RestoreRun {
             plan.notes.add("This generation was restored before; nothing has changed now.");
         } else {
             requireUnused();
+            requireRoomForMetadata(
+                    plan.savedOffsets(),
+                    cluster.platform().metadata().configs().startNumber(StartKeys.OFFSET_METADATA));
         }
         plan.findPartitions(changes);
         List<MetadataRecord> settings = plan.settings();
+        List<List<MetadataRecord>> users = stage == Stage.NONE || stage == Stage.SETTINGS
+                ? plan.users(CallerAccess.current().caller().login().principal().toString())
+                : List.of();
         List<List<MetadataRecord>> topics = OwnCluster.topics(plan.lost).stream()
                 .filter(topic -> own.topic(topic.id()).isEmpty())
                 .map(plan::records)
@@ -94,6 +102,7 @@ final class RestoreRun {
                 }
                 if (stage != Stage.TOPICS) {
                     commit(settings.stream().map(List::of).toList());
+                    commit(users);
                     commit(List.of(List.of(OwnCluster.record(lineage, Stage.TOPICS))));
                 }
                 commit(topics);
@@ -154,6 +163,19 @@ final class RestoreRun {
             missing.add("jofka.security.allow-if-no-acl=false");
         }
         return missing;
+    }
+
+    static void requireRoomForMetadata(SavedOffsets offsets, long limit) {
+        int longest = offsets.getGroupsMap().values().stream()
+                .flatMap(group -> group.getPositionsList().stream())
+                .mapToInt(position -> position.getMetadata().length())
+                .max()
+                .orElse(0);
+        if (longest > limit) {
+            throw OwnCluster.refusal(
+                    "The metadata of a committed offset is too long for this cluster. Start its nodes with "
+                            + StartKeys.OFFSET_METADATA.name() + "=" + longest + " or more.");
+        }
     }
 
     /** Ids of producers and schemas that this cluster has assigned would mean something else in the restored records. */

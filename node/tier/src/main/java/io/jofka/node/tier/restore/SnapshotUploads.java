@@ -12,7 +12,6 @@ import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.TopicConfigKeys;
 import io.jofka.node.security.AccessPolicy.Enforcement;
 import io.jofka.node.server.Platform;
-import io.jofka.node.tier.proto.Lineage.Stage;
 import io.jofka.node.tier.proto.SavedMetadata;
 import io.jofka.node.tier.proto.SavedOffsets;
 import io.jofka.node.tier.proto.SavedPosition;
@@ -111,9 +110,8 @@ final class SnapshotUploads {
 
     private <M extends MessageLite> void save(SnapshotFolder.Kind<M> kind, Function<MetadataImage, M> collect) {
         MetadataImage image = cluster.image();
-        Stage stage = OwnCluster.lineage(image).getStage();
         // half a restore must not look like a cluster that can be restored
-        if (stage == Stage.SETTINGS || stage == Stage.TOPICS) {
+        if (OwnCluster.isHalfRestored(image)) {
             return;
         }
         ObjectStore.Content content = ObjectStore.Content.of(kind.frame().encode(collect.apply(image)));

@@ -8,6 +8,7 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.file.NoSuchFileException;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManager;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
@@ -61,9 +63,10 @@ public final class S3Store implements BlockingStore {
         }
         // the JDK would keep only five connections open
         System.getProperties().putIfAbsent("http.maxConnections", Integer.toString(PooledStore.THREADS));
+        UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder();
+        bucket.trust().ifPresent(trust -> http.tlsTrustManagersProvider(() -> new TrustManager[] {trust}));
         S3ClientBuilder builder = S3Client.builder()
-                .httpClient(new Disconnecting(UrlConnectionHttpClient.builder()
-                        .connectionTimeout(silence.dividedBy(3))
+                .httpClient(new Disconnecting(http.connectionTimeout(silence.dividedBy(3))
                         .socketTimeout(silence)
                         .proxyConfiguration(proxy -> proxy.useEnvironmentVariablesValues(looksUp))
                         .build()))
@@ -214,6 +217,9 @@ public final class S3Store implements BlockingStore {
                     : root.getClass().getSimpleName() + ": " + root.getMessage();
             if (!bucket.accessKey().isEmpty()) {
                 reason = reason.replace(bucket.secretKey(), "***").replace(bucket.accessKey(), "***");
+            }
+            if (root instanceof GeneralSecurityException) {
+                reason += ". Check the store's certificate, and jofka.tier.ca";
             }
             boolean unreachable = root instanceof SocketException
                     || root instanceof SocketTimeoutException

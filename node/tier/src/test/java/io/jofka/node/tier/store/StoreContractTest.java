@@ -26,6 +26,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -69,7 +70,7 @@ final class StoreContractTest {
 
     private static S3Store s3(String bucket, String prefix, String accessKey, String secretKey) {
         return new S3Store(
-                new Bucket(bucket, prefix, "http://" + address, "us-east-1", accessKey, secretKey),
+                new Bucket(bucket, prefix, "http://" + address, "us-east-1", accessKey, secretKey, Optional.empty()),
                 Duration.ofMinutes(1),
                 PAGE);
     }

@@ -8,8 +8,14 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.nullValue;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpHandlers;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import io.jofka.node.tier.store.ObjectStore.Content;
+import io.jofka.node.tls.CertificateIssuer;
+import io.jofka.node.tls.KeyFiles;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -21,18 +27,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stores that hang or answer nonsense. */
 final class StoreFaultsTest {
     private static S3Store s3(int port, Duration silence) {
-        return new S3Store(new Bucket("records", "", "http://127.0.0.1:" + port, "", "testkey", "testsecret"), silence);
+        return new S3Store(
+                new Bucket("records", "", "http://127.0.0.1:" + port, "", "testkey", "testsecret", Optional.empty()),
+                silence);
     }
 
     private static String failureOfRead(int status, String body, int missingBytes) throws IOException {
@@ -53,6 +69,55 @@ final class StoreFaultsTest {
             return failure.toString();
         } finally {
             server.stop(0);
+        }
+    }
+
+    @Test
+    void aCertificateNeedsATrustedAuthorityAndTheRightName() throws Exception {
+        var validity = new CertificateIssuer.Validity(Instant.EPOCH, Instant.parse("2049-01-01T00:00:00Z"));
+        var authority = CertificateIssuer.authority("private", validity);
+        var issued = new CertificateIssuer(authority)
+                .issue("store", new CertificateIssuer.Names(List.of("localhost"), List.of(), List.of()), validity);
+        String pem = "-----BEGIN CERTIFICATE-----\n"
+                + Base64.getMimeEncoder().encodeToString(authority.certificate().getEncoded())
+                + "\n-----END CERTIFICATE-----\n";
+        Optional<TrustManager> trust =
+                Optional.of(KeyFiles.trustManager("ca.crt", pem.getBytes(StandardCharsets.UTF_8)));
+        HttpsServer server = HttpsServer.create(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                0,
+                "/",
+                HttpHandlers.of(206, new Headers(), "x"));
+        server.setHttpsConfigurator(new HttpsConfigurator(serving(issued)));
+        server.start();
+        try {
+            int port = server.getAddress().getPort();
+            assertThat(readOverTls("localhost:" + port, trust), is("x"));
+            assertThat(readOverTls("localhost:" + port, Optional.empty()), containsString("jofka.tier.ca"));
+            assertThat(readOverTls("127.0.0.1:" + port, trust), containsString("jofka.tier.ca"));
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    private static SSLContext serving(CertificateIssuer.Issued issued) throws Exception {
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        store.setKeyEntry("store", issued.key(), new char[0], new Certificate[] {issued.certificate()});
+        KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
+        keys.init(store, new char[0]);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(keys.getKeyManagers(), null, null);
+        return context;
+    }
+
+    /** The object, or why it cannot be read. */
+    private static String readOverTls(String address, Optional<TrustManager> trust) {
+        Bucket bucket = new Bucket("records", "", "https://" + address, "", "testkey", "testsecret", trust);
+        try {
+            return new String(new S3Store(bucket, Duration.ofMinutes(1)).get("a", 0, 1), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            return e.toString();
         }
     }
 
