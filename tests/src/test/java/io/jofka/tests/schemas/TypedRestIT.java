@@ -236,7 +236,9 @@ class TypedRestIT {
 
     @Test
     void largeJsonValuesAtTheSameTimeDoNotExhaustTheHeap() {
-        TypedTopic topic = TypedTopic.create(node.api(), "trees", 1, "'schema.value':'full'");
+        // the node validates them one after the other, so the last request waits for all others
+        Rest patient = new Rest(node.rest(), TypedTopic.DEADLINE.multipliedBy(2));
+        TypedTopic topic = TypedTopic.create(patient, "trees", 1, "'schema.value':'full'");
         topic.register("trees-value", "JSON", "{'items':{'$ref':'#'},'additionalProperties':{'$ref':'#'}}");
         String value = Collections.nCopies(10_000, "{'a':".repeat(50) + "1" + "}".repeat(50))
                 .toString();
