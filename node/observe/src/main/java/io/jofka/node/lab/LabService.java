@@ -179,6 +179,15 @@ public final class LabService {
     }
 
     public LabOutcome resume(int node) {
+        LabOutcome outcome = resumeOnce(node);
+        // a pause that was just requested may have begun after the supervisor's signal
+        return outcome instanceof LabOutcome.Done(LabState state)
+                        && state.silent().contains(node)
+                ? resumeOnce(node)
+                : outcome;
+    }
+
+    private LabOutcome resumeOnce(int node) {
         // a node that can be asked is not suspended
         Optional<LabOutcome.Refused> refused = node == self ? Optional.empty() : supervise("resume", node);
         return refused.isPresent() ? refused.get() : endPause(node);

@@ -3,6 +3,7 @@ package io.jofka.node.lab;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -30,33 +31,47 @@ final class OwnProcess implements ProcessFaults {
         kill -CONT "$1"
         """;
 
+    private final Executor afterGracePeriod;
     private @Nullable Process waker;
+    private long resumptions;
+
+    OwnProcess() {
+        this(CompletableFuture.delayedExecutor(GRACE_MS, TimeUnit.MILLISECONDS));
+    }
+
+    OwnProcess(Executor afterGracePeriod) {
+        this.afterGracePeriod = afterGracePeriod;
+    }
 
     @Override
     public void kill() {
-        afterGracePeriod(() -> Runtime.getRuntime().halt(KILLED));
+        afterGracePeriod.execute(() -> Runtime.getRuntime().halt(KILLED));
     }
 
     @Override
-    public void pause(long ttlMs) {
-        afterGracePeriod(() -> suspend(ttlMs));
-    }
-
-    private static void afterGracePeriod(Runnable fault) {
-        CompletableFuture.delayedExecutor(GRACE_MS, TimeUnit.MILLISECONDS).execute(fault);
+    public synchronized void pause(long ttlMs) {
+        long before = resumptions;
+        afterGracePeriod.execute(() -> suspend(ttlMs, before));
     }
 
     @Override
     public synchronized void resumed() {
-        Process before = waker;
-        if (before != null) {
-            // it would end the next pause too early
-            before.destroy();
+        resumptions++;
+        endWaker();
+    }
+
+    /** It might not have suspended this process yet, and it would end the next pause too early. */
+    private void endWaker() {
+        if (waker != null) {
+            waker.destroyForcibly().onExit().join();
         }
     }
 
-    private synchronized void suspend(long ttlMs) {
-        resumed();
+    private synchronized void suspend(long ttlMs, long resumptionsBefore) {
+        if (resumptions != resumptionsBefore) {
+            return;
+        }
+        endWaker();
         String seconds = Long.toString((ttlMs + 999) / 1_000);
         String pid = Long.toString(ProcessHandle.current().pid());
         try {

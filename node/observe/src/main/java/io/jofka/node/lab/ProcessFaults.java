@@ -16,6 +16,6 @@ interface ProcessFaults {
      */
     void pause(long ttlMs);
 
-    /** Called after the process was resumed by other means. */
+    /** Called after the process was resumed by other means. Cancels a pause that has not begun. */
     void resumed();
 }
