@@ -136,6 +136,7 @@ class LostClusterIT {
 
     private void writeTheRest(NodeProcess node, int webhookPort) throws IOException {
         Files.writeString(folder.resolve("schema"), "\"string\"");
+        put(node, "/balance/pins/orders", "");
         put(node, "/users/ann", "{'password':'ann-secret'}");
         put(node, "/users/admin", "{'password':'old-secret'}");
         run(node, """
@@ -176,6 +177,8 @@ class LostClusterIT {
                     allOf(
                             containsString("User admin keeps the password"),
                             containsString("User gone is deleted"),
+                            containsString("User:admin is now a super user"),
+                            containsString("The pins of topic orders"),
                             containsString("Topic orders had 3 replicas"),
                             containsString("Queue mailer has a webhook, and is paused")));
             assertThat(run(node, ann + "consume orders --end").orFail(), containsString("committed"));

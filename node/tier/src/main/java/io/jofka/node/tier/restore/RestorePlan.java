@@ -34,7 +34,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
@@ -165,48 +164,16 @@ final class RestorePlan {
         return new MetadataRecord.ProducerIdBlock(-1, 0, used + PRODUCER_ID_MARGIN);
     }
 
-    /**
-     * Makes the users those of the lost cluster, if it had any: a bootstrap file may have users and passwords that were
-     * revoked. Each list is for one user.
-     *
-     * @param caller the principal that stays as it is, so that it can finish the restore
-     */
-    List<List<MetadataRecord>> users(String caller) {
-        Set<String> names = new TreeSet<>(lost.users().names());
-        if (!names.isEmpty()) {
-            names.addAll(own.users().names());
-        }
-        List<List<MetadataRecord>> changes = new ArrayList<>();
-        for (String user : names) {
-            var now = own.users().credentials(user);
-            var before = lost.users().credentials(user);
-            if (now.equals(before)) {
-                continue;
-            }
-            if (!now.isEmpty()) {
-                if (caller.equals("User:" + user)) {
-                    notes.add("User " + user + " keeps the password that it has in this cluster.");
-                    continue;
-                }
-                notes.add("User " + user
-                        + (before.isEmpty()
-                                ? " is deleted: the lost cluster did not have it."
-                                : " gets the password that it had in the lost cluster."));
-            }
-            List<MetadataRecord> change = new ArrayList<>();
-            now.keySet().forEach(mechanism -> change.add(new MetadataRecord.RemoveUserCredential(user, mechanism)));
-            before.values().forEach(credential -> change.add(new MetadataRecord.UserCredential(user, credential)));
-            changes.add(change);
-        }
-        return changes;
-    }
-
     /** Settings, schemas, ACLs and quotas. Denials come first, so that no step grants too much. */
     List<MetadataRecord> settings() {
         lost.allNodeConfigs().keySet().stream()
-                .filter(RestorePlan::isTiedToNodes)
+                .filter(key -> isTiedToNodes(key) && !key.startsWith(BalanceState.NAME))
                 .forEach(key -> notes.add(
                         "The settings of " + NamedConfigs.owner(key) + " are not restored: the nodes are new."));
+        lost.topics().stream()
+                .filter(topic -> !BalanceState.pins(lost, topic.id()).isEmpty())
+                .forEach(topic ->
+                        notes.add("The pins of topic " + topic.name() + " are not restored: the nodes are new."));
         return ImageRecords.of(lost).stream()
                 .filter(record -> switch (record) {
                     case MetadataRecord.NodeConfig config -> !isTiedToNodes(config.node());

@@ -47,6 +47,7 @@ final class RestoreRun {
     private final Stage stage;
     private final Lineage lineage;
     private final RestorePlan plan;
+    private final RestoredAccess access;
     private long revision;
 
     RestoreRun(OwnCluster cluster, MetadataImage own, String source) {
@@ -56,6 +57,11 @@ final class RestoreRun {
         this.revision = own.table(TierTables.RESTORE).revision();
         long lastTimeMs = cluster.snapshots(source).lastTimeMs();
         this.plan = new RestorePlan(cluster, own, source);
+        this.access = new RestoredAccess(
+                plan.lost.access(),
+                own.access(),
+                wasEnforced(plan.metadata.content(), plan.lost.nodeConfigs("")),
+                CallerAccess.current().caller().login().principal().toString());
         this.lineage = stage != Stage.NONE
                 ? OwnCluster.lineage(own)
                 : OwnCluster.lineage(plan.lost).toBuilder()
@@ -77,9 +83,9 @@ final class RestoreRun {
         }
         plan.findPartitions(changes);
         List<MetadataRecord> settings = plan.settings();
-        List<List<MetadataRecord>> users = stage == Stage.NONE || stage == Stage.SETTINGS
-                ? plan.users(CallerAccess.current().caller().login().principal().toString())
-                : List.of();
+        plan.notes.addAll(access.notes(stage == Stage.NONE || stage == Stage.SETTINGS));
+        plan.notes.addAll(RestoredAccess.superUserNotes(
+                plan.metadata.content().getSuperUsersList(), cluster.policy().superUsers()));
         List<List<MetadataRecord>> topics = OwnCluster.topics(plan.lost).stream()
                 .filter(topic -> own.topic(topic.id()).isEmpty())
                 .map(plan::records)
@@ -101,8 +107,7 @@ final class RestoreRun {
                     commit(List.of(List.of(plan.producerIds(), OwnCluster.record(lineage, Stage.SETTINGS))));
                 }
                 if (stage != Stage.TOPICS) {
-                    commit(settings.stream().map(List::of).toList());
-                    commit(users);
+                    commit(access.around(settings));
                     commit(List.of(List.of(OwnCluster.record(lineage, Stage.TOPICS))));
                 }
                 commit(topics);
@@ -130,6 +135,11 @@ final class RestoreRun {
     private void requireProtection() {
         List<String> missing = missingProtection(
                 plan.metadata.content(), plan.lost.nodeConfigs(""), cluster.policy(), own.nodeConfigs(""));
+        if (plan.metadata.content().getLoginRequired()
+                && !cluster.policy().loginRequired()
+                && access.allowsAnonymous()) {
+            missing = List.of("jofka.security.mode=authenticated");
+        }
         if (!missing.isEmpty()) {
             throw OwnCluster.refusal("This cluster would protect the records less than generation " + plan.source
                     + " did. Start its nodes with " + String.join(" and ", missing) + ".");
@@ -145,7 +155,7 @@ final class RestoreRun {
     static List<String> missingProtection(
             SavedMetadata before, Map<String, String> oldConfigs, AccessPolicy now, Map<String, String> configs) {
         String oldMode = oldConfigs.getOrDefault(NodeConfigKeys.SECURITY_MODE, "off");
-        boolean enforced = before.getAclsEnforced() || oldMode.equals("enforce");
+        boolean enforced = wasEnforced(before, oldConfigs);
         boolean dropsLogin = before.getLoginRequired() && !now.loginRequired();
         List<String> missing = new ArrayList<>();
         if (now.enforcement() != Enforcement.ENFORCE) {
@@ -163,6 +173,10 @@ final class RestoreRun {
             missing.add("jofka.security.allow-if-no-acl=false");
         }
         return missing;
+    }
+
+    private static boolean wasEnforced(SavedMetadata before, Map<String, String> oldConfigs) {
+        return before.getAclsEnforced() || "enforce".equals(oldConfigs.get(NodeConfigKeys.SECURITY_MODE));
     }
 
     static void requireRoomForMetadata(SavedOffsets offsets, long limit) {

@@ -86,6 +86,8 @@ final class SnapshotUploads {
                     .setAclsEnforced(cluster.policy().enforcement() == Enforcement.ENFORCE)
                     .setAllowAnonymous(cluster.policy().allowAnonymous())
                     .setAllowIfNoAcl(cluster.policy().allowIfNoAcl())
+                    .addAllSuperUsers(
+                            cluster.policy().superUsers().stream().sorted().toList())
                     .addAllAncestors(OwnCluster.lineage(image).getAncestorsMap().keySet())
                     .build();
         });
