@@ -167,6 +167,15 @@ class RackIT {
             assertThat(page.get("highWatermark").asInt(), is(count));
         }
         assertThat(metric(3, FROM_FOLLOWER), greaterThan(before));
+        for (int offset = 0; offset < 20; offset++) {
+            for (String form : List.of("batches?", "batches?maxBytes=200&", "records?", "records?maxRecords=2&")) {
+                String path = "/topics/rest/partitions/0/" + form + "offset=" + offset;
+                assertThat(
+                        path,
+                        follower.get(path).orFail().body(),
+                        is(cluster.node(1).api().get(path).body()));
+            }
+        }
         cluster.node(1)
                 .api()
                 .post("/topics/rest/partitions/0/truncate", "{\"beforeOffset\":5}")

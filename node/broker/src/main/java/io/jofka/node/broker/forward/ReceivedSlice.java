@@ -25,7 +25,7 @@ record ReceivedSlice(Data data) implements LogSlice {
 
     @Override
     public long transferTo(int from, int count, WritableByteChannel target) throws IOException {
-        return target.write(data.getBatches().asReadOnlyByteBuffer().slice(from, count));
+        return target.write(data.getBatches().substring(from, from + count).asReadOnlyByteBuffer());
     }
 
     @Override
