@@ -83,9 +83,7 @@ final class RestoreRun {
         }
         plan.findPartitions(changes);
         List<MetadataRecord> settings = plan.settings();
-        plan.notes.addAll(access.notes(stage == Stage.NONE || stage == Stage.SETTINGS));
-        plan.notes.addAll(RestoredAccess.superUserNotes(
-                plan.metadata.content().getSuperUsersList(), cluster.policy().superUsers()));
+        reportAccess();
         List<List<MetadataRecord>> topics = OwnCluster.topics(plan.lost).stream()
                 .filter(topic -> own.topic(topic.id()).isEmpty())
                 .map(plan::records)
@@ -131,15 +129,20 @@ final class RestoreRun {
                 plan.notes);
     }
 
+    private void reportAccess() {
+        SavedMetadata before = plan.metadata.content();
+        plan.notes.addAll(access.notes(stage == Stage.NONE || stage == Stage.SETTINGS));
+        plan.notes.addAll(RestoredAccess.superUserNotes(
+                before.getSuperUsersList(), cluster.policy().superUsers()));
+        addedProtection(before, plan.lost.nodeConfigs(""), cluster.policy(), own.nodeConfigs(""))
+                .forEach(added ->
+                        plan.notes.add("Clients may lose access: unlike the lost cluster, this one " + added + "."));
+    }
+
     /** The settings of the nodes are not restored, and forgetting them must not open the records to everyone. */
     private void requireProtection() {
         List<String> missing = missingProtection(
                 plan.metadata.content(), plan.lost.nodeConfigs(""), cluster.policy(), own.nodeConfigs(""));
-        if (plan.metadata.content().getLoginRequired()
-                && !cluster.policy().loginRequired()
-                && access.allowsAnonymous()) {
-            missing = List.of("jofka.security.mode=authenticated");
-        }
         if (!missing.isEmpty()) {
             throw OwnCluster.refusal("This cluster would protect the records less than generation " + plan.source
                     + " did. Start its nodes with " + String.join(" and ", missing) + ".");
@@ -156,23 +159,46 @@ final class RestoreRun {
             SavedMetadata before, Map<String, String> oldConfigs, AccessPolicy now, Map<String, String> configs) {
         String oldMode = oldConfigs.getOrDefault(NodeConfigKeys.SECURITY_MODE, "off");
         boolean enforced = wasEnforced(before, oldConfigs);
-        boolean dropsLogin = before.getLoginRequired() && !now.loginRequired();
+        String mode = configs.getOrDefault(NodeConfigKeys.SECURITY_MODE, oldMode);
         List<String> missing = new ArrayList<>();
-        if (now.enforcement() != Enforcement.ENFORCE) {
-            String mode = configs.getOrDefault(NodeConfigKeys.SECURITY_MODE, oldMode);
-            if (before.getAclsEnforced() || (enforced && !mode.equals("enforce"))) {
-                missing.add("jofka.security.mode=enforce");
-            } else if (dropsLogin) {
-                return List.of("jofka.security.mode=authenticated");
-            }
+        if (before.getLoginRequired() && !now.loginRequired()) {
+            missing.add("jofka.security.mode=authenticated");
+        } else if (now.enforcement() != Enforcement.ENFORCE
+                && (before.getAclsEnforced() || (enforced && !mode.equals("enforce")))) {
+            missing.add(
+                    before.getLoginRequired()
+                            ? "the cluster-wide configuration security.mode=enforce"
+                            : "jofka.security.mode=enforce");
         }
-        if (now.allowAnonymous() && (dropsLogin || (enforced && !before.getAllowAnonymous()))) {
+        if (now.allowAnonymous() && enforced && !before.getAllowAnonymous()) {
             missing.add("jofka.security.allow-anonymous=false");
         }
         if (now.allowIfNoAcl() && enforced && !before.getAllowIfNoAcl()) {
             missing.add("jofka.security.allow-if-no-acl=false");
         }
         return missing;
+    }
+
+    /** What only this cluster does. It is allowed, but denies clients that had access. */
+    static List<String> addedProtection(
+            SavedMetadata before, Map<String, String> oldConfigs, AccessPolicy now, Map<String, String> configs) {
+        boolean enforced = wasEnforced(before, oldConfigs);
+        List<String> added = new ArrayList<>();
+        if (now.loginRequired() && !before.getLoginRequired()) {
+            added.add("requires a login");
+        }
+        if (!enforced
+                && (now.enforcement() == Enforcement.ENFORCE
+                        || "enforce".equals(configs.get(NodeConfigKeys.SECURITY_MODE)))) {
+            added.add("enforces ACLs");
+        }
+        if (enforced && before.getAllowAnonymous() && !now.allowAnonymous()) {
+            added.add("has jofka.security.allow-anonymous=false");
+        }
+        if (enforced && before.getAllowIfNoAcl() && !now.allowIfNoAcl()) {
+            added.add("has jofka.security.allow-if-no-acl=false");
+        }
+        return added;
     }
 
     private static boolean wasEnforced(SavedMetadata before, Map<String, String> oldConfigs) {

@@ -44,14 +44,6 @@ record RestoredAccess(AccessTables lost, AccessTables own, boolean enforced, Str
                 .toList();
     }
 
-    /** Such ACLs have no effect for as long as the nodes require a login. */
-    boolean allowsAnonymous() {
-        return Stream.concat(
-                        lost.acls().find(AclFilter.ALL).stream(), addedAcls().filter(acl -> !isDeleted(acl)))
-                .anyMatch(acl ->
-                        acl.permission() == Permission.ALLOW && acl.principal().equals("User:ANONYMOUS"));
-    }
-
     static List<String> superUserNotes(Collection<String> before, Collection<String> now) {
         return Stream.concat(before.stream(), now.stream())
                 .filter(principal -> before.contains(principal) != now.contains(principal))

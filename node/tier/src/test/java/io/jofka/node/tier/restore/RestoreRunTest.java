@@ -1,5 +1,6 @@
 package io.jofka.node.tier.restore;
 
+import static io.jofka.node.tier.restore.RestoreRun.addedProtection;
 import static io.jofka.node.tier.restore.RestoreRun.missingProtection;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
@@ -47,6 +48,32 @@ class RestoreRunTest {
                 contains("jofka.security.allow-anonymous=false", "jofka.security.allow-if-no-acl=false"));
         before.setAllowAnonymous(true).setAllowIfNoAcl(true);
         assertThat(missingProtection(before.build(), Map.of(), lax, Map.of()), empty());
+    }
+
+    @Test
+    void aclsDoNotReplaceARequiredLogin() {
+        var now = new AccessPolicy(false, AccessPolicy.Enforcement.ENFORCE, Set.of("User:ANONYMOUS"), false, false);
+        before.setLoginRequired(true).addSuperUsers("User:ANONYMOUS");
+        assertThat(
+                missingProtection(before.build(), Map.of(), now, Map.of()),
+                contains("jofka.security.mode=authenticated"));
+    }
+
+    @Test
+    void stricterSettingsAreReported() {
+        var login = new AccessPolicy(true, AccessPolicy.Enforcement.NONE, Set.of(), false, false);
+        var strict = new AccessPolicy(false, AccessPolicy.Enforcement.ENFORCE, Set.of(), false, false);
+        Map<String, String> enforce = Map.of("security.mode", "enforce");
+        assertThat(addedProtection(before.build(), Map.of(), AccessPolicy.OPEN, Map.of()), empty());
+        assertThat(addedProtection(before.build(), enforce, strict, Map.of()), empty());
+        assertThat(addedProtection(before.build(), Map.of(), strict, Map.of()), contains("enforces ACLs"));
+        assertThat(
+                addedProtection(before.build(), Map.of(), login, enforce),
+                contains("requires a login", "enforces ACLs"));
+        before.setAclsEnforced(true).setAllowAnonymous(true).setAllowIfNoAcl(true);
+        assertThat(
+                addedProtection(before.build(), Map.of(), strict, Map.of()),
+                contains(containsString("allow-anonymous=false"), containsString("allow-if-no-acl=false")));
     }
 
     @Test

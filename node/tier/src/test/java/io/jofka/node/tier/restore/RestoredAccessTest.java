@@ -74,14 +74,6 @@ class RestoredAccessTest {
     }
 
     @Test
-    void rightsWithoutALoginAreFoundInBothClusters() {
-        AclRule open = acl("ANONYMOUS", Permission.ALLOW);
-        assertThat(new RestoredAccess(with(lost, open), own, true, "").allowsAnonymous(), is(true));
-        assertThat(new RestoredAccess(lost, with(own, open), false, "").allowsAnonymous(), is(true));
-        assertThat(new RestoredAccess(lost, with(own, open), true, "").allowsAnonymous(), is(false));
-    }
-
-    @Test
     void otherSuperUsersAreReported() {
         assertThat(
                 RestoredAccess.superUserNotes(List.of("User:a", "User:b"), List.of("User:b", "User:c")),
