@@ -9,12 +9,12 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -43,6 +43,13 @@ final class RangeCache<T> {
         T decode(byte[] bytes) throws IOException;
     }
 
+    /** The form in which a value is cached. Used only under the cache's lock, and not after its release. */
+    interface Cached<T> {
+        T value();
+
+        default void release() {}
+    }
+
     record Source(
             Function<Range, CompletableFuture<byte[]>> get,
             BiConsumer<String, Throwable> onFailure,
@@ -51,7 +58,13 @@ final class RangeCache<T> {
 
     private final class Entry {
         final Part<T> part;
-        final CompletableFuture<T> value = new CompletableFuture<>();
+        /** Dropped once it has succeeded, since it holds the value. */
+        @Nullable
+        CompletableFuture<T> load = new CompletableFuture<>();
+
+        @Nullable
+        Cached<T> cached;
+
         long sinceNanos = source.clock().nanos();
         /** 0 until the load has ended. */
         long bytes;
@@ -59,11 +72,16 @@ final class RangeCache<T> {
         Entry(Part<T> part) {
             this.part = part;
         }
+
+        CompletableFuture<T> value() {
+            return cached == null ? Objects.requireNonNull(load) : CompletableFuture.completedFuture(cached.value());
+        }
     }
 
     private final Source source;
     private final long capacity;
     private final int expansion;
+    private final Function<T, Cached<T>> keep;
     private final Map<Range, Entry> entries = new HashMap<>();
     private final SequencedSet<Entry> evictable = new LinkedHashSet<>();
     private final SequencedSet<Entry> unread = new LinkedHashSet<>();
@@ -74,10 +92,11 @@ final class RangeCache<T> {
     private long silentSinceNanos;
 
     /** @param expansion bytes of heap that a value takes for each stored byte */
-    RangeCache(Source source, long capacity, int expansion) {
+    RangeCache(Source source, long capacity, int expansion, Function<T, Cached<T>> keep) {
         this.source = source;
         this.capacity = capacity;
         this.expansion = expansion;
+        this.keep = keep;
     }
 
     /**
@@ -95,7 +114,7 @@ final class RangeCache<T> {
             touch(entry);
             value = entry.bytes == 0 && loadingBytes > 0 && age(silentSinceNanos) > SILENCE_NANOS
                     ? CompletableFuture.failedFuture(new IOException("The store does not answer"))
-                    : entry.value;
+                    : entry.value();
         }
         startRequests();
         return value;
@@ -118,7 +137,10 @@ final class RangeCache<T> {
     /** Whether the range is loaded, is being loaded, or has just failed. */
     synchronized boolean knows(Range range) {
         Entry entry = entries.get(range);
-        if (entry != null && entry.value.isCompletedExceptionally() && age(entry.sinceNanos) > FAILURE_NANOS) {
+        if (entry != null
+                && entry.load != null
+                && entry.load.isCompletedExceptionally()
+                && age(entry.sinceNanos) > FAILURE_NANOS) {
             remove(entry);
             return false;
         }
@@ -127,11 +149,11 @@ final class RangeCache<T> {
 
     synchronized @Nullable T ifLoaded(Range range) {
         Entry entry = entries.get(range);
-        if (entry == null || entry.value.state() != Future.State.SUCCESS) {
+        if (entry == null || entry.cached == null) {
             return null;
         }
         touch(entry);
-        return entry.value.resultNow();
+        return entry.cached.value();
     }
 
     /** The share of the capacity that a loaded range takes. */
@@ -209,8 +231,7 @@ final class RangeCache<T> {
                 T value = entry.part
                         .decoder()
                         .decode(length == bytes.length ? bytes : Arrays.copyOfRange(bytes, from, from + length));
-                settle(entry, length);
-                entry.value.complete(value);
+                store(entry, value, length).complete(value);
             } catch (IOException | RuntimeException | OutOfMemoryError e) {
                 fail(entry, e);
             }
@@ -219,10 +240,19 @@ final class RangeCache<T> {
         startRequests();
     }
 
+    /** Returns the load, which the caller completes outside the lock. */
+    private synchronized CompletableFuture<T> store(Entry entry, T value, int length) {
+        CompletableFuture<T> load = entry.value();
+        entry.cached = keep.apply(value);
+        entry.load = null;
+        settle(entry, length);
+        return load;
+    }
+
     private void fail(Entry entry, Throwable failure) {
         settle(entry, 0);
         source.onFailure().accept(entry.part.range().key(), failure);
-        entry.value.completeExceptionally(failure);
+        entry.value().completeExceptionally(failure);
     }
 
     /** @param length 0 after a failure */
@@ -259,6 +289,9 @@ final class RangeCache<T> {
         evictable.remove(entry);
         entries.remove(entry.part.range());
         loadedBytes -= entry.bytes;
+        if (entry.cached != null) {
+            entry.cached.release();
+        }
     }
 
     private long age(long sinceNanos) {

@@ -77,8 +77,8 @@ public final class StoreReads implements RemoteReads {
                 node.metrics(), "jofka.tier.read.failures", "Blocks, trailers and manifests that could not be read");
         nextEventNanos = new AtomicLong(node.clock().nanos());
         RangeCache.Source source = new RangeCache.Source(this::get, this::report, node.clock(), executor);
-        indexes = new RangeCache<>(source, cacheBytes / 4, PARSED_FACTOR);
-        blocks = new RangeCache<>(source, cacheBytes - cacheBytes / 4, 1);
+        indexes = new RangeCache<>(source, cacheBytes / 4, PARSED_FACTOR, message -> () -> message);
+        blocks = new RangeCache<>(source, cacheBytes - cacheBytes / 4, 1, new PagePool(cacheBytes / 4)::keep);
         Meters.gauge(
                 node.metrics(),
                 "jofka.tier.cache.bytes",
