@@ -3,6 +3,7 @@ package io.jofka.tests.bench;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Background;
 import io.jofka.tests.harness.Folders;
+import io.jofka.tests.harness.ProcessFigures;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.S3Server;
 import io.jofka.tests.harness.TestCluster;
@@ -254,6 +255,12 @@ public final class TierBench {
         cluster.start(3);
         figures.add(
                 "jofka", "start_to_ready", config, cluster.node(3).readyAfter().toNanos() / 1e9, "s");
+        figures.add(
+                "jofka",
+                "start_cpu",
+                config,
+                ProcessFigures.of(cluster.node(3).pid()).cpuSeconds(),
+                "s");
         cluster.awaitInSync("many", 3);
     }
 }
