@@ -215,7 +215,7 @@ class LostClusterIT {
                                         && file.toString().endsWith(kind))));
     }
 
-    private void restoreWithAnInterruption(NodeProcess node, String generation) {
+    private void restoreWithAnInterruption(NodeProcess node, String generation) throws IOException {
         String chosen = "--generation " + generation;
         assertThat(restore(node, "").err(), allOf(containsString("Choose one"), containsString(generation)));
         assertThat(
@@ -223,14 +223,25 @@ class LostClusterIT {
                 allOf(
                         containsString("offsets 4 to 4, and any later ones"),
                         containsString("1 committed transaction may be incomplete"),
+                        containsString("was restored from this one"),
                         containsString("all records: not tiered")));
         assertThat(node.api().get("/topics/orders").status(), is(404));
 
         put(node, "/groups/billing/members/early", "{'topics':['orders']}");
-        assertThat(restore(node, chosen).err(), containsString("The restore is unfinished"));
+        put(node, "/users/setup", "{'password':'setup-secret'}");
+        assertThat(
+                restore(node, chosen).err(),
+                allOf(containsString("The restore is unfinished"), containsString("User setup is deleted")));
         assertThat(get(node, "/tier").toString(), containsString("no snapshots are uploaded"));
         assertThat(node.api().post("/tier/adopt?force=true", "").status(), is(412));
         node.api().delete("/groups/billing/members/early").orFail();
+        Path snapshot = files(generation + "/cluster").stream()
+                .filter(file -> file.toString().endsWith(".metadata"))
+                .toList()
+                .getLast();
+        Path newer = Files.copy(snapshot, snapshot.resolveSibling("009999999999999-0.metadata"));
+        assertThat(restore(node, "").err(), containsString("has changed in the store"));
+        Files.delete(newer);
         restore(node, "").orFail();
         assertThat(restore(node, chosen).orFail(), containsString("nothing has changed"));
     }

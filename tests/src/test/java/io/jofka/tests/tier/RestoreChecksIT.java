@@ -15,19 +15,21 @@ import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.S3Server;
+import io.jofka.tests.harness.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Restores of a single node, and what stops them. One node runs at a time. */
+/** Restores of a single node, and what stops them. */
 @Tag("slow")
 class RestoreChecksIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
@@ -66,20 +68,29 @@ class RestoreChecksIT {
                             "99999",
                             "local.retention.ms",
                             "99999"));
+            new Shell(node, store)
+                    .run("jofka quota set --for-user ann producer_byte_rate=111 consumer_byte_rate=222")
+                    .orFail();
             fill(api, 2);
             new Shell(node, store).run("jofka backup .backup").orFail();
             node.kill();
         }
         Files.writeString(Files.createDirectory(store.resolve("foreign")).resolve("cluster"), "not a generation");
+        Path object = firstObject();
+        Files.move(object, object.resolveSibling("moved-" + object.getFileName()));
+    }
+
+    private static Path firstObject() throws IOException {
         try (Stream<Path> files = Files.walk(store)) {
-            Files.delete(files.filter(file -> file.toString().matches(".*/0/[^/]*data"))
+            return files.filter(file -> file.toString().matches(".*/0/[^/]*data"))
                     .findFirst()
-                    .orElseThrow());
+                    .orElseThrow();
         }
     }
 
     @Test
-    void onlyAnUnusedClusterIsRestoredAndDamageMustBeAccepted() {
+    void onlyAnUnusedClusterIsRestoredAndDamageMustBeAccepted() throws IOException {
+        Path moved = firstObject();
         try (NodeProcess node = NodeProcess.start(options("checks-used"))) {
             node.api().post("/producers", "{}").orFail();
             assertThat(restore(node, "").err(), containsString("Clients have used this cluster"));
@@ -93,6 +104,8 @@ class RestoreChecksIT {
             assertThat(restore(node, "").err(), containsString("has the topic t"));
             node.api().delete("/topics/t").orFail();
 
+            Shell shell = new Shell(node, store);
+            shell.run("jofka quota set --for-user ann producer_byte_rate=333").orFail();
             assertThat(restore(node, " --dry-run").exit(), is(6));
             assertThat(restore(node, "").err(), containsString("t-0: Offsets 0 to 0 are unreadable"));
             assertThat(node.api().get("/topics/t").status(), is(404));
@@ -102,7 +115,9 @@ class RestoreChecksIT {
                             containsString("t-0: Offsets 0 to 0"),
                             containsString("old default cleanup.policy=delete"),
                             not(containsString("are not restored"))));
-            Shell shell = new Shell(node, store);
+            assertThat(node.api().get("/quotas").text(), allOf(containsString("222"), containsString("333")));
+            Files.move(moved, Path.of(moved.toString().replace("moved-", "")));
+            assertThat(restore(node, "").err(), containsString("has changed in the store"));
             assertThat(shell.run("jofka consume t --end --format value").orFail(), is("2\n"));
             assertThat(
                     shell.run("jofka config list --topic t").orFail(),
@@ -118,6 +133,35 @@ class RestoreChecksIT {
             assertThat(
                     shell.run("jofka tier adopt && jofka tier status -o json").orFail(),
                     not(containsString("\"restored\"")));
+        }
+    }
+
+    @Test
+    void theSecuritySettingsOfEveryNodeAreChecked(@TempDir Path other) throws IOException {
+        Path users = Files.writeString(other.resolve(".users"), "admin:admin-secret\n");
+        UnaryOperator<NodeOptions> secured = options -> options.withProperty("jofka.tier.url", "file:" + other)
+                .withProperty("jofka.tier.interval", "100ms")
+                .withProperty("jofka.tier.delete-delay", "100ms")
+                .withProperty("jofka.security.mode", "enforce")
+                .withProperty("jofka.security.bootstrap-file", users.toString())
+                .withProperty("jofka.security.super-users", "User:ANONYMOUS;User:admin");
+        try (NodeProcess node = NodeProcess.start(secured.apply(NodeOptions.fresh("secured-lost")))) {
+            fill(node.api(), 1);
+            node.kill();
+        }
+        try (TestCluster cluster = TestCluster.start("secured-new", 3, secured)) {
+            Shell shell = new Shell(cluster.node(1), other);
+            String restore = "JOFKA_USER=admin JOFKA_PASSWORD=admin-secret jofka restore file:" + other;
+            shell.run(restore + " --dry-run").orFail();
+            cluster.node(3).stop();
+            assertThat(shell.run(restore).err(), containsString("Node 3 does not answer"));
+            cluster.reconfigure(3, options -> options.withProperty("jofka.security.mode", "observe"));
+            cluster.start(3);
+            Await.until(
+                    DEADLINE,
+                    "node 1 has reconnected",
+                    () -> shell.run(restore).err().contains("Node 3 would protect the records less"));
+            assertThat(cluster.node(1).api().get("/topics/t").status(), is(404));
         }
     }
 

@@ -54,6 +54,7 @@ public final class Recovery implements AutoCloseable {
                 platform.node().metrics(),
                 "jofka.tier.snapshot.failures",
                 "Failed uploads of snapshots and cleanups of adopted generations");
+        new NodePolicies(cluster).serve();
     }
 
     /** The other generations whose objects the cluster may use. */
@@ -196,7 +197,11 @@ public final class Recovery implements AutoCloseable {
             throw OwnCluster.refusal(
                     "A restore needs a new cluster, but this one comes from generation " + source + ".");
         }
-        RestoreReport report = new RestoreRun(cluster, own, source).run(dryRun, acceptLoss);
+        List<TierGeneration> descendants = generations().stream()
+                .filter(other ->
+                        other.role().equals("other") && other.ancestors().contains(source))
+                .toList();
+        RestoreReport report = new RestoreRun(cluster, own, source, descendants).run(dryRun, acceptLoss);
         if (!dryRun) {
             saveNow();
         }

@@ -22,6 +22,7 @@ import io.jofka.node.tier.format.ObjectKey;
 import io.jofka.node.tier.proto.SavedMetadata;
 import io.jofka.node.tier.proto.SavedOffsets;
 import io.jofka.node.tier.store.ObjectStore;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -34,6 +35,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
@@ -94,6 +97,13 @@ final class RestorePlan {
                         topic -> IntStream.range(0, partitionCount(topic)).mapToObj(number -> Map.entry(topic, number)))
                 .gather(Gatherers.mapConcurrent(PARTITIONS_AT_ONCE, one -> part(one.getKey(), one.getValue(), writes)))
                 .forEach(part -> parts.put(part.id(), part));
+    }
+
+    /** Changes when the store has other snapshots or other damage. Valid after {@link #findPartitions}. */
+    String fingerprint() {
+        String found = metadata.time() + " "
+                + offsets.map(SnapshotFolder.Saved::time).orElse(null) + " " + String.join(" ", new TreeSet<>(damage));
+        return UUID.nameUUIDFromBytes(found.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
     /** Partitions may have been added after the snapshot. */
@@ -178,7 +188,9 @@ final class RestorePlan {
                 .filter(record -> switch (record) {
                     case MetadataRecord.NodeConfig config -> !isTiedToNodes(config.node());
                     case MetadataRecord.UserSeed _ -> own.users().seed().isEmpty();
-                    case MetadataRecord.Acl _, MetadataRecord.Quota _ -> true;
+                    case MetadataRecord.Acl _ -> true;
+                    case MetadataRecord.Quota quota ->
+                        !own.access().quotas().of(quota.entity()).containsKey(quota.key());
                     case MetadataRecord.TableChange change -> change.table().equals(FeatureTable.SCHEMAS);
                     default -> false;
                 })

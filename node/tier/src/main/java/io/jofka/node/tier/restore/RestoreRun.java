@@ -3,6 +3,7 @@ package io.jofka.node.tier.restore;
 import com.google.protobuf.ByteString;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.RestoreReport;
+import io.jofka.api.model.TierGeneration;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.groups.message.GroupAnswer;
@@ -48,15 +49,21 @@ final class RestoreRun {
     private final Lineage lineage;
     private final RestorePlan plan;
     private final RestoredAccess access;
+    private final Map<Integer, AccessPolicy> policies;
     private long revision;
 
-    RestoreRun(OwnCluster cluster, MetadataImage own, String source) {
+    /** @param descendants the other generations that were restored from the source */
+    RestoreRun(OwnCluster cluster, MetadataImage own, String source, List<TierGeneration> descendants) {
         this.cluster = cluster;
         this.own = own;
         this.stage = OwnCluster.lineage(own).getStage();
         this.revision = own.table(TierTables.RESTORE).revision();
         long lastTimeMs = cluster.snapshots(source).lastTimeMs();
         this.plan = new RestorePlan(cluster, own, source);
+        descendants.forEach(
+                other -> plan.notes.add("Generation " + other.id() + " was restored from this one, and last saved at "
+                        + other.savedAt() + ". Its records and changes are not included."));
+        this.policies = new NodePolicies(cluster).collect();
         this.access = new RestoredAccess(
                 plan.lost.access(),
                 own.access(),
@@ -82,6 +89,7 @@ final class RestoreRun {
                     cluster.platform().metadata().configs().startNumber(StartKeys.OFFSET_METADATA));
         }
         plan.findPartitions(changes);
+        requireSameStore();
         List<MetadataRecord> settings = plan.settings();
         reportAccess();
         List<List<MetadataRecord>> topics = OwnCluster.topics(plan.lost).stream()
@@ -100,23 +108,7 @@ final class RestoreRun {
                             + " A dry run lists everything. Repair the store, or restore the rest with --accept-loss.");
         }
         if (changes) {
-            try {
-                if (stage == Stage.NONE) {
-                    commit(List.of(List.of(plan.producerIds(), OwnCluster.record(lineage, Stage.SETTINGS))));
-                }
-                if (stage != Stage.TOPICS) {
-                    commit(access.around(settings));
-                    commit(List.of(List.of(OwnCluster.record(lineage, Stage.TOPICS))));
-                }
-                commit(topics);
-                plan.savedOffsets().getGroupsMap().forEach(this::commitOffsets);
-                commit(queues);
-                commit(List.of(List.of(OwnCluster.record(lineage, Stage.RESTORED))));
-            } catch (ProblemException e) {
-                throw new ProblemException(
-                        Fault.OUTCOME_UNKNOWN,
-                        e.problem().detail() + " The restore is unfinished; repeat it to continue.");
-            }
+            apply(settings, topics, queues);
         }
         return new RestoreReport(
                 plan.source,
@@ -129,24 +121,65 @@ final class RestoreRun {
                 plan.notes);
     }
 
+    private void apply(
+            List<MetadataRecord> settings, List<List<MetadataRecord>> topics, List<List<MetadataRecord>> queues) {
+        Lineage started = lineage.toBuilder().setFingerprint(plan.fingerprint()).build();
+        List<String> unfinished = new ArrayList<>(List.of("The restore is unfinished; repeat it to continue."));
+        try {
+            if (stage == Stage.NONE) {
+                commit(List.of(List.of(plan.producerIds(), OwnCluster.record(started, Stage.SETTINGS))));
+            }
+            if (stage != Stage.TOPICS) {
+                // the next attempt cannot tell what was replaced
+                unfinished.addAll(access.notes(true));
+                commit(access.around(settings));
+                commit(List.of(List.of(OwnCluster.record(started, Stage.TOPICS))));
+            }
+            commit(topics);
+            plan.savedOffsets().getGroupsMap().forEach(this::commitOffsets);
+            commit(queues);
+            commit(List.of(List.of(OwnCluster.record(started, Stage.RESTORED))));
+        } catch (ProblemException e) {
+            throw new ProblemException(
+                    Fault.OUTCOME_UNKNOWN, e.problem().detail() + " " + String.join(" ", unfinished));
+        }
+    }
+
+    /** Topics of one snapshot must not get the ACLs and schemas of another, or be reported without being restored. */
+    private void requireSameStore() {
+        if (stage != Stage.NONE && !lineage.getFingerprint().equals(plan.fingerprint())) {
+            throw OwnCluster.refusal(
+                    "Generation " + plan.source
+                            + " has changed in the store since the first attempt. Restoring it as it is now needs a new cluster with empty data folders.");
+        }
+    }
+
     private void reportAccess() {
         SavedMetadata before = plan.metadata.content();
         plan.notes.addAll(access.notes(stage == Stage.NONE || stage == Stage.SETTINGS));
-        plan.notes.addAll(RestoredAccess.superUserNotes(
-                before.getSuperUsersList(), cluster.policy().superUsers()));
-        addedProtection(before, plan.lost.nodeConfigs(""), cluster.policy(), own.nodeConfigs(""))
+        policies.values().stream()
+                .flatMap(policy ->
+                        RestoredAccess.superUserNotes(before.getSuperUsersList(), policy.superUsers()).stream())
+                .distinct()
+                .forEach(plan.notes::add);
+        policies.values().stream()
+                .flatMap(policy ->
+                        addedProtection(before, plan.lost.nodeConfigs(""), policy, own.nodeConfigs("")).stream())
+                .distinct()
                 .forEach(added ->
                         plan.notes.add("Clients may lose access: unlike the lost cluster, this one " + added + "."));
     }
 
     /** The settings of the nodes are not restored, and forgetting them must not open the records to everyone. */
     private void requireProtection() {
-        List<String> missing = missingProtection(
-                plan.metadata.content(), plan.lost.nodeConfigs(""), cluster.policy(), own.nodeConfigs(""));
-        if (!missing.isEmpty()) {
-            throw OwnCluster.refusal("This cluster would protect the records less than generation " + plan.source
-                    + " did. Start its nodes with " + String.join(" and ", missing) + ".");
-        }
+        policies.forEach((node, policy) -> {
+            List<String> missing =
+                    missingProtection(plan.metadata.content(), plan.lost.nodeConfigs(""), policy, own.nodeConfigs(""));
+            if (!missing.isEmpty()) {
+                throw OwnCluster.refusal("Node " + node + " would protect the records less than generation "
+                        + plan.source + " did. Start all nodes with " + String.join(" and ", missing) + ".");
+            }
+        });
         if (!ModeChange.isAllowed(
                 CallerAccess.current().isSuperUser(), plan.lost.nodeConfigs("").keySet())) {
             throw new ProblemException(

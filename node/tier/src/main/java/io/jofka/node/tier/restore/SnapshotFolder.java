@@ -11,6 +11,7 @@ import io.jofka.node.metadata.UnreadableMetadata;
 import io.jofka.node.metadata.codec.RecordCodec;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.tier.format.Frame;
+import io.jofka.node.tier.proto.LatestSnapshot;
 import io.jofka.node.tier.proto.Lease;
 import io.jofka.node.tier.proto.SavedMetadata;
 import io.jofka.node.tier.proto.SavedOffsets;
@@ -32,16 +33,20 @@ import java.util.zip.InflaterInputStream;
 
 /** The snapshots of one generation: {@code <generation>/cluster/<time>-<random>.<kind>}. Blocks. */
 record SnapshotFolder(ObjectStore store, String generation) {
-    record Kind<M extends MessageLite>(String suffix, Frame<M> frame) {}
+    record Kind<M extends MessageLite>(String name, Frame<M> frame) {
+        String suffix() {
+            return "." + name;
+        }
+    }
 
     record Saved<M>(Instant time, M content) {}
 
-    static final Kind<SavedMetadata> METADATA =
-            new Kind<>(".metadata", new Frame<>(0x4A544D44, SavedMetadata.parser()));
-    static final Kind<SavedOffsets> OFFSETS = new Kind<>(".offsets", new Frame<>(0x4A544F46, SavedOffsets.parser()));
+    static final Kind<SavedMetadata> METADATA = new Kind<>("metadata", new Frame<>(0x4A544D44, SavedMetadata.parser()));
+    static final Kind<SavedOffsets> OFFSETS = new Kind<>("offsets", new Frame<>(0x4A544F46, SavedOffsets.parser()));
 
     private static final Frame<Lease> LEASE = new Frame<>(0x4A544C53, Lease.parser());
-    private static final int MAX_LEASE_BYTES = 1_024;
+    private static final Frame<LatestSnapshot> LATEST = new Frame<>(0x4A544C54, LatestSnapshot.parser());
+    private static final int MAX_SMALL_OBJECT_BYTES = 1_024;
 
     /** The earlier ones stand in for a damaged one, and for one that a listing lacks. */
     private static final int KEPT = 3;
@@ -70,7 +75,14 @@ record SnapshotFolder(ObjectStore store, String generation) {
 
     /** The newest that is intact. */
     <M extends MessageLite> Optional<Saved<M>> read(Kind<M> kind, Consumer<String> damage) {
-        for (ObjectStore.Entry entry : entries(kind.suffix())) {
+        // read before the listing, because the cluster may still run
+        long latestMs = latestMs(kind);
+        List<ObjectStore.Entry> entries = entries(kind.suffix());
+        if (!entries.isEmpty() && timeMs(entries.getFirst()) < latestMs) {
+            damage.accept("The newest snapshot of the " + kind.name() + ", saved at " + Instant.ofEpochMilli(latestMs)
+                    + ", is missing.");
+        }
+        for (ObjectStore.Entry entry : entries) {
             int length = Math.clamp(entry.bytes(), 1, Integer.MAX_VALUE);
             Optional<M> content = new VerifiedReads(store)
                     .read(entry.key(), 0, length, bytes -> kind.frame().decode(entry.key(), bytes), damage)
@@ -94,6 +106,23 @@ record SnapshotFolder(ObjectStore store, String generation) {
         earlier.stream()
                 .skip(KEPT - 1)
                 .forEach(entry -> store.delete(entry.key()).join());
+        byte[] latest =
+                LATEST.encode(LatestSnapshot.newBuilder().setTimeMs(timeMs).build());
+        store.put(latestKey(kind), ObjectStore.Content.of(latest)).join();
+    }
+
+    /** Zero if it is unknown; the object may be half written. */
+    private long latestMs(Kind<?> kind) {
+        String key = latestKey(kind);
+        return new VerifiedReads(store)
+                .read(key, 0, MAX_SMALL_OBJECT_BYTES, bytes -> LATEST.decode(key, bytes), _ -> {})
+                .join()
+                .map(LatestSnapshot::getTimeMs)
+                .orElse(0L);
+    }
+
+    private String latestKey(Kind<?> kind) {
+        return generation + "/cluster/latest-" + kind.name();
     }
 
     /** Tells other clusters that this one runs, even if it is idle or its snapshots fail. */
@@ -115,7 +144,7 @@ record SnapshotFolder(ObjectStore store, String generation) {
 
     Optional<Lease> lease(Consumer<String> damage) {
         return new VerifiedReads(store)
-                .read(leaseKey(), 0, MAX_LEASE_BYTES, bytes -> LEASE.decode(leaseKey(), bytes), damage)
+                .read(leaseKey(), 0, MAX_SMALL_OBJECT_BYTES, bytes -> LEASE.decode(leaseKey(), bytes), damage)
                 .join();
     }
 
@@ -126,6 +155,7 @@ record SnapshotFolder(ObjectStore store, String generation) {
                 .filter(entry -> entry.key().startsWith(marker))
                 .forEach(entry -> store.delete(entry.key()).join());
         entries("").forEach(entry -> store.delete(entry.key()).join());
+        List.of(METADATA, OFFSETS).forEach(kind -> store.delete(latestKey(kind)).join());
     }
 
     private String leaseKey() {

@@ -35,6 +35,22 @@ class SnapshotFolderTest {
                 .getTopics();
     }
 
+    private String newest() {
+        return folder.entries("").getFirst().key();
+    }
+
+    @Test
+    void aMissingNewestSnapshotIsReported() {
+        store.objects().remove(folder.entries("").getLast().key());
+        assertThat(topics(), is(5));
+        assertThat(damage, hasSize(0));
+        store.objects().remove(newest());
+        assertThat(topics(), is(4));
+        assertThat(
+                damage,
+                is(List.of("The newest snapshot of the metadata, saved at 1970-01-01T00:00:01.003Z, is missing.")));
+    }
+
     @Test
     void anAdoptedGenerationLosesItsMarkerAndSnapshotsAtOnce() {
         String data = folder.generation() + "/topic.1/0/a.data";
@@ -58,20 +74,21 @@ class SnapshotFolderTest {
 
     @Test
     void theLastThreeStayAlthoughTheClockGoesBack() {
-        assertThat(store.objects().keySet(), hasSize(3));
+        assertThat(folder.entries(""), hasSize(3));
         assertThat(topics(), is(5));
     }
 
     @Test
     void theOneBeforeStandsInForADamagedOne() {
-        store.objects().put(store.objects().lastKey(), new byte[20]);
+        store.objects().put(newest(), new byte[20]);
         assertThat(topics(), is(4));
         assertThat(damage, hasSize(1));
     }
 
     @Test
     void noneStandsInForAnUnreachableOne() {
-        store.fail(call -> call.key().equals(store.objects().lastKey()));
+        String key = newest();
+        store.fail(call -> call.key().equals(key));
         assertThrows(CompletionException.class, this::topics);
     }
 }
