@@ -108,7 +108,8 @@ public interface FetchService {
     /** Result for one position. */
     sealed interface FetchOutcome {
         /** Other nodes recognize a running load by this detail. */
-        String LOADING = "The records are still being loaded from the object store.";
+        String LOADING =
+                "The records are still being loaded from the object store, or wait for memory that other readers hold.";
 
         /** A rejection, so that no caller can take it for a gap or the end. */
         static FetchOutcome loading(PartitionOffsets offsets) {

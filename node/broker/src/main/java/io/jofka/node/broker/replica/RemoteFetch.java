@@ -25,6 +25,9 @@ final class RemoteFetch {
     /** A fetch may take this fraction of the free memory. */
     private static final int SHARES = 8;
 
+    /** Beyond the limit, so that slow readers of large batches cannot block those of smaller ones. */
+    static final int RESERVE_BYTES = 16 << 20;
+
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long MEMORY_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -59,7 +62,7 @@ final class RemoteFetch {
         int size = cached.sizeBytes();
         if (size == 0) {
             return new FetchOutcome.Data(cached, offsets, List.of());
-        } else if (freeBytes.getAndUpdate(free -> free > 0 ? free - size : free) <= 0) {
+        } else if (!fits(size, freeBytes.getAndUpdate(free -> fits(size, free) ? free - size : free))) {
             maxWaitNanos = MEMORY_RETRY_NANOS;
             return FetchOutcome.loading(offsets);
         }
@@ -68,6 +71,10 @@ final class RemoteFetch {
                 copy(cached, freeBytes),
                 offsets,
                 isolation == Isolation.READ_COMMITTED ? load.resultNow().aborted() : List.of());
+    }
+
+    private static boolean fits(int size, long free) {
+        return free > 0 || size <= (free + RESERVE_BYTES) / SHARES;
     }
 
     private static LogSlice copy(LogSlice cached, AtomicLong freeBytes) {

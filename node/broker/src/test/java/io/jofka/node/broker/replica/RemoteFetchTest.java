@@ -241,9 +241,10 @@ final class RemoteFetchTest {
     }
 
     @Test
-    void readsWaitWhileUnsentResponsesFillTheirMemory() {
+    void smallBatchesUseTheReserveAndThenWaitForUnsentResponses() {
         store.load.complete(REMOTE);
-        AtomicLong free = new AtomicLong(10);
+        long roomForOne = 8L * REMOTE.sizeBytes() - RemoteFetch.RESERVE_BYTES;
+        AtomicLong free = new AtomicLong(roomForOne);
         Supplier<FetchOutcome> read = () -> new RemoteFetch(free)
                 .read(
                         new RemotePart(store, POINTER),
@@ -255,6 +256,6 @@ final class RemoteFetchTest {
                         PartitionOffsets.UNKNOWN);
         FetchOutcome first = read.get();
         assertThat(shown(List.of(first, first, read.get())), contains("remote", "remote", "loading"));
-        assertThat(free.get(), is(10L));
+        assertThat(free.get(), is(roomForOne));
     }
 }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Loads and keeps verified ranges of objects. Requests in flight may use a third of the capacity; others wait in order.
+ * Very large ranges have their own queue and third, so that they do not hold up the others on a slow store.
  * Ranges that were read ahead may use half, and are not evicted while their reader can be expected. Thread-safe.
  */
 final class RangeCache<T> {
@@ -30,6 +31,7 @@ final class RangeCache<T> {
     private static final long UNREAD_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final int ENTRY_BYTES = 1 << 10;
     private static final int REQUEST_BYTES = 64 << 10;
+    private static final int LARGE_BYTES = 2 << 20;
     private static final int MAX_QUEUED = 10_000;
     /** A read needs a manifest and a trailer at the same time, however large they are. */
     private static final int MIN_ENTRIES = 2;
@@ -56,8 +58,15 @@ final class RangeCache<T> {
             Clock clock,
             Executor executor) {}
 
+    private final class Lane {
+        final Queue<List<Entry>> queued = new ArrayDeque<>();
+        long loadingBytes;
+        long silentSinceNanos;
+    }
+
     private final class Entry {
         final Part<T> part;
+        final Lane lane;
         /** Dropped once it has succeeded, since it holds the value. */
         @Nullable
         CompletableFuture<T> load = new CompletableFuture<>();
@@ -69,7 +78,8 @@ final class RangeCache<T> {
         /** 0 until the load has ended. */
         long bytes;
 
-        Entry(Part<T> part) {
+        Entry(Part<T> part, Lane lane) {
+            this.lane = lane;
             this.part = part;
         }
 
@@ -85,11 +95,10 @@ final class RangeCache<T> {
     private final Map<Range, Entry> entries = new HashMap<>();
     private final SequencedSet<Entry> evictable = new LinkedHashSet<>();
     private final SequencedSet<Entry> unread = new LinkedHashSet<>();
-    private final Queue<List<Entry>> queued = new ArrayDeque<>();
+    private final Lane normal = new Lane();
+    private final Lane large = new Lane();
     private long loadedBytes;
-    private long loadingBytes;
     private long unreadBytes;
-    private long silentSinceNanos;
 
     /** @param expansion bytes of heap that a value takes for each stored byte */
     RangeCache(Source source, long capacity, int expansion, Function<T, Cached<T>> keep) {
@@ -112,8 +121,8 @@ final class RangeCache<T> {
                 return CompletableFuture.failedFuture(new IOException("Too many reads wait for the store"));
             }
             touch(entry);
-            value = entry.bytes == 0 && loadingBytes > 0 && age(silentSinceNanos) > SILENCE_NANOS
-                    ? CompletableFuture.failedFuture(new IOException("The store does not answer"))
+            value = entry.bytes == 0 && entry.lane.loadingBytes > 0 && age(entry.lane.silentSinceNanos) > SILENCE_NANOS
+                    ? CompletableFuture.failedFuture(new IOException("The store is slow or does not answer"))
                     : entry.value();
         }
         startRequests();
@@ -131,7 +140,7 @@ final class RangeCache<T> {
         while (!unread.isEmpty() && age(unread.getFirst().sinceNanos) > UNREAD_NANOS) {
             touch(unread.getFirst());
         }
-        return queued.isEmpty() ? capacity / 2 - unreadBytes : 0;
+        return normal.queued.isEmpty() ? capacity / 2 - unreadBytes : 0;
     }
 
     /** Whether the range is loaded, is being loaded, or has just failed. */
@@ -162,28 +171,34 @@ final class RangeCache<T> {
     }
 
     synchronized long bytes() {
-        return loadedBytes + loadingBytes;
+        return loadedBytes + normal.loadingBytes + large.loadingBytes;
     }
 
     private synchronized void enqueue(List<Part<T>> parts) {
+        Lane lane = parts.stream().anyMatch(part -> part.expectedBytes() > LARGE_BYTES) ? large : normal;
         List<Entry> request = new ArrayList<>();
         for (Part<T> part : parts) {
-            if (knows(part.range()) || queued.size() >= MAX_QUEUED) {
+            if (knows(part.range()) || lane.queued.size() >= MAX_QUEUED) {
                 break;
             }
-            Entry entry = new Entry(part);
+            Entry entry = new Entry(part, lane);
             entries.put(part.range(), entry);
             unread.add(entry);
             unreadBytes += part.expectedBytes();
             request.add(entry);
         }
         if (!request.isEmpty()) {
-            queued.add(request);
+            lane.queued.add(request);
         }
     }
 
     private void startRequests() {
-        for (List<Entry> next = admit(); next != null; next = admit()) {
+        startRequests(normal);
+        startRequests(large);
+    }
+
+    private void startRequests(Lane lane) {
+        for (List<Entry> next = admit(lane); next != null; next = admit(lane)) {
             List<Entry> request = next;
             Range first = request.getFirst().part.range();
             Range last = request.getLast().part.range();
@@ -193,17 +208,17 @@ final class RangeCache<T> {
         }
     }
 
-    private synchronized @Nullable List<Entry> admit() {
-        List<Entry> request = queued.peek();
-        if (request == null || (loadingBytes > 0 && loadingBytes + cost(request) > capacity / 3)) {
+    private synchronized @Nullable List<Entry> admit(Lane lane) {
+        List<Entry> request = lane.queued.peek();
+        if (request == null || (lane.loadingBytes > 0 && lane.loadingBytes + cost(request) > capacity / 3)) {
             return null;
         }
-        if (loadingBytes == 0) {
-            silentSinceNanos = source.clock().nanos();
+        if (lane.loadingBytes == 0) {
+            lane.silentSinceNanos = source.clock().nanos();
         }
-        loadingBytes += cost(request);
+        lane.loadingBytes += cost(request);
         evict();
-        return queued.remove();
+        return lane.queued.remove();
     }
 
     private long cost(List<Entry> request) {
@@ -259,10 +274,10 @@ final class RangeCache<T> {
     private synchronized void settle(Entry entry, int length) {
         entry.bytes = ENTRY_BYTES + (long) expansion * length;
         entry.sinceNanos = source.clock().nanos();
-        loadingBytes -= cost(entry);
+        entry.lane.loadingBytes -= cost(entry);
         loadedBytes += entry.bytes;
         if (length > 0) {
-            silentSinceNanos = entry.sinceNanos;
+            entry.lane.silentSinceNanos = entry.sinceNanos;
         }
         if (length == 0 || !unread.contains(entry)) {
             touch(entry);

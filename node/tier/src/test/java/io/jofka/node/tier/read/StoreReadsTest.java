@@ -204,9 +204,24 @@ class StoreReadsTest {
         StoreReads reads = reads(MIB);
         CompletableFuture<Batches> first = reads.read(log, 0, MIB, true);
         clock.advanceMs(6_000);
-        assertThat(reads.read(log, 1, MIB, true).exceptionNow().getMessage(), is("The store does not answer"));
+        assertThat(
+                reads.read(log, 1, MIB, true).exceptionNow().getMessage(), is("The store is slow or does not answer"));
         finish(first).join();
         assertThat(reads.read(log, 1, MIB, true).resultNow().slice().nextOffset(), is(3L));
+    }
+
+    @Test
+    void slowLoadsOfLargeBatchesDoNotHoldUpOthers() {
+        upload(1, 3, 3 * MIB);
+        upload(1, 1, 100);
+        StoreReads reads = reads(8 * MIB);
+        finish(reads.read(log, 0, 1, true)).join();
+        var large = List.of(reads.read(log, 1, 1, true), reads.read(log, 2, 1, true));
+        Runnable slow = waiting.removeFirst();
+        clock.advanceMs(6_000);
+        assertThat(finish(reads.read(log, 3, 1, true)).join().slice().nextOffset(), is(4L));
+        slow.run();
+        assertThat(finish(large.getLast()).join().slice().nextOffset(), is(3L));
     }
 
     static LongStream seeds() {
