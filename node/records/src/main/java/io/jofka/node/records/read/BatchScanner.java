@@ -4,12 +4,12 @@ import io.jofka.api.batch.BadBatch;
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.BatchSequence;
+import io.jofka.api.batch.Compression;
 import io.jofka.api.batch.InflationLimits;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.node.broker.FetchService.Isolation;
 import io.jofka.node.storage.Log.AbortedTransaction;
 import java.nio.ByteBuffer;
-import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -19,13 +19,15 @@ import java.util.List;
 final class BatchScanner {
     private final ReadOptions options;
     private final InflationLimits inflation;
+    private final PageMemory memory;
     private final RecordSink sink;
     private final long maxDecodedBytes;
     private int records;
 
-    BatchScanner(ReadOptions options, InflationLimits inflation, RecordSink sink) {
+    BatchScanner(ReadOptions options, InflationLimits inflation, PageMemory memory, RecordSink sink) {
         this.options = options;
         this.inflation = inflation;
+        this.memory = memory;
         this.sink = sink;
         this.maxDecodedBytes = sink.decodedBytes() + options.maxBytes();
     }
@@ -75,8 +77,13 @@ final class BatchScanner {
     /** Leaves the position after the last record returned, or at the end of the batch. */
     private void batch(Position position, BatchReader batch) {
         BatchHeader header = batch.header();
+        int inflatedBytes = 0;
         try {
-            Iterator<LogRecord> all = batch.iterator();
+            BatchReader.Records all = batch.iterator();
+            if (header.compression() != Compression.NONE) {
+                memory.enter(all.data().capacity());
+                inflatedBytes = all.data().capacity();
+            }
             while (all.hasNext()) {
                 LogRecord record = all.next();
                 if (record.offset() < position.next()) {
@@ -93,6 +100,10 @@ final class BatchScanner {
             sink.unreadable(position, position.next(), header.lastOffset(), String.valueOf(damaged.getMessage()));
             records++;
             position.moveTo(header.nextOffset());
+        } finally {
+            if (inflatedBytes > 0) {
+                memory.leave(inflatedBytes);
+            }
         }
     }
 }

@@ -36,6 +36,7 @@ public final class EventWriter implements RecordSink {
         this.stream = stream;
         this.cursor = cursor;
         this.writer = new RecordWriter(context, out, format, withTopic);
+        writer.streamWith(() -> stream.send(out));
         this.withTopic = withTopic;
     }
 

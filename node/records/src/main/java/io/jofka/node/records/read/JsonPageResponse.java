@@ -36,6 +36,7 @@ public final class JsonPageResponse implements RecordSink {
         this.answers = context.answers();
         this.response = response;
         this.writer = new RecordWriter(context, out, format, withTopic);
+        writer.streamWith(this::flush);
 
         out.ascii("{\"records\":[");
     }

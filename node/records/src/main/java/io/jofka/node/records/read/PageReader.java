@@ -13,7 +13,6 @@ import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.Clock;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.ProblemException;
-import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.exchange.DataMetrics;
 import io.jofka.node.storage.LogSlice;
@@ -29,14 +28,14 @@ final class PageReader {
     private static final int STORE_RETRY_MS = 1_000;
 
     private final FetchService log;
-    private final AdmissionLimit budget;
+    private final PageMemory budget;
     private final Clock clock;
     private final InflationLimits inflation;
     private final DataMetrics metrics;
 
     PageReader(DataContext context, FetchService log) {
         this.log = log;
-        this.budget = context.admission().bodies();
+        this.budget = new PageMemory(context.admission());
         this.clock = context.clock();
         this.metrics = context.metrics();
         this.inflation = new InflationLimits(
@@ -56,7 +55,7 @@ final class PageReader {
         CallerAccess caller = CallerAccess.current();
         caller.pace(QuotaKey.CONSUMER_BYTE_RATE);
         int maxBytes = (int) Math.min(options.maxBytes(), caller.burst(QuotaKey.CONSUMER_BYTE_RATE));
-        BatchScanner scanner = new BatchScanner(options, inflation, sink);
+        BatchScanner scanner = new BatchScanner(options, inflation, budget, sink);
         long deadline = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(options.waitMs());
         long bytes = 0;
         checkAccess(positions);

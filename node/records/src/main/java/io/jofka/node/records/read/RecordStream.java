@@ -94,6 +94,7 @@ record RecordStream(DataContext context) {
         Lines(DataContext context, GuardedStream stream, RecordFormat format) {
             this.stream = stream;
             this.writer = new RecordWriter(context, out, format, false);
+            writer.streamWith(() -> stream.send(out));
         }
 
         @Override

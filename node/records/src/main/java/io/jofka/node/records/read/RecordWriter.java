@@ -34,6 +34,7 @@ public final class RecordWriter {
     private final boolean withTopic;
     private long decodedBytes;
     private @Nullable AdmissionLimit memory;
+    private @Nullable ChunkedValue chunked;
     private long unsentBytes;
 
     public RecordWriter(JsonOut out, RecordFormat format, int maxDepth, RecordDecoder decoder, boolean withTopic) {
@@ -48,6 +49,11 @@ public final class RecordWriter {
     public RecordWriter(DataContext context, JsonOut out, RecordFormat format, boolean withTopic) {
         this(out, format, context.limits().maxJsonDepth(), context.schemas().decoder(mayDescribe()), withTopic);
         memory = context.admission().expansion();
+    }
+
+    /** Lets large values be sent while they are written. {@code send} must also clear the output. */
+    void streamWith(Runnable send) {
+        chunked = new ChunkedValue(out, () -> sending(send));
     }
 
     /** Runs what sends the output. Large decoded records count against the node's memory for as long as the client takes. */
@@ -198,7 +204,7 @@ public final class RecordWriter {
         int size = value.remaining();
         int limit = format.maxValueBytes();
         if (limit < 0 || size <= limit) {
-            member("\"value\":", "\"valueBase64\":", requested, value, size);
+            valueMember(requested, value, size);
             return;
         }
         // Truncated JSON is not valid JSON, so previews are text.
@@ -207,8 +213,23 @@ public final class RecordWriter {
         int from = from(value);
         int shown = style == Style.TEXT ? Utf8.wholeCharacters(bytes, from, from + limit) - from : limit;
         boolean text = Utf8.isValid(bytes, from, from + shown);
-        member("\"value\":", "\"valueBase64\":", text ? style : Style.BASE64, value, text ? shown : limit);
+        valueMember(text ? style : Style.BASE64, value, text ? shown : limit);
         out.ascii(",\"valueTruncated\":true,\"valueSizeBytes\":").number(size);
+    }
+
+    /** The record cannot be undone after this, so nothing that follows may throw a problem. */
+    private void valueMember(Style style, ByteBuffer value, int size) {
+        if (chunked == null || size < ChunkedValue.MIN_BYTES) {
+            member("\"value\":", "\"valueBase64\":", style, value, size);
+            return;
+        }
+        byte[] bytes = array(value);
+        int from = from(value);
+        if (isShownAsJson(style, bytes, from, from + size)) {
+            chunked.json(bytes, from, from + size, format.oneLine());
+        } else {
+            chunked.string(bytes, from, from + size, style != Style.BASE64);
+        }
     }
 
     private void headers(List<RecordHeader> headers) {

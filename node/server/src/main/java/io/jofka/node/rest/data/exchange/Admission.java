@@ -7,6 +7,7 @@ import io.jofka.api.fault.Fault;
  *
  * @param requests requests that are answered immediately
  * @param bodies bytes of memory for request bodies and responses
+ * @param readBytes the part of {@code bodies} for the batches of JSON reads
  * @param longPolls reads that may wait for records
  * @param tails live tails and streams
  * @param searches searches that are running
@@ -16,6 +17,7 @@ import io.jofka.api.fault.Fault;
 public record Admission(
         AdmissionLimit requests,
         AdmissionLimit bodies,
+        AdmissionLimit readBytes,
         AdmissionLimit longPolls,
         AdmissionLimit tails,
         AdmissionLimit searches,
@@ -25,6 +27,7 @@ public record Admission(
         return new Admission(
                 limit(limits.concurrentRequests(), Fault.OVERLOADED, "data requests"),
                 limit(limits.bodyBudgetBytes(), Fault.OVERLOADED, "bytes of request bodies"),
+                limit(Runtime.getRuntime().maxMemory() / 3, Fault.OVERLOADED, "bytes for reading records as JSON"),
                 limit(limits.longPolls(), Fault.TOO_MANY_REQUESTS, "long polls"),
                 limit(limits.sseClients(), Fault.TOO_MANY_REQUESTS, "live tails"),
                 limit(limits.searches(), Fault.TOO_MANY_REQUESTS, "searches"),

@@ -101,6 +101,7 @@ public final class DataMetrics {
     public void watch(Admission admission) {
         gate("requests", admission.requests());
         gate("bodyBytes", admission.bodies());
+        gate("readBytes", admission.readBytes());
         gate("longPolls", admission.longPolls());
         gate("tails", admission.tails());
         gate("searches", admission.searches());
