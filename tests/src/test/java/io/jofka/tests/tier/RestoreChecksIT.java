@@ -108,6 +108,13 @@ class RestoreChecksIT {
             shell.run("jofka quota set --for-user ann producer_byte_rate=333").orFail();
             assertThat(restore(node, " --dry-run").exit(), is(6));
             assertThat(restore(node, "").err(), containsString("t-0: Offsets 0 to 0 are unreadable"));
+            Path generation = store.resolve(
+                    node.api().get("/tier").json().get("generation").asText());
+            try (var topicFolders = Files.newDirectoryStream(generation, "????????-*.0*")) {
+                assertThat(
+                        "a rejected restore writes no manifests",
+                        !topicFolders.iterator().hasNext());
+            }
             assertThat(node.api().get("/topics/t").status(), is(404));
             assertThat(
                     restore(node, "/ --accept-loss -o json").orFail(),
@@ -137,7 +144,7 @@ class RestoreChecksIT {
     }
 
     @Test
-    void theSecuritySettingsOfEveryNodeAreChecked(@TempDir Path other) throws IOException {
+    void theSettingsOfEveryNodeAreChecked(@TempDir Path other) throws IOException {
         Path users = Files.writeString(other.resolve(".users"), "admin:admin-secret\n");
         UnaryOperator<NodeOptions> secured = options -> options.withProperty("jofka.tier.url", "file:" + other)
                 .withProperty("jofka.tier.interval", "100ms")
@@ -162,6 +169,15 @@ class RestoreChecksIT {
                     "node 1 has reconnected",
                     () -> shell.run(restore).err().contains("Node 3 would protect the records less"));
             assertThat(cluster.node(1).api().get("/topics/t").status(), is(404));
+
+            cluster.node(3).stop();
+            cluster.reconfigure(3, options -> secured.apply(options).withProperty("log.retention.ms", "1000"));
+            cluster.start(3);
+            Await.until(
+                    DEADLINE,
+                    "node 1 has reconnected",
+                    () -> shell.run(restore + " --dry-run").exit() == 0);
+            assertThat(shell.run(restore).orFail(), containsString("retention.ms=604800000; that of node 3 is 1000"));
         }
     }
 

@@ -44,6 +44,9 @@ public final class ManifestChoice {
     private final Map<String, Long> sizes = new HashMap<>();
     private final NavigableSet<ObjectKey> candidates = new TreeSet<>(AGE.thenComparing(ObjectKey::toString));
     private final List<String> damage = new ArrayList<>();
+    /** Of the last objects, if they are unreadable. They may belong to an earlier generation. */
+    private final Set<String> damagedFolders = new TreeSet<>();
+
     private long logStart;
     private long uploadedEnd;
     private long listedVersion;
@@ -153,6 +156,8 @@ public final class ManifestChoice {
                         best = manifest;
                         bestTrailer = trailer.get();
                         bestEnd = object.getEndOffset();
+                    } else if (isLast) {
+                        damagedFolders.add(key.substring(0, key.lastIndexOf('/') + 1));
                     }
                 });
     }
@@ -183,7 +188,8 @@ public final class ManifestChoice {
         }
         long end = Math.max(logStart, bestEnd);
         if (end < uploadedEnd) {
-            damage.add(lost(end, uploadedEnd, "an object in " + folder));
+            String where = damagedFolders.isEmpty() ? folder : String.join(" and ", damagedFolders);
+            damage.add(lost(end, uploadedEnd, "an object in " + where));
         } else if (listedVersion > knownVersion + 1) {
             // one version more is an upload that the loss has interrupted
             damage.add("The manifest of the newest objects in " + folder + " is missing or damaged.");

@@ -21,6 +21,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** This cluster and its store. Blocks, and throws problems. */
 record OwnCluster(Platform platform, ConsumerGroups groups, ObjectStore store) {
@@ -49,9 +50,11 @@ record OwnCluster(Platform platform, ConsumerGroups groups, ObjectStore store) {
         return platform.security().control().authorizer().policy();
     }
 
-    /** The value on this node for topics that do not set the key. */
-    String topicDefault(ClusterImage image, ConfigKey key) {
-        return platform.metadata().configs().topicValue(image, Map.of(), key);
+    /** The values on this node for topics that do not set them. */
+    Map<String, String> topicDefaults(ClusterImage image) {
+        return SnapshotUploads.KEPT_DEFAULTS.stream()
+                .collect(Collectors.toMap(
+                        ConfigKey::name, key -> platform.metadata().configs().topicValue(image, Map.of(), key)));
     }
 
     SnapshotFolder snapshots(String generation) {

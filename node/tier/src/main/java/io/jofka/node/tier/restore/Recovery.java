@@ -54,7 +54,7 @@ public final class Recovery implements AutoCloseable {
                 platform.node().metrics(),
                 "jofka.tier.snapshot.failures",
                 "Failed uploads of snapshots and cleanups of adopted generations");
-        new NodePolicies(cluster).serve();
+        PeerSettings.serve(cluster);
     }
 
     /** The other generations whose objects the cluster may use. */

@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
@@ -62,9 +63,10 @@ final class RestorePlan {
     private final OwnCluster cluster;
     private final MetadataImage own;
     private final Map<TopicPartition, Long> highWatermarks;
+    private final Map<TopicPartition, List<String>> partitionDamage = new ConcurrentHashMap<>();
     private final Map<String, String> oldDefaults = new TreeMap<>();
 
-    RestorePlan(OwnCluster cluster, MetadataImage own, String source) {
+    RestorePlan(OwnCluster cluster, MetadataImage own, String source, List<PeerSettings> nodes) {
         this.cluster = cluster;
         this.own = own;
         this.source = source;
@@ -78,20 +80,31 @@ final class RestorePlan {
             damage.add("The offsets of groups and queues are missing.");
         }
         this.highWatermarks = SnapshotUploads.offsets(savedOffsets().getHighWatermarks());
-        findOldDefaults();
+        nodes.forEach(this::findOldDefaults);
     }
 
     SavedOffsets savedOffsets() {
         return offsets.map(SnapshotFolder.Saved::content).orElse(SavedOffsets.getDefaultInstance());
     }
 
-    /** @param writes whether to store the new manifests, which are too large to keep for all partitions */
-    void findPartitions(boolean writes) {
+    void findPartitions() {
         Set<String> known = new HashSet<>(TierTables.keys(lost, TierTables.RETIRED));
         lost.topics().forEach(topic -> TierTables.folder(lost, topic.id()).ifPresent(known::add));
         cluster.store().folders(source + "/").join().stream()
                 .filter(name -> name.contains(".") && !known.contains(source + "/" + name + "/"))
                 .forEach(name -> damage.add("The snapshot has no topic for the folder " + source + "/" + name + "."));
+        readPartitions(false);
+    }
+
+    /**
+     * Reads the manifests again, since they are too large to keep for all partitions, and stores the new ones. Call it
+     * only after the fingerprint is committed: a later restore of this cluster trusts every manifest that it finds.
+     */
+    void storeManifests() {
+        readPartitions(true);
+    }
+
+    private void readPartitions(boolean writes) {
         OwnCluster.topics(lost).stream()
                 .flatMap(
                         topic -> IntStream.range(0, partitionCount(topic)).mapToObj(number -> Map.entry(topic, number)))
@@ -126,7 +139,13 @@ final class RestorePlan {
         }
         ManifestChoice.Choice choice =
                 ManifestChoice.of(cluster.store(), pointer.get()).join();
-        choice.damage().forEach(sentence -> damage.add(topic.name() + "-" + number + ": " + sentence));
+        if (!writes) {
+            partitionDamage.put(id, choice.damage());
+            choice.damage().forEach(sentence -> damage.add(topic.name() + "-" + number + ": " + sentence));
+        } else if (!choice.damage().equals(partitionDamage.getOrDefault(id, List.of()))) {
+            throw OwnCluster.refusal(
+                    "The objects of " + topic.name() + "-" + number + " have changed during the restore.");
+        }
         epoch = Math.max(epoch, choice.leaderEpoch() + EPOCH_MARGIN);
         NodeContext node = cluster.platform().node();
         String folder = cluster.generation() + "/" + topic.id() + "." + activation(topic) + "/" + number + "/";
@@ -250,16 +269,15 @@ final class RestorePlan {
     }
 
     /** Other defaults in the settings of the new nodes must not expire or reject records, or fill the disks. */
-    private void findOldDefaults() {
+    private void findOldDefaults(PeerSettings node) {
         for (ConfigKey key : SnapshotUploads.KEPT_DEFAULTS) {
-            String now = cluster.topicDefault(own, key);
+            String now = node.topicDefaults().getOrDefault(key.name(), key.defaultValue());
             boolean staysSet = own.allNodeConfigs().values().stream().anyMatch(set -> set.containsKey(key.nodeKey()));
             String after = staysSet ? now : lost.nodeConfigs("").getOrDefault(key.nodeKey(), now);
             String before = metadata.content().getTopicDefaultsOrDefault(key.name(), after);
-            if (!before.equals(after)) {
-                oldDefaults.put(key.name(), before);
-                notes.add("Topics keep the old default " + key.name() + "=" + before + "; that of this cluster is "
-                        + after + ".");
+            if (!before.equals(after) && oldDefaults.put(key.name(), before) == null) {
+                notes.add("Topics keep the old default " + key.name() + "=" + before + "; that of node " + node.node()
+                        + " is " + after + ".");
             }
         }
     }

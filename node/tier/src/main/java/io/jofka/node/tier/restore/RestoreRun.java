@@ -49,7 +49,7 @@ final class RestoreRun {
     private final Lineage lineage;
     private final RestorePlan plan;
     private final RestoredAccess access;
-    private final Map<Integer, AccessPolicy> policies;
+    private final List<PeerSettings> nodes;
     private long revision;
 
     /** @param descendants the other generations that were restored from the source */
@@ -59,11 +59,11 @@ final class RestoreRun {
         this.stage = OwnCluster.lineage(own).getStage();
         this.revision = own.table(TierTables.RESTORE).revision();
         long lastTimeMs = cluster.snapshots(source).lastTimeMs();
-        this.plan = new RestorePlan(cluster, own, source);
+        this.nodes = PeerSettings.collect(cluster);
+        this.plan = new RestorePlan(cluster, own, source, nodes);
         descendants.forEach(
                 other -> plan.notes.add("Generation " + other.id() + " was restored from this one, and last saved at "
                         + other.savedAt() + ". Its records and changes are not included."));
-        this.policies = new NodePolicies(cluster).collect();
         this.access = new RestoredAccess(
                 plan.lost.access(),
                 own.access(),
@@ -88,27 +88,21 @@ final class RestoreRun {
                     plan.savedOffsets(),
                     cluster.platform().metadata().configs().startNumber(StartKeys.OFFSET_METADATA));
         }
-        plan.findPartitions(changes);
+        plan.findPartitions();
         requireSameStore();
         List<MetadataRecord> settings = plan.settings();
         reportAccess();
-        List<List<MetadataRecord>> topics = OwnCluster.topics(plan.lost).stream()
-                .filter(topic -> own.topic(topic.id()).isEmpty())
-                .map(plan::records)
-                .toList();
-        Map<Long, Map<TopicPartition, Long>> positions = new HashMap<>();
-        plan.savedOffsets()
-                .getQueuesMap()
-                .forEach((queue, saved) -> positions.put(queue, SnapshotUploads.offsets(saved)));
-        List<List<MetadataRecord>> queues =
-                cluster.groups().others().restored(plan.lost, positions, plan::clamp, plan.notes::add);
         if (changes && !acceptLoss && !plan.damage.isEmpty()) {
             throw OwnCluster.refusal(
                     "The store is damaged. " + plan.damage.stream().limit(SHOWN).collect(Collectors.joining(" "))
                             + " A dry run lists everything. Repair the store, or restore the rest with --accept-loss.");
         }
         if (changes) {
-            apply(settings, topics, queues);
+            apply(settings);
+        } else {
+            // for their notes
+            var _ = topics();
+            var _ = queues();
         }
         return new RestoreReport(
                 plan.source,
@@ -121,23 +115,38 @@ final class RestoreRun {
                 plan.notes);
     }
 
-    private void apply(
-            List<MetadataRecord> settings, List<List<MetadataRecord>> topics, List<List<MetadataRecord>> queues) {
+    private List<List<MetadataRecord>> topics() {
+        return OwnCluster.topics(plan.lost).stream()
+                .filter(topic -> own.topic(topic.id()).isEmpty())
+                .map(plan::records)
+                .toList();
+    }
+
+    private List<List<MetadataRecord>> queues() {
+        Map<Long, Map<TopicPartition, Long>> positions = new HashMap<>();
+        plan.savedOffsets()
+                .getQueuesMap()
+                .forEach((queue, saved) -> positions.put(queue, SnapshotUploads.offsets(saved)));
+        return cluster.groups().others().restored(plan.lost, positions, plan::clamp, plan.notes::add);
+    }
+
+    private void apply(List<MetadataRecord> settings) {
         Lineage started = lineage.toBuilder().setFingerprint(plan.fingerprint()).build();
         List<String> unfinished = new ArrayList<>(List.of("The restore is unfinished; repeat it to continue."));
         try {
             if (stage == Stage.NONE) {
                 commit(List.of(List.of(plan.producerIds(), OwnCluster.record(started, Stage.SETTINGS))));
             }
+            plan.storeManifests();
             if (stage != Stage.TOPICS) {
                 // the next attempt cannot tell what was replaced
                 unfinished.addAll(access.notes(true));
                 commit(access.around(settings));
                 commit(List.of(List.of(OwnCluster.record(started, Stage.TOPICS))));
             }
-            commit(topics);
+            commit(topics());
             plan.savedOffsets().getGroupsMap().forEach(this::commitOffsets);
-            commit(queues);
+            commit(queues());
             commit(List.of(List.of(OwnCluster.record(started, Stage.RESTORED))));
         } catch (ProblemException e) {
             throw new ProblemException(
@@ -157,12 +166,14 @@ final class RestoreRun {
     private void reportAccess() {
         SavedMetadata before = plan.metadata.content();
         plan.notes.addAll(access.notes(stage == Stage.NONE || stage == Stage.SETTINGS));
-        policies.values().stream()
+        nodes.stream()
+                .map(PeerSettings::policy)
                 .flatMap(policy ->
                         RestoredAccess.superUserNotes(before.getSuperUsersList(), policy.superUsers()).stream())
                 .distinct()
                 .forEach(plan.notes::add);
-        policies.values().stream()
+        nodes.stream()
+                .map(PeerSettings::policy)
                 .flatMap(policy ->
                         addedProtection(before, plan.lost.nodeConfigs(""), policy, own.nodeConfigs("")).stream())
                 .distinct()
@@ -172,11 +183,11 @@ final class RestoreRun {
 
     /** The settings of the nodes are not restored, and forgetting them must not open the records to everyone. */
     private void requireProtection() {
-        policies.forEach((node, policy) -> {
-            List<String> missing =
-                    missingProtection(plan.metadata.content(), plan.lost.nodeConfigs(""), policy, own.nodeConfigs(""));
+        nodes.forEach(peer -> {
+            List<String> missing = missingProtection(
+                    plan.metadata.content(), plan.lost.nodeConfigs(""), peer.policy(), own.nodeConfigs(""));
             if (!missing.isEmpty()) {
-                throw OwnCluster.refusal("Node " + node + " would protect the records less than generation "
+                throw OwnCluster.refusal("Node " + peer.node() + " would protect the records less than generation "
                         + plan.source + " did. Start all nodes with " + String.join(" and ", missing) + ".");
             }
         });

@@ -74,23 +74,22 @@ final class SnapshotUploads {
     }
 
     void saveMetadata() {
-        save(SnapshotFolder.METADATA, image -> {
-            Map<String, String> defaults = KEPT_DEFAULTS.stream()
-                    .collect(Collectors.toMap(ConfigKey::name, key -> cluster.topicDefault(image, key)));
-            return SavedMetadata.newBuilder()
-                    .setCluster(image.clusterId())
-                    .setTopics(OwnCluster.topics(image).size())
-                    .setRecords(SnapshotFolder.pack(image))
-                    .putAllTopicDefaults(defaults)
-                    .setLoginRequired(cluster.policy().loginRequired())
-                    .setAclsEnforced(cluster.policy().enforcement() == Enforcement.ENFORCE)
-                    .setAllowAnonymous(cluster.policy().allowAnonymous())
-                    .setAllowIfNoAcl(cluster.policy().allowIfNoAcl())
-                    .addAllSuperUsers(
-                            cluster.policy().superUsers().stream().sorted().toList())
-                    .addAllAncestors(OwnCluster.lineage(image).getAncestorsMap().keySet())
-                    .build();
-        });
+        save(
+                SnapshotFolder.METADATA,
+                image -> SavedMetadata.newBuilder()
+                        .setCluster(image.clusterId())
+                        .setTopics(OwnCluster.topics(image).size())
+                        .setRecords(SnapshotFolder.pack(image))
+                        .putAllTopicDefaults(cluster.topicDefaults(image))
+                        .setLoginRequired(cluster.policy().loginRequired())
+                        .setAclsEnforced(cluster.policy().enforcement() == Enforcement.ENFORCE)
+                        .setAllowAnonymous(cluster.policy().allowAnonymous())
+                        .setAllowIfNoAcl(cluster.policy().allowIfNoAcl())
+                        .addAllSuperUsers(
+                                cluster.policy().superUsers().stream().sorted().toList())
+                        .addAllAncestors(
+                                OwnCluster.lineage(image).getAncestorsMap().keySet())
+                        .build());
     }
 
     void saveOffsets() {

@@ -116,6 +116,14 @@ class ManifestChoiceTest {
     }
 
     @Test
+    void missingObjectsOfAnEarlierGenerationAreReportedWithTheirFolder() {
+        RestoredLog restored = RestoredLog.of(choose(NOTHING), new ObjectKey("new/t.01/0/", 5, 9, 1, true), 0);
+        store.objects().clear();
+        store.objects().putAll(restored.objects());
+        assertThat(choose(restored.log()).damage(), contains(containsString(FOLDER)));
+    }
+
+    @Test
     void noFailedCallIsTakenForAMissingObject() {
         store.objects().remove(key(2, false));
         assertThat(range(choose(NOTHING)), is("0..4"));

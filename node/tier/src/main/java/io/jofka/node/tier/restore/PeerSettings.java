@@ -1,0 +1,80 @@
+package io.jofka.node.tier.restore;
+
+import io.jofka.node.common.Network;
+import io.jofka.node.common.PeerRequests;
+import io.jofka.node.security.AccessPolicy;
+import io.jofka.node.tier.proto.SettingsReport;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+
+/** The settings of one node that a restore checks. Any node may serve the restored records, or apply retention to them. */
+record PeerSettings(int node, AccessPolicy policy, Map<String, String> topicDefaults) {
+    private static final Network.Call CALL = new Network.Call("TIER_SETTINGS", Network.Lane.CONTROL);
+    private static final int WAIT_MS = 10_000;
+
+    static void serve(OwnCluster cluster) {
+        cluster.platform()
+                .net()
+                .serve(
+                        CALL,
+                        (_, _) -> CompletableFuture.completedFuture(own(cluster).encode()));
+    }
+
+    /** Of all nodes. Blocks, and throws a problem if one does not answer. */
+    static List<PeerSettings> collect(OwnCluster cluster) {
+        PeerSettings own = own(cluster);
+        return Stream.concat(
+                        Stream.of(own),
+                        cluster.platform().nodeIds().stream()
+                                .filter(node -> node != own.node())
+                                .map(node -> ask(cluster, node)))
+                .toList();
+    }
+
+    private static PeerSettings own(OwnCluster cluster) {
+        return new PeerSettings(
+                cluster.platform().nodeId(),
+                cluster.policy(),
+                cluster.topicDefaults(cluster.platform().images().current()));
+    }
+
+    private static PeerSettings ask(OwnCluster cluster, int node) {
+        try {
+            return cluster.platform()
+                    .net()
+                    .call(node, CALL, new byte[0], WAIT_MS)
+                    .thenApply(bytes -> decode(node, bytes))
+                    .join();
+        } catch (CompletionException e) {
+            throw OwnCluster.refusal("Node " + node
+                    + " does not answer, so its settings cannot be checked. Start it, and repeat the restore.");
+        }
+    }
+
+    private byte[] encode() {
+        return SettingsReport.newBuilder()
+                .setLoginRequired(policy.loginRequired())
+                .setEnforcement(policy.enforcement().name())
+                .addAllSuperUsers(policy.superUsers())
+                .setAllowIfNoAcl(policy.allowIfNoAcl())
+                .setAllowAnonymous(policy.allowAnonymous())
+                .putAllTopicDefaults(topicDefaults)
+                .build()
+                .toByteArray();
+    }
+
+    private static PeerSettings decode(int node, byte[] bytes) {
+        SettingsReport report = PeerRequests.parse(SettingsReport.parser(), bytes, "unreadable settings");
+        AccessPolicy policy = new AccessPolicy(
+                report.getLoginRequired(),
+                AccessPolicy.Enforcement.valueOf(report.getEnforcement()),
+                Set.copyOf(report.getSuperUsersList()),
+                report.getAllowIfNoAcl(),
+                report.getAllowAnonymous());
+        return new PeerSettings(node, policy, report.getTopicDefaultsMap());
+    }
+}
