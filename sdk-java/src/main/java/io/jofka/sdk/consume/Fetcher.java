@@ -49,6 +49,7 @@ public final class Fetcher implements AutoCloseable {
 
     private static final Duration GRACE = Duration.ofSeconds(5);
     private static final long PAUSE_MS = 100;
+    private static final long WARNING_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final Nodes nodes;
     private final TopicLeaders topics;
@@ -62,6 +63,7 @@ public final class Fetcher implements AutoCloseable {
     private final FetchBuffer buffer;
 
     private final Map<FetchLane, Integer> running = new HashMap<>();
+    private long nextWarningNanos = System.nanoTime();
     private boolean isWokenUp;
     private boolean isClosed;
 
@@ -321,6 +323,14 @@ public final class Fetcher implements AutoCloseable {
                 || (settings.failsOnMissingTopic() && problem.code().equals(Fault.UNKNOWN_TOPIC_OR_PARTITION.name()))) {
             buffer.failOnce(order, new ProblemException(problem));
             return true;
+        }
+        // a missing object blocks the partition until an operator acts
+        if (problem.code().equals(Fault.REMOTE_UNAVAILABLE.name()) && System.nanoTime() - nextWarningNanos >= 0) {
+            nextWarningNanos = System.nanoTime() + WARNING_NANOS;
+            LOG.log(
+                    Level.WARNING,
+                    "Retrying " + order.partition().topic() + "-"
+                            + order.partition().partition() + " at offset " + order.offset() + ". " + problem.detail());
         }
         if (!problem.code().equals(Fault.OFFSET_OUT_OF_RANGE.name())) {
             topics.suspect(order.partition().topic());

@@ -182,6 +182,53 @@ class RestoreChecksIT {
     }
 
     @Test
+    void aRepeatIsRejectedAfterOtherDefaultsOrTheDeletionOfATopic(@TempDir Path other) {
+        String url = "file:" + other;
+        try (NodeProcess node = NodeProcess.start(options("repeat-lost").withProperty("jofka.tier.url", url))) {
+            node.api().createTopic("read", 1, Map.of());
+            new Shell(node, other)
+                    .run("jofka group reset g --topic read --to 0")
+                    .orFail();
+            fill(node.api(), 2);
+            node.kill();
+        }
+        try (NodeProcess node =
+                NodeProcess.start(NodeOptions.fresh("repeat-new").withProperty("jofka.tier.url", url))) {
+            Shell shell = new Shell(node, other);
+            String restore = "jofka restore " + url;
+            node.api().put("/groups/g/members/early", "{\"topics\":[\"read\"]}").orFail();
+            assertThat(shell.run(restore).err(), containsString("The restore is unfinished"));
+            node.api().delete("/groups/g/members/early").orFail();
+            node.api()
+                    .post("/topics/t/partitions/0/truncate", "{\"beforeOffset\":1}")
+                    .orFail();
+            assertThat(
+                    shell.run(restore + " --dry-run -o json").orFail(),
+                    matchesPattern("(?s).*\"startOffset\": ?1\\b.*"));
+            assertThat(
+                    consumeWhileAnObjectIsMissing(shell),
+                    allOf(containsString("Retrying t-1 at offset 0"), containsString("\n2\n")));
+            shell.run("jofka config set --all-nodes log.retention.bytes=1000000")
+                    .orFail();
+            assertThat(shell.run(restore).err(), containsString("topic defaults"));
+            node.api().delete("/topics/t").orFail();
+            assertThat(shell.run(restore).err(), containsString("records of topic t were deleted"));
+        }
+    }
+
+    /** The object is put back when the consumer reports it. */
+    private static String consumeWhileAnObjectIsMissing(Shell shell) {
+        return shell.run("""
+                object=$(echo */*/1/*.data)
+                mv "$object" .moved
+                jofka consume t --partition 1 --end --format value 2>&1 | while read -r line; do
+                  echo "$line"
+                  case $line in *Retrying*) mv .moved "$object" ;; esac
+                done
+                """).orFail();
+    }
+
+    @Test
     void metadataThatNeedsSeveralStepsComesBackFromMinio() {
         try (S3Server minio = S3Server.minio()) {
             String schemas;

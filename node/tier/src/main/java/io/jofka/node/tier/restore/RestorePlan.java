@@ -112,10 +112,11 @@ final class RestorePlan {
                 .forEach(part -> parts.put(part.id(), part));
     }
 
-    /** Changes when the store has other snapshots or other damage. Valid after {@link #findPartitions}. */
+    /** Changes with the snapshots, the damage and the defaults to keep. Valid after {@link #findPartitions}. */
     String fingerprint() {
-        String found = metadata.time() + " "
-                + offsets.map(SnapshotFolder.Saved::time).orElse(null) + " " + String.join(" ", new TreeSet<>(damage));
+        String found =
+                metadata.time() + " " + offsets.map(SnapshotFolder.Saved::time).orElse(null) + " "
+                        + String.join(" ", new TreeSet<>(damage)) + " " + oldDefaults;
         return UUID.nameUUIDFromBytes(found.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
@@ -168,8 +169,9 @@ final class RestorePlan {
                 TierTables.log(own, id).orElse(choice.log()).remoteEnd());
         knownEnd = Math.max(
                 knownEnd, Math.max(choice.log().remoteEnd(), pointer.get().remoteEnd()));
-        var view = new RestoredPartition(
-                topic.name(), number, true, choice.log().logStart(), end, knownEnd, restored.cutTransactions());
+        // retention may have run since an earlier attempt
+        long start = Math.min(end, TierTables.log(own, id).orElse(choice.log()).logStart());
+        var view = new RestoredPartition(topic.name(), number, true, start, end, knownEnd, restored.cutTransactions());
         return new Part(
                 id, epoch, Optional.of(restored.log()), choice.manifest().getMaxProducerId(), view);
     }

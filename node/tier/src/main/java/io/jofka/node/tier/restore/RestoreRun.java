@@ -84,6 +84,7 @@ final class RestoreRun {
             plan.notes.add("This generation was restored before; nothing has changed now.");
         } else {
             requireUnused();
+            requireNoDeletedTopic();
             requireRoomForMetadata(
                     plan.savedOffsets(),
                     cluster.platform().metadata().configs().startNumber(StartKeys.OFFSET_METADATA));
@@ -159,7 +160,7 @@ final class RestoreRun {
         if (stage != Stage.NONE && !lineage.getFingerprint().equals(plan.fingerprint())) {
             throw OwnCluster.refusal(
                     "Generation " + plan.source
-                            + " has changed in the store since the first attempt. Restoring it as it is now needs a new cluster with empty data folders.");
+                            + " has changed in the store since the first attempt, or the topic defaults of the nodes have. Restoring it now needs a new cluster with empty data folders.");
         }
     }
 
@@ -279,6 +280,18 @@ final class RestoreRun {
                             .isPresent()) {
                 throw OwnCluster.refusal(
                         "A restore needs an empty cluster, but this one has the topic " + topic.name() + ".");
+            }
+        }
+    }
+
+    /** The topic would get its folder back while that is being emptied. */
+    private void requireNoDeletedTopic() {
+        List<String> retired = TierTables.keys(own, TierTables.RETIRED);
+        for (TopicImage topic : OwnCluster.topics(plan.lost)) {
+            if (retired.stream().anyMatch(folder -> folder.contains("/" + topic.id() + "."))) {
+                throw OwnCluster.refusal(
+                        "The remote records of topic " + topic.name()
+                                + " were deleted from this cluster after an earlier attempt. Restore into a new cluster with empty data folders.");
             }
         }
     }
