@@ -181,6 +181,13 @@ final class RestorePlan {
         return "0" + TierTables.activation(lost, topic.id()).orElseThrow();
     }
 
+    /** Whether an earlier attempt has restored the topic's remote records, and its tiering was turned off since. */
+    boolean wasUntiered(TopicImage topic) {
+        return own.topic(topic.id()).isPresent()
+                && TierTables.activation(lost, topic.id()).isPresent()
+                && !TierTables.activation(own, topic.id()).equals(Optional.of(activation(topic)));
+    }
+
     long clamp(TopicPartition partition, long offset) {
         Part part = parts.get(partition);
         return part == null

@@ -284,10 +284,15 @@ final class RestoreRun {
         }
     }
 
-    /** The topic would get its folder back while that is being emptied. */
+    /** Deleted records would be reported as restored, or a topic would get a folder that is being emptied. */
     private void requireNoDeletedTopic() {
         List<String> retired = TierTables.keys(own, TierTables.RETIRED);
         for (TopicImage topic : OwnCluster.topics(plan.lost)) {
+            if (plan.wasUntiered(topic)) {
+                throw OwnCluster.refusal(
+                        "Tiering of topic " + topic.name()
+                                + " was turned off after an earlier attempt, which deleted its records. Restore into a new cluster with empty data folders.");
+            }
             if (retired.stream().anyMatch(folder -> folder.contains("/" + topic.id() + "."))) {
                 throw OwnCluster.refusal(
                         "The remote records of topic " + topic.name()
