@@ -142,6 +142,8 @@ public final class BatchReader implements Iterable<LogRecord> {
             int count = cursor.headerCount;
             if (count == 0) {
                 return List.of();
+            } else if (count > LazyHeaders.THRESHOLD) {
+                return new LazyHeaders(cursor);
             }
             RecordHeader[] headers = new RecordHeader[count];
             cursor.rewindToHeaders();

@@ -14,4 +14,20 @@ public record LogRecord(
         long timestampMs,
         @Nullable ByteBuffer key,
         @Nullable ByteBuffer value,
-        List<RecordHeader> headers) {}
+        List<RecordHeader> headers) {
+    /** A copy that does not keep the batch in memory. */
+    public LogRecord copy() {
+        List<RecordHeader> copies = headers instanceof LazyHeaders lazy
+                ? lazy.copy()
+                : headers.stream()
+                        .map(header -> new RecordHeader(header.name(), copyOf(header.value())))
+                        .toList();
+        return new LogRecord(offset, timestampMs, copyOf(key), copyOf(value), copies);
+    }
+
+    private static @Nullable ByteBuffer copyOf(@Nullable ByteBuffer bytes) {
+        return bytes == null
+                ? null
+                : ByteBuffer.allocate(bytes.remaining()).put(bytes.duplicate()).flip();
+    }
+}

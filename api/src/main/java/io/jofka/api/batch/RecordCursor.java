@@ -73,6 +73,13 @@ final class RecordCursor {
         return new RecordCursor(ByteBuffer.wrap(inflated.bytes()), 0, inflated.size());
     }
 
+    /** For reading headers with {@link #length}. The buffer must end where their record does. */
+    static RecordCursor atHeader(ByteBuffer headers, int position) {
+        RecordCursor cursor = new RecordCursor(headers, position, headers.limit());
+        cursor.recordEnd = headers.limit();
+        return cursor;
+    }
+
     boolean atEnd() {
         return position == end;
     }

@@ -1,8 +1,6 @@
 package io.jofka.node.queues.push;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.jofka.api.batch.LogRecord;
-import io.jofka.api.batch.RecordHeader;
 import io.jofka.node.common.Meters;
 import io.jofka.node.queues.coordinator.Deliveries;
 import io.jofka.node.queues.coordinator.QueueAdmin;
@@ -10,7 +8,6 @@ import io.jofka.node.queues.coordinator.QueueCoordination;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.server.Platform;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +17,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
-import org.jspecify.annotations.Nullable;
 
 /** Runs a worker for each queue with a webhook that this node coordinates. Thread-safe. */
 public final class PushWorkers implements AutoCloseable {
@@ -74,24 +70,13 @@ public final class PushWorkers implements AutoCloseable {
 
     /** A record is a view of its batches, which a slow request must not keep in memory. */
     static Deliveries.Delivery copyOf(Deliveries.Delivery delivery) {
-        LogRecord record = delivery.record();
-        List<RecordHeader> headers = record.headers().stream()
-                .map(header -> new RecordHeader(header.name(), copyOf(header.value())))
-                .toList();
         return new Deliveries.Delivery(
                 delivery.topic(),
                 delivery.partition(),
-                new LogRecord(
-                        record.offset(), record.timestampMs(), copyOf(record.key()), copyOf(record.value()), headers),
+                delivery.record().copy(),
                 delivery.sizeBytes(),
                 delivery.range(),
                 delivery.lockId());
-    }
-
-    private static @Nullable ByteBuffer copyOf(@Nullable ByteBuffer bytes) {
-        return bytes == null
-                ? null
-                : ByteBuffer.allocate(bytes.remaining()).put(bytes.duplicate()).flip();
     }
 
     private synchronized void follow() {

@@ -1,8 +1,10 @@
 package io.jofka.node.queues.rest;
 
+import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.node.access.QuotaKey;
 import io.jofka.node.records.read.RecordFormat;
+import io.jofka.node.records.read.RecordResponse;
 import io.jofka.node.records.read.RecordWriter;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.ProblemException;
@@ -14,6 +16,9 @@ import io.jofka.node.rest.data.json.JsonOut;
 final class RecordArray implements AutoCloseable {
     static final int MAX_BYTES = 16 << 20;
 
+    /** A first record below this size is accepted even if memory is short, so that workers make progress. */
+    private static final int SMALL_BYTES = 64 << 10;
+
     final JsonOut out = new JsonOut(1_024).ascii("{\"records\":[");
 
     private final RecordWriter writer;
@@ -22,33 +27,47 @@ final class RecordArray implements AutoCloseable {
     private final long maxBytes;
     private int records;
     private long bytes;
+    private long heldBytes;
+    private long decodedBytes;
 
     RecordArray(DataContext context, RecordFormat format, long maxBytes) {
         this.writer = new RecordWriter(context, out, format, true);
-        this.memory = context.admission().bodies();
+        this.memory = context.admission().readBytes();
         this.expansion = context.admission().expansion();
         this.maxBytes = maxBytes;
     }
 
-    /** Writes a record and leaves its object open. Returns false instead if there is no room; the first one always fits. */
+    /**
+     * Writes a record and leaves its object open. Returns false instead if there is no room, or throws a problem if it
+     * is the first.
+     */
     boolean begin(String topic, int partition, LogRecord record, int sizeBytes) {
         int length = out.length();
-        if (records == 0) {
-            memory.force(sizeBytes);
-        } else if (Math.max(bytes, out.length()) + sizeBytes > maxBytes || !memory.tryEnter(sizeBytes)) {
-            return false;
-        } else {
+        boolean isSmall = sizeBytes < SMALL_BYTES;
+        if (records > 0) {
+            if (Math.max(bytes, length) + sizeBytes > maxBytes || !memory.tryEnter(sizeBytes)) {
+                return false;
+            }
             out.raw(',');
+        } else if (isSmall) {
+            memory.force(sizeBytes);
+        } else {
+            memory.enter(sizeBytes);
         }
+        heldBytes += sizeBytes;
         bytes += sizeBytes;
-        long decoded = writer.decodedBytes();
         try {
-            var _ = writer.begin(topic, partition, record);
+            // The writer keeps a large record until it is sent.
+            var _ = writer.begin(topic, partition, isSmall ? record : record.copy());
         } catch (ProblemException behind) {
-            out.length(length);
+            writer.undo(length);
             throw behind;
         } finally {
-            expansion.force(writer.decodedBytes() - decoded);
+            expansion.force(writer.decodedBytes() - decodedBytes);
+            decodedBytes = writer.decodedBytes();
+            long uncounted = Math.max(0, out.array().length - heldBytes);
+            memory.force(uncounted);
+            heldBytes += uncounted;
         }
         records++;
         return true;
@@ -61,9 +80,16 @@ final class RecordArray implements AutoCloseable {
         return out.raw(']');
     }
 
+    /** Sends the complete response. The writer counts decoded records from here on. */
+    void send(DataContext context, ServerResponse response) {
+        expansion.leave(decodedBytes);
+        decodedBytes = 0;
+        new RecordResponse(context, response, writer).end();
+    }
+
     @Override
     public void close() {
-        memory.leave(bytes);
-        expansion.leave(writer.decodedBytes());
+        memory.leave(heldBytes);
+        expansion.leave(decodedBytes);
     }
 }

@@ -65,7 +65,8 @@ public record RecordListing(Platform platform, QueueCoordination queues) {
                         write(queue, queues.ask(queue.request().setPeek(peek)).getRangesList(), limit, records);
                 JsonOut out = records.end(context);
                 next.ifPresent(token -> out.ascii(",\"nextPageToken\":").string(token));
-                context.answers().json(response, out.raw('}'));
+                out.raw('}');
+                records.send(context, response);
             }
         });
     }

@@ -95,7 +95,8 @@ public final class WorkerRoutes {
                     throw new ProblemException(
                             Fault.FORBIDDEN, "The login or a right of the caller ended during the request.");
                 }
-                send(request, response, records.end(context).raw(','), results);
+                response.status(writeResults(request, records.end(context).raw(','), results));
+                records.send(context, response);
             }
         });
     }
@@ -158,9 +159,10 @@ public final class WorkerRoutes {
         AcknowledgeBody body = body(request, AcknowledgeBody.class);
         QueueRef queue = QueueAccess.readable(queues.catalog(), address.get("{queue}"));
         List<Ack> acks = AckInput.parse(body.acks, queue, this::retentionMs);
-        context.admission()
-                .requests()
-                .admit(() -> send(request, response, new JsonOut(64).raw('{'), apply(queue, acks)));
+        context.admission().requests().admit(() -> {
+            JsonOut out = new JsonOut(64).raw('{');
+            context.answers().json(response, writeResults(request, out, apply(queue, acks)), out);
+        });
     }
 
     private List<AckResult> apply(QueueRef queue, List<Ack> acks) {
@@ -182,7 +184,8 @@ public final class WorkerRoutes {
         return RequestBody.json(request, MAX_BODY_BYTES, context.admission().bodies(), type);
     }
 
-    private void send(ServerRequest request, ServerResponse response, JsonOut out, List<AckResult> results) {
+    /** Completes the response and returns its status. */
+    private Status writeResults(ServerRequest request, JsonOut out, List<AckResult> results) {
         boolean failed = false;
         out.ascii("\"results\":[");
         for (int i = 0; i < results.size(); i++) {
@@ -193,6 +196,7 @@ public final class WorkerRoutes {
             }
             out.raw('}');
         }
-        context.answers().json(response, failed ? Status.MULTI_STATUS_207 : Status.OK_200, out.ascii("]}"));
+        out.ascii("]}");
+        return failed ? Status.MULTI_STATUS_207 : Status.OK_200;
     }
 }

@@ -38,7 +38,7 @@ record BatchProduce(DataContext context, BatchAppends appends, TransactionAppend
         try (RequestBody body = RequestBody.read(
                 call.request(),
                 context.limits().maxBodyBytes(),
-                context.admission().bodies())) {
+                context.admission().produceBytes())) {
             if (body.length() == 0) {
                 throw new ProblemException(
                         Fault.CORRUPT_BATCH, "The body is empty; it must be one or more record batches.");

@@ -65,7 +65,7 @@ public final class ProduceRoutes {
         this.limits = context.limits();
         this.traces = context.traces();
         this.requests = context.admission().requests();
-        this.bodies = context.admission().bodies();
+        this.bodies = context.admission().produceBytes();
         this.clock = context.clock();
         this.sticky = sticky;
         this.appends = new BatchAppends(partitions.produce(), context.metrics());

@@ -8,6 +8,7 @@ import io.jofka.api.batch.Compression;
 import io.jofka.api.batch.InflationLimits;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.node.broker.FetchService.Isolation;
+import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.storage.Log.AbortedTransaction;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -19,12 +20,12 @@ import java.util.List;
 final class BatchScanner {
     private final ReadOptions options;
     private final InflationLimits inflation;
-    private final PageMemory memory;
+    private final AdmissionLimit memory;
     private final RecordSink sink;
     private final long maxDecodedBytes;
     private int records;
 
-    BatchScanner(ReadOptions options, InflationLimits inflation, PageMemory memory, RecordSink sink) {
+    BatchScanner(ReadOptions options, InflationLimits inflation, AdmissionLimit memory, RecordSink sink) {
         this.options = options;
         this.inflation = inflation;
         this.memory = memory;

@@ -36,7 +36,6 @@ public final class EventWriter implements RecordSink {
         this.stream = stream;
         this.cursor = cursor;
         this.writer = new RecordWriter(context, out, format, withTopic);
-        writer.streamWith(() -> stream.send(out));
         this.withTopic = withTopic;
     }
 
@@ -84,7 +83,7 @@ public final class EventWriter implements RecordSink {
 
     private void end() {
         events.end();
-        if (out.length() >= CHUNK_BYTES) {
+        if (out.length() >= CHUNK_BYTES || writer.hasDeferred()) {
             flush();
             sent = true;
         }
@@ -150,6 +149,6 @@ public final class EventWriter implements RecordSink {
     }
 
     public void flush() {
-        writer.sending(() -> stream.send(out));
+        writer.send(stream::send);
     }
 }

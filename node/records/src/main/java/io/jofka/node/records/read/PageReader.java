@@ -13,6 +13,7 @@ import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.common.Clock;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.exchange.DataMetrics;
 import io.jofka.node.storage.LogSlice;
@@ -28,14 +29,14 @@ final class PageReader {
     private static final int STORE_RETRY_MS = 1_000;
 
     private final FetchService log;
-    private final PageMemory budget;
+    private final AdmissionLimit budget;
     private final Clock clock;
     private final InflationLimits inflation;
     private final DataMetrics metrics;
 
     PageReader(DataContext context, FetchService log) {
         this.log = log;
-        this.budget = new PageMemory(context.admission());
+        this.budget = context.admission().readBytes();
         this.clock = context.clock();
         this.metrics = context.metrics();
         this.inflation = new InflationLimits(

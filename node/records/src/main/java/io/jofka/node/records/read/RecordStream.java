@@ -94,7 +94,6 @@ record RecordStream(DataContext context) {
         Lines(DataContext context, GuardedStream stream, RecordFormat format) {
             this.stream = stream;
             this.writer = new RecordWriter(context, out, format, false);
-            writer.streamWith(() -> stream.send(out));
         }
 
         @Override
@@ -116,13 +115,13 @@ record RecordStream(DataContext context) {
 
         private void end() {
             out.raw('\n');
-            if (out.length() >= CHUNK_BYTES) {
+            if (out.length() >= CHUNK_BYTES || writer.hasDeferred()) {
                 flush();
             }
         }
 
         void flush() {
-            writer.sending(() -> stream.send(out));
+            writer.send(stream::send);
         }
     }
 }

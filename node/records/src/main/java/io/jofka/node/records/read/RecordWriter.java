@@ -10,7 +10,6 @@ import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.json.JsonOut;
-import io.jofka.node.rest.data.json.JsonText;
 import io.jofka.node.rest.data.json.Utf8;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
@@ -19,6 +18,7 @@ import io.jofka.node.rest.data.schema.RecordPart;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -27,56 +27,74 @@ public final class RecordWriter {
     /** Smaller JSON fits the buffer that every response has. */
     private static final int LARGE_JSON = 64 << 10;
 
+    /** Header names are not views of the batch. They are copied, decoded, and encoded again. */
+    private static final int NAME_BYTES_PER_CHAR = 6;
+
     private final JsonOut out;
     private final RecordFormat format;
-    private final int maxDepth;
+    private final MemberWriter members;
     private final RecordDecoder decoder;
     private final boolean withTopic;
+    private final @Nullable AdmissionLimit memory;
     private long decodedBytes;
-    private @Nullable AdmissionLimit memory;
-    private @Nullable ChunkedValue chunked;
     private long unsentBytes;
 
+    /** Writes whole records to the output. */
     public RecordWriter(JsonOut out, RecordFormat format, int maxDepth, RecordDecoder decoder, boolean withTopic) {
+        this(out, format, maxDepth, decoder, withTopic, null);
+    }
+
+    private RecordWriter(
+            JsonOut out,
+            RecordFormat format,
+            int maxDepth,
+            RecordDecoder decoder,
+            boolean withTopic,
+            @Nullable AdmissionLimit memory) {
+        this.memory = memory;
         this.out = out;
         this.format = format;
-        this.maxDepth = maxDepth;
+        this.members = new MemberWriter(out, format.oneLine(), maxDepth, memory != null);
         this.decoder = decoder;
         this.withTopic = withTopic;
     }
 
-    /** Decodes with the schemas that the current caller may read. */
+    /** Decodes with the schemas that the current caller may read. Large members are deferred until {@link #send}. */
     public RecordWriter(DataContext context, JsonOut out, RecordFormat format, boolean withTopic) {
-        this(out, format, context.limits().maxJsonDepth(), context.schemas().decoder(mayDescribe()), withTopic);
-        memory = context.admission().expansion();
+        this(
+                out,
+                format,
+                context.limits().maxJsonDepth(),
+                context.schemas().decoder(mayDescribe()),
+                withTopic,
+                context.admission().expansion());
     }
 
-    /** Lets large values be sent while they are written. {@code send} must also clear the output. */
-    void streamWith(Runnable send) {
-        chunked = new ChunkedValue(out, () -> sending(send));
+    /** Whether the output still refers to the bytes of a record. Send it before they are released. */
+    boolean hasDeferred() {
+        return members.hasDeferred();
     }
 
-    /** Runs what sends the output. Large decoded records count against the node's memory for as long as the client takes. */
-    public void sending(Runnable send) {
+    /** Sends and clears the output. Large decoded records count against the node's memory meanwhile. */
+    void send(Consumer<JsonOut> client) {
         AdmissionLimit limit = memory;
         if (limit == null || unsentBytes == 0) {
-            send.run();
+            members.send(client);
             return;
         }
         long held = unsentBytes;
         unsentBytes = 0;
         limit.force(held);
         try {
-            send.run();
+            members.send(client);
         } finally {
             limit.leave(held);
         }
-        out.length(0);
         out.trim();
     }
 
     /** Throws a problem, and frees the output from {@code mark} on, while other requests hold all memory. */
-    private void admit(int size, int mark) {
+    private void admit(long size, int mark) {
         if (memory != null && size >= LARGE_JSON) {
             try {
                 memory.enter(0);
@@ -110,9 +128,14 @@ public final class RecordWriter {
         try {
             write(position.topic(), position.partition().partition(), record);
         } catch (ProblemException behind) {
-            out.length(length);
+            undo(length);
             throw behind;
         }
+    }
+
+    /** Removes a record that could not be written. {@code length} is that of the output before it. */
+    public void undo(int length) {
+        members.undo(length);
     }
 
     /** Like {@link #write}, but leaves the object open for more members. */
@@ -126,7 +149,7 @@ public final class RecordWriter {
         out.ascii(",\"timestampMs\":").number(record.timestampMs());
         ByteBuffer key = record.key();
         if (key != null && !decode(topic, RecordPart.KEY, record, key)) {
-            member("\"key\":", "\"keyBase64\":", format.key(), key, key.remaining());
+            members.key(format.key(), key);
         }
         ByteBuffer value = record.value();
         if (value == null) {
@@ -134,7 +157,9 @@ public final class RecordWriter {
         } else if (!decode(topic, RecordPart.VALUE, record, value)) {
             value(value, format.value());
         }
-        headers(record.headers());
+        if (!record.headers().isEmpty()) {
+            headers(record.headers());
+        }
         return out;
     }
 
@@ -170,7 +195,7 @@ public final class RecordWriter {
         } catch (InvalidValue invalid) {
             out.length(mark);
             if (isKey) {
-                member("\"key\":", "\"keyBase64\":", Style.BASE64, stored, stored.remaining());
+                members.key(Style.BASE64, stored);
             } else {
                 value(stored, Style.BASE64);
             }
@@ -204,94 +229,25 @@ public final class RecordWriter {
         int size = value.remaining();
         int limit = format.maxValueBytes();
         if (limit < 0 || size <= limit) {
-            valueMember(requested, value, size);
+            members.value(requested, value, size);
             return;
         }
         // Truncated JSON is not valid JSON, so previews are text.
         Style style = requested == Style.BASE64 ? Style.BASE64 : Style.TEXT;
-        byte[] bytes = array(value);
-        int from = from(value);
+        byte[] bytes = MemberWriter.array(value);
+        int from = MemberWriter.from(value);
         int shown = style == Style.TEXT ? Utf8.wholeCharacters(bytes, from, from + limit) - from : limit;
         boolean text = Utf8.isValid(bytes, from, from + shown);
-        valueMember(text ? style : Style.BASE64, value, text ? shown : limit);
+        members.value(text ? style : Style.BASE64, value, text ? shown : limit);
         out.ascii(",\"valueTruncated\":true,\"valueSizeBytes\":").number(size);
     }
 
-    /** The record cannot be undone after this, so nothing that follows may throw a problem. */
-    private void valueMember(Style style, ByteBuffer value, int size) {
-        if (chunked == null || size < ChunkedValue.MIN_BYTES) {
-            member("\"value\":", "\"valueBase64\":", style, value, size);
-            return;
-        }
-        byte[] bytes = array(value);
-        int from = from(value);
-        if (isShownAsJson(style, bytes, from, from + size)) {
-            chunked.json(bytes, from, from + size, format.oneLine());
-        } else {
-            chunked.string(bytes, from, from + size, style != Style.BASE64);
-        }
-    }
-
     private void headers(List<RecordHeader> headers) {
-        if (headers.isEmpty()) {
-            return;
-        }
-        out.ascii(",\"headers\":[");
+        long nameChars = 0;
         for (int i = 0; i < headers.size(); i++) {
-            RecordHeader header = headers.get(i);
-            out.ascii(i == 0 ? "{\"name\":" : ",{\"name\":").string(header.name());
-            ByteBuffer value = header.value();
-            if (value != null) {
-                member("\"value\":", "\"valueBase64\":", Style.TEXT, value, value.remaining());
-            }
-            out.raw('}');
+            nameChars += headers.get(i).name().length();
         }
-        out.raw(']');
-    }
-
-    private void member(String name, String base64Name, Style style, ByteBuffer data, int size) {
-        byte[] bytes = array(data);
-        int from = from(data);
-        int to = from + size;
-        out.raw(',');
-        int mark = out.length();
-        if (style != Style.BASE64) {
-            out.ascii(name);
-            if (isShownAsJson(style, bytes, from, to)) {
-                if (format.oneLine()) {
-                    out.oneLine(bytes, from, to);
-                } else {
-                    out.raw(bytes, from, to);
-                }
-                return;
-            }
-            if (out.tryString(bytes, from, to)) {
-                return;
-            }
-            out.length(mark);
-        }
-        out.ascii(base64Name).base64(bytes, from, to);
-    }
-
-    private boolean isShownAsJson(Style style, byte[] bytes, int from, int to) {
-        return switch (style) {
-            case AUTO, SCHEMA -> JsonText.isObjectOrArray(bytes, from, to, maxDepth);
-            case JSON -> JsonText.isJson(bytes, from, to, maxDepth);
-            case TEXT, BASE64 -> false;
-        };
-    }
-
-    @SuppressWarnings("ByteBufferBackingArray") // from() adds the array offset
-    private static byte[] array(ByteBuffer data) {
-        if (data.hasArray()) {
-            return data.array();
-        }
-        byte[] copy = new byte[data.remaining()];
-        data.get(data.position(), copy);
-        return copy;
-    }
-
-    private static int from(ByteBuffer data) {
-        return data.hasArray() ? data.arrayOffset() + data.position() : 0;
+        admit(NAME_BYTES_PER_CHAR * nameChars, out.length());
+        members.headers(headers);
     }
 }

@@ -10,6 +10,7 @@ import io.jofka.node.records.read.Position;
 import io.jofka.node.records.read.Positions;
 import io.jofka.node.records.read.Reading;
 import io.jofka.node.records.read.RecordFormat;
+import io.jofka.node.records.read.RecordResponse;
 import io.jofka.node.records.read.RecordWriter;
 import io.jofka.node.records.read.Searches;
 import io.jofka.node.rest.NumberParser;
@@ -156,7 +157,7 @@ public record SearchRoutes(SearchContext node) implements Searches {
             writer.write(
                     topic, found.position.partition().partition(), found.match().record());
             node.data().metrics().read(1, found.match().bytes());
-            writer.sending(() -> node.data().answers().json(response, out));
+            new RecordResponse(node.data(), response, writer).end();
         }
     }
 

@@ -6,7 +6,6 @@ import io.jofka.api.batch.RecordHeader;
 import io.jofka.node.records.read.Position;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -84,16 +83,14 @@ final class Window {
     /** Call before the record is counted as scanned. */
     void add(LogRecord record) {
         long bytes = size(record.key()) + size(record.value());
-        List<RecordHeader> headers = new ArrayList<>(record.headers().size());
         for (RecordHeader header : record.headers()) {
-            headers.add(new RecordHeader(header.name(), copy(header.value())));
             bytes += header.name().length() + size(header.value());
         }
         long offset = record.offset();
         add(new Match(
                 new Mark(offset, scanned, failed),
                 new Mark(offset + 1, scanned + 1, failed),
-                new LogRecord(offset, record.timestampMs(), copy(record.key()), copy(record.value()), headers),
+                record.copy(),
                 "",
                 bytes));
     }
@@ -145,11 +142,5 @@ final class Window {
 
     private static long size(@Nullable ByteBuffer data) {
         return data == null ? 0 : data.remaining();
-    }
-
-    private static @Nullable ByteBuffer copy(@Nullable ByteBuffer data) {
-        return data == null
-                ? null
-                : ByteBuffer.allocate(data.remaining()).put(0, data, data.position(), data.remaining());
     }
 }

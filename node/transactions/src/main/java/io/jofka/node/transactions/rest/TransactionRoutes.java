@@ -60,7 +60,7 @@ public final class TransactionRoutes {
         this.context = context;
         this.limits = context.limits();
         this.requests = context.admission().requests();
-        this.bodies = context.admission().bodies();
+        this.bodies = context.admission().produceBytes();
         this.clock = context.clock();
         this.answers = context.answers();
         this.reader = reader;

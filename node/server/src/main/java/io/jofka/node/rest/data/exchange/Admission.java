@@ -8,6 +8,7 @@ import io.jofka.api.fault.Fault;
  * @param requests requests that are answered immediately
  * @param bodies bytes of memory for request bodies and responses
  * @param readBytes the part of {@code bodies} for the batches of JSON reads
+ * @param produceBytes the part of {@code bodies} for produce requests that are read whole
  * @param longPolls reads that may wait for records
  * @param tails live tails and streams
  * @param searches searches that are running
@@ -18,22 +19,28 @@ public record Admission(
         AdmissionLimit requests,
         AdmissionLimit bodies,
         AdmissionLimit readBytes,
+        AdmissionLimit produceBytes,
         AdmissionLimit longPolls,
         AdmissionLimit tails,
         AdmissionLimit searches,
         AdmissionLimit searchBytes,
         AdmissionLimit expansion) {
     public static Admission of(DataLimits limits) {
+        long heap = Runtime.getRuntime().maxMemory();
+        AdmissionLimit bodies = limit(limits.bodyBudgetBytes(), Fault.OVERLOADED, "bytes of request bodies");
         return new Admission(
                 limit(limits.concurrentRequests(), Fault.OVERLOADED, "data requests"),
-                limit(limits.bodyBudgetBytes(), Fault.OVERLOADED, "bytes of request bodies"),
-                limit(Runtime.getRuntime().maxMemory() / 3, Fault.OVERLOADED, "bytes for reading records as JSON"),
+                bodies,
+                limit(heap / 3, Fault.OVERLOADED, "bytes for reading records as JSON")
+                        .within(bodies),
+                limit(Math.max(limits.maxBodyBytes() + 1L, heap / 4), Fault.OVERLOADED, "bytes of produce requests")
+                        .within(bodies),
                 limit(limits.longPolls(), Fault.TOO_MANY_REQUESTS, "long polls"),
                 limit(limits.sseClients(), Fault.TOO_MANY_REQUESTS, "live tails"),
                 limit(limits.searches(), Fault.TOO_MANY_REQUESTS, "searches"),
-                limit(Runtime.getRuntime().maxMemory() / 4, Fault.TOO_MANY_REQUESTS, "bytes for searches"),
+                limit(heap / 4, Fault.TOO_MANY_REQUESTS, "bytes for searches"),
                 limit(
-                        Math.max(limits.maxBodyBytes(), Runtime.getRuntime().maxMemory() / 8),
+                        Math.max(limits.maxBodyBytes(), heap / 8),
                         Fault.OVERLOADED,
                         "bytes for encoding and decoding records"));
     }

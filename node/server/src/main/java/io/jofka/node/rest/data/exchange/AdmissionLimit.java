@@ -5,6 +5,7 @@ import io.jofka.node.rest.Problem;
 import io.jofka.node.rest.ProblemException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /** Limits how much is in use at one time, counted in requests or in bytes. Never waits. Thread-safe. */
 public final class AdmissionLimit {
@@ -12,6 +13,7 @@ public final class AdmissionLimit {
     private final LongAdder refusals = new LongAdder();
     private final long limit;
     private final Problem problem;
+    private final @Nullable AdmissionLimit parent;
 
     /** {@code fault} and {@code detail} describe the problem that clients receive when the limit is reached. */
     public AdmissionLimit(long limit, Fault fault, String detail) {
@@ -20,21 +22,32 @@ public final class AdmissionLimit {
 
     /** @param problem what clients receive when the limit is reached */
     public AdmissionLimit(long limit, Problem problem) {
+        this(limit, problem, null);
+    }
+
+    private AdmissionLimit(long limit, Problem problem, @Nullable AdmissionLimit parent) {
         this.limit = limit;
         this.problem = problem;
+        this.parent = parent;
+    }
+
+    /** A new limit like this one, whose use also counts against {@code total}. */
+    AdmissionLimit within(AdmissionLimit total) {
+        return new AdmissionLimit(limit, problem, total);
     }
 
     /** Acquires {@code amount}, to be released with {@link #leave}. Throws a problem if the limit would be exceeded. */
     public void enter(long amount) {
         if (!tryEnter(amount)) {
-            refusals.increment();
-            throw new ProblemException(problem);
+            AdmissionLimit full = parent == null || parent.hasRoom(amount) ? this : parent;
+            full.refusals.increment();
+            throw new ProblemException(full.problem);
         }
     }
 
     /** Acquires {@code amount} unless the limit would be exceeded. */
     public boolean tryEnter(long amount) {
-        if (taken.addAndGet(amount) > limit) {
+        if (taken.addAndGet(amount) > limit || (parent != null && !parent.tryEnter(amount))) {
             taken.addAndGet(-amount);
             return false;
         }
@@ -54,15 +67,18 @@ public final class AdmissionLimit {
     /** Acquires {@code amount} even beyond the limit, for memory that is already in use. */
     public void force(long amount) {
         taken.addAndGet(amount);
+        if (parent != null) {
+            parent.force(amount);
+        }
     }
 
     /** A snapshot; the answer may already be outdated. */
     public boolean hasRoom(long amount) {
-        return taken.get() + amount <= limit;
+        return taken.get() + amount <= limit && (parent == null || parent.hasRoom(amount));
     }
 
     public void leave(long amount) {
-        taken.addAndGet(-amount);
+        force(-amount);
     }
 
     /** The amount in use, for metrics. */

@@ -102,6 +102,7 @@ public final class DataMetrics {
         gate("requests", admission.requests());
         gate("bodyBytes", admission.bodies());
         gate("readBytes", admission.readBytes());
+        gate("produceBytes", admission.produceBytes());
         gate("longPolls", admission.longPolls());
         gate("tails", admission.tails());
         gate("searches", admission.searches());

@@ -84,7 +84,8 @@ public final class RequestBody implements AutoCloseable {
                 if (length > maxBytes) {
                     throw tooLarge(maxBytes);
                 }
-                grow((int) Math.min(maxBytes + 1L, bytes.length * 2L));
+                long expected = !encoded && announced >= length ? announced : maxBytes;
+                grow((int) Math.min(expected + 1, bytes.length * 2L));
             }
             int count = read(in, bytes, length, bytes.length - length, maxBytes);
             if (count < 0) {
