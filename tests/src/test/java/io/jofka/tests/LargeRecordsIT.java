@@ -25,6 +25,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,14 +57,30 @@ class LargeRecordsIT {
                 new ByteArraySerializer(),
                 new ByteArraySerializer())) {
 
-            for (var record : records) {
-                producer.send(record).get();
+            var sent = records.stream().map(producer::send).toList();
+            producer.flush();
+            for (var result : sent) {
+                result.get();
             }
         }
     }
 
     private static ProducerRecord<byte[], byte[]> withHeaders(String topic, List<Header> headers) {
         return new ProducerRecord<>(topic, 0, EMPTY, EMPTY, headers);
+    }
+
+    @AfterEach
+    void allMemoryIsReleased() {
+        Await.until(DEADLINE, "no bytes are counted", () -> {
+            List<String> gauges = NODE.api()
+                    .get("//metrics")
+                    .orFail()
+                    .text()
+                    .lines()
+                    .filter(line -> line.startsWith("jofka_rest_data_taken") && line.contains("Bytes"))
+                    .toList();
+            return !gauges.isEmpty() && gauges.stream().allMatch(line -> line.endsWith(" 0.0"));
+        });
     }
 
     @Test
@@ -119,7 +136,9 @@ class LargeRecordsIT {
         var records = Rest.JSON.createArrayNode();
         Await.until(DEADLINE, "all records are received", () -> {
             NODE.api()
-                    .post("/queues/" + queue + "/receive", "{\"maxRecords\":10,\"keyFormat\":\"auto\"}")
+                    .post(
+                            "/queues/" + queue + "/receive",
+                            "{\"maxRecords\":10,\"lockMs\":600000,\"keyFormat\":\"auto\"}")
                     .orFail()
                     .json()
                     .get("records")
@@ -157,34 +176,26 @@ class LargeRecordsIT {
         if (topic.equals("queue")) {
             assertThat(receive(topic, 1).at("/0/value").asText().length(), is(zeros.length));
         }
-        List<Socket> clients = new ArrayList<>();
-        try {
-            Set<String> statuses = new HashSet<>();
-            while (clients.size() < 40) {
-                clients.add(new Socket());
-                statuses.add(readOnlyTheStatus(clients.getLast(), path));
-            }
-            assertThat(statuses, is(Set.of("HTTP/1.1 200", "HTTP/1.1 503")));
-        } finally {
-            for (Socket client : clients) {
-                client.close();
-            }
+        assertThat(statusesOfSlowClients(path), is(Set.of("HTTP/1.1 200", "HTTP/1.1 503")));
+        allMemoryIsReleased();
+        try (Socket client = new Socket()) {
+            assertThat(readOnlyTheStatus(client, path), is("HTTP/1.1 200"));
         }
-
-        Await.until(DEADLINE, "the memory is free", () -> NODE.api().get(path).status() == 200);
     }
 
-    @Test
-    void largeUploadsCannotExhaustTheHeap() throws Exception {
-        NODE.api().createTopic("uploads", 1, Map.of());
-        String record = "{\"value\":\"" + "x".repeat(10_000) + "\"}";
-        byte[] body = ("{\"records\":" + Collections.nCopies(1_500, record) + "}").getBytes(UTF_8);
-        String head =
-                "POST /api/v1/topics/uploads/records HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: "
-                        + body.length + "\r\n\r\n";
+    @ParameterizedTest
+    @CsvSource({"34, 900000, 9", "1500, 10000, 20", "100000, 1, 40"})
+    void largeUploadsCannotExhaustTheHeap(int records, int valueBytes, int uploads) throws Exception {
+        String topic = "uploads-" + records;
+        NODE.api().createTopic(topic, 1, Map.of());
+        String record = "{\"value\":\"" + "x".repeat(valueBytes) + "\"}";
+        byte[] body = ("{\"records\":" + Collections.nCopies(records, record) + "}").getBytes(UTF_8);
+        String head = "POST /api/v1/topics/" + topic
+                + "/records HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: "
+                + body.length + "\r\n\r\n";
         List<Socket> clients = new ArrayList<>();
         try {
-            while (clients.size() < 20) {
+            while (clients.size() < uploads) {
                 clients.add(new Socket(NODE.rest().getHost(), NODE.rest().getPort()));
                 clients.getLast().setSoTimeout((int) DEADLINE.toMillis());
                 clients.getLast().getOutputStream().write(head.getBytes(UTF_8));
@@ -198,6 +209,22 @@ class LargeRecordsIT {
                 statuses.add(new String(client.getInputStream().readNBytes(12), UTF_8));
             }
             assertThat(statuses, is(Set.of("HTTP/1.1 200", "HTTP/1.1 503")));
+        } finally {
+            for (Socket client : clients) {
+                client.close();
+            }
+        }
+    }
+
+    private static Set<String> statusesOfSlowClients(String path) throws IOException {
+        List<Socket> clients = new ArrayList<>();
+        try {
+            Set<String> statuses = new HashSet<>();
+            while (clients.size() < 40 && statuses.size() < 2) {
+                clients.add(new Socket());
+                statuses.add(readOnlyTheStatus(clients.getLast(), path));
+            }
+            return statuses;
         } finally {
             for (Socket client : clients) {
                 client.close();

@@ -43,13 +43,12 @@ final class RecordArray implements AutoCloseable {
      */
     boolean begin(String topic, int partition, LogRecord record, int sizeBytes) {
         int length = out.length();
-        boolean isSmall = sizeBytes < SMALL_BYTES;
         if (records > 0) {
             if (Math.max(bytes, length) + sizeBytes > maxBytes || !memory.tryEnter(sizeBytes)) {
                 return false;
             }
             out.raw(',');
-        } else if (isSmall) {
+        } else if (sizeBytes < SMALL_BYTES) {
             memory.force(sizeBytes);
         } else {
             memory.enter(sizeBytes);
@@ -57,8 +56,7 @@ final class RecordArray implements AutoCloseable {
         heldBytes += sizeBytes;
         bytes += sizeBytes;
         try {
-            // The writer keeps a large record until it is sent.
-            var _ = writer.begin(topic, partition, isSmall ? record : record.copy());
+            var _ = writer.begin(topic, partition, RecordWriter.detached(record));
         } catch (ProblemException behind) {
             writer.undo(length);
             throw behind;

@@ -35,10 +35,7 @@ record BatchProduce(DataContext context, BatchAppends appends, TransactionAppend
         }
         ProduceOptions options = TransactionalProduce.options(call);
         ProduceOutcome outcome;
-        try (RequestBody body = RequestBody.read(
-                call.request(),
-                context.limits().maxBodyBytes(),
-                context.admission().produceBytes())) {
+        try (RequestBody body = RequestBody.batches(call.request(), context)) {
             if (body.length() == 0) {
                 throw new ProblemException(
                         Fault.CORRUPT_BATCH, "The body is empty; it must be one or more record batches.");

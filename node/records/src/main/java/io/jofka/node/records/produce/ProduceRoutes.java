@@ -38,7 +38,6 @@ public final class ProduceRoutes {
     private final AdmissionLimit requests;
     private final DataLimits limits;
     private final boolean traces;
-    private final AdmissionLimit bodies;
     private final Clock clock;
     private final StickyPartitions sticky;
     private final BatchAppends appends;
@@ -65,7 +64,6 @@ public final class ProduceRoutes {
         this.limits = context.limits();
         this.traces = context.traces();
         this.requests = context.admission().requests();
-        this.bodies = context.admission().produceBytes();
         this.clock = context.clock();
         this.sticky = sticky;
         this.appends = new BatchAppends(partitions.produce(), context.metrics());
@@ -109,7 +107,7 @@ public final class ProduceRoutes {
 
     private void dryRun(ProduceCall call) {
         try (RequestEncoding encoding = call.encoding();
-                RequestBody body = RequestBody.read(call.request(), limits.maxBodyBytes(), bodies)) {
+                RequestBody body = RequestBody.records(call.request(), context)) {
             json.read(body, call.collector((_, _) -> 0, false, clock.wallMs(), encoding.of(call.target())));
         }
         context.answers().json(call.response(), new JsonOut(32).ascii("{\"results\":[],\"failed\":0}"));
@@ -158,14 +156,18 @@ public final class ProduceRoutes {
     }
 
     /** Reads the whole body before it appends anything. */
-    private void produce(ProduceCall call, RecordSource source) {
+    private void produce(ProduceCall call, RecordSource format) {
+        RecordSource source = (body, records) -> {
+            format.read(body, records);
+            body.reserve(records.size());
+        };
         try (RequestEncoding _ = call.encoding()) {
             boolean isTransactional = TransactionalProduce.isAsked(call);
             if (!isTransactional && !call.request().headers().contains(IdempotentProduce.KEY)) {
                 producePlain(call, source);
                 return;
             }
-            try (RequestBody body = RequestBody.read(call.request(), limits.maxBodyBytes(), bodies)) {
+            try (RequestBody body = RequestBody.records(call.request(), context)) {
                 if (isTransactional) {
                     transactional.serve(call, body, source);
                 } else {
@@ -181,7 +183,7 @@ public final class ProduceRoutes {
         PartitionChooser placement = PartitionChooser.byKey(target.partitions(), sticky.of(target.topic()));
         BatchCollector records = call.collector(
                 placement, producer != null, clock.wallMs(), call.encoding().of(target));
-        try (RequestBody body = RequestBody.read(call.request(), limits.maxBodyBytes(), bodies)) {
+        try (RequestBody body = RequestBody.records(call.request(), context)) {
             try {
                 source.read(body, records);
             } catch (ProblemException invalid) {
@@ -192,11 +194,11 @@ public final class ProduceRoutes {
                 }
                 throw invalid;
             }
+            if (producer != null) {
+                records.writtenBy(producer);
+            }
+            results.send(call, records, appends.append(target, records, call.options()));
         }
-        if (producer != null) {
-            records.writtenBy(producer);
-        }
-        results.send(call, records, appends.append(target, records, call.options()));
     }
 
     /** Records that do not fit now may have been stored before the schemas changed. Their sequence numbers tell. */

@@ -1,5 +1,6 @@
 package io.jofka.node.records.read;
 
+import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.RecordHeader;
 import io.jofka.node.records.read.RecordFormat.Style;
 import io.jofka.node.rest.data.json.JsonOut;
@@ -112,6 +113,14 @@ final class MemberWriter {
 
     private static String beforeHeader(int index) {
         return index == 0 ? ",\"headers\":[{\"name\":" : "},{\"name\":";
+    }
+
+    static boolean hasLargeMember(LogRecord record) {
+        ByteBuffer key = record.key();
+        ByteBuffer value = record.value();
+        return (key != null && key.remaining() >= LARGE_BYTES)
+                || (value != null && value.remaining() >= LARGE_BYTES)
+                || isLarge(record.headers());
     }
 
     private static boolean isLarge(List<RecordHeader> headers) {

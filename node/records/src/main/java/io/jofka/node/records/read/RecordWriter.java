@@ -70,6 +70,11 @@ public final class RecordWriter {
                 context.admission().expansion());
     }
 
+    /** Returns a copy if the output would otherwise keep the record's whole batch in memory until it is sent. */
+    public static LogRecord detached(LogRecord record) {
+        return MemberWriter.hasLargeMember(record) ? record.copy() : record;
+    }
+
     /** Whether the output still refers to the bytes of a record. Send it before they are released. */
     boolean hasDeferred() {
         return members.hasDeferred();

@@ -70,6 +70,7 @@ public final class TransactionBodies {
             errors.add(Fault.INVALID_RECORD, "/records", "At least one record is required.");
         }
         errors.refuseIfAny();
+        body.reserve(records.size());
         return records;
     }
 

@@ -22,7 +22,6 @@ import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.data.exchange.DataContext;
-import io.jofka.node.rest.data.exchange.DataLimits;
 import io.jofka.node.rest.data.exchange.MediaTypes;
 import io.jofka.node.rest.data.exchange.RequestBody;
 import io.jofka.node.rest.data.exchange.ResponseSender;
@@ -43,9 +42,7 @@ public final class TransactionRoutes {
     private static final int RESULT_BYTES = 64;
 
     private final DataContext context;
-    private final DataLimits limits;
     private final AdmissionLimit requests;
-    private final AdmissionLimit bodies;
     private final Clock clock;
     private final ResponseSender answers;
     private final TransactionBodies reader;
@@ -58,9 +55,7 @@ public final class TransactionRoutes {
             RequestTransactions transactions,
             IdempotencyService idempotency) {
         this.context = context;
-        this.limits = context.limits();
         this.requests = context.admission().requests();
-        this.bodies = context.admission().produceBytes();
         this.clock = context.clock();
         this.answers = context.answers();
         this.reader = reader;
@@ -75,7 +70,7 @@ public final class TransactionRoutes {
                 Parameters.of(request.query(), "timeoutMs").whole("timeoutMs", 1, MAX_TIMEOUT_MS, DEFAULT_TIMEOUT_MS);
         CallerAccess.current().requireQuota(QuotaKey.PRODUCER_BYTE_RATE);
         requests.admit(() -> {
-            try (RequestBody body = RequestBody.read(request, limits.maxBodyBytes(), bodies);
+            try (RequestBody body = RequestBody.records(request, context);
                     RequestEncoding encoding = new RequestEncoding(context, false)) {
                 if (request.headers().contains(IdempotentProduce.KEY)) {
                     produceOnce(response, IdempotentProduce.key(request), body, encoding, timeoutMs);

@@ -8,7 +8,7 @@ import io.jofka.api.fault.Fault;
  * @param requests requests that are answered immediately
  * @param bodies bytes of memory for request bodies and responses
  * @param readBytes the part of {@code bodies} for the batches of JSON reads
- * @param produceBytes the part of {@code bodies} for produce requests that are read whole
+ * @param produceBytes estimated memory of produce requests that are read whole: bodies, batches and results
  * @param longPolls reads that may wait for records
  * @param tails live tails and streams
  * @param searches searches that are running
@@ -33,8 +33,7 @@ public record Admission(
                 bodies,
                 limit(heap / 3, Fault.OVERLOADED, "bytes for reading records as JSON")
                         .within(bodies),
-                limit(Math.max(limits.maxBodyBytes() + 1L, heap / 4), Fault.OVERLOADED, "bytes of produce requests")
-                        .within(bodies),
+                limit(heap * 2 / 5, Fault.OVERLOADED, "bytes for produce requests"),
                 limit(limits.longPolls(), Fault.TOO_MANY_REQUESTS, "long polls"),
                 limit(limits.sseClients(), Fault.TOO_MANY_REQUESTS, "live tails"),
                 limit(limits.searches(), Fault.TOO_MANY_REQUESTS, "searches"),

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request body in memory, counted in the node's memory budget until {@link #close}. Memory is allocated as bytes
@@ -24,13 +25,24 @@ public final class RequestBody implements AutoCloseable {
     private static final int FIRST_BYTES = 16 << 10;
     private static final int TRUSTED_BYTES = 256 << 10;
 
+    /** The body, the batches built from it, and their concatenation for each partition. */
+    private static final int RECORD_COPIES = 3;
+
+    /** The position and the JSON result of a record, in arrays that grow. */
+    private static final int RESULT_BYTES = 256;
+
     private final AdmissionLimit budget;
+    private final @Nullable AdmissionLimit produceBudget;
+    private final int copies;
     private byte[] bytes = new byte[0];
     private int length;
     private long charged;
+    private long reserved;
 
-    private RequestBody(AdmissionLimit budget) {
+    private RequestBody(AdmissionLimit budget, @Nullable AdmissionLimit produceBudget, int copies) {
         this.budget = budget;
+        this.produceBudget = produceBudget;
+        this.copies = copies;
     }
 
     /**
@@ -38,6 +50,43 @@ public final class RequestBody implements AutoCloseable {
      * the node's budget.
      */
     public static RequestBody read(ServerRequest request, int maxBytes, AdmissionLimit budget) {
+        return readInto(new RequestBody(budget, null, 0), request, maxBytes);
+    }
+
+    /** Like {@link #read}, and reserves memory for converting the records to batches. Close it after the response. */
+    public static RequestBody records(ServerRequest request, DataContext context) {
+        return produced(request, context, RECORD_COPIES);
+    }
+
+    /** Like {@link #records}, for batches that are appended unchanged. */
+    public static RequestBody batches(ServerRequest request, DataContext context) {
+        return produced(request, context, 1);
+    }
+
+    private static RequestBody produced(ServerRequest request, DataContext context, int copies) {
+        Admission admission = context.admission();
+        return readInto(
+                new RequestBody(admission.bodies(), admission.produceBytes(), copies),
+                request,
+                context.limits().maxBodyBytes());
+    }
+
+    /** Reserves memory for the body so far and the results of its records, or throws a problem. Call before appending. */
+    public void reserve(int records) {
+        if (produceBudget == null) {
+            return;
+        }
+        // The largest request still fits beside small ones.
+        long needed = Math.min(
+                produceBudget.limit() / 8 * 7,
+                Math.max(bytes.length, (long) copies * length) + (long) RESULT_BYTES * records);
+        if (needed > reserved) {
+            produceBudget.enter(needed - reserved);
+            reserved = needed;
+        }
+    }
+
+    private static RequestBody readInto(RequestBody body, ServerRequest request, int maxBytes) {
         ServerRequestHeaders headers = request.headers();
         long announced = headers.contains(HeaderNames.CONTENT_LENGTH)
                 ? headers.contentLength().orElse(-1)
@@ -45,7 +94,6 @@ public final class RequestBody implements AutoCloseable {
         if (announced > maxBytes) {
             throw tooLarge(maxBytes);
         }
-        RequestBody body = new RequestBody(budget);
         try {
             body.fill(request, announced, maxBytes);
             return body;
@@ -92,6 +140,7 @@ public final class RequestBody implements AutoCloseable {
                 break;
             }
             length += count;
+            reserve(0);
         }
         if (length > maxBytes) {
             throw tooLarge(maxBytes);
@@ -151,5 +200,9 @@ public final class RequestBody implements AutoCloseable {
     public void close() {
         budget.leave(charged);
         charged = 0;
+        if (produceBudget != null) {
+            produceBudget.leave(reserved);
+            reserved = 0;
+        }
     }
 }
