@@ -202,7 +202,9 @@ class LargeRecordsIT {
                 clients.getLast().getOutputStream().write(body, 0, body.length - 1);
             }
             for (Socket client : clients) {
-                client.getOutputStream().write(body[body.length - 1]);
+                if (client.getInputStream().available() == 0) {
+                    client.getOutputStream().write(body[body.length - 1]);
+                }
             }
             Set<String> statuses = new HashSet<>();
             for (Socket client : clients) {

@@ -45,6 +45,17 @@ public final class AdmissionLimit {
         }
     }
 
+    /**
+     * Acquires {@code more}, or releases {@code held} and throws a problem. This is one step, so that growing requests
+     * cannot all reject each other. Only for a limit that is not within another.
+     */
+    void growOrLeave(long held, long more) {
+        if (taken.getAndUpdate(now -> now + more > limit ? now - held : now + more) + more > limit) {
+            refusals.increment();
+            throw new ProblemException(problem);
+        }
+    }
+
     /** Acquires {@code amount} unless the limit would be exceeded. */
     public boolean tryEnter(long amount) {
         if (taken.addAndGet(amount) > limit || (parent != null && !parent.tryEnter(amount))) {

@@ -81,7 +81,9 @@ public final class RequestBody implements AutoCloseable {
                 produceBudget.limit() / 8 * 7,
                 Math.max(bytes.length, (long) copies * length) + (long) RESULT_BYTES * records);
         if (needed > reserved) {
-            produceBudget.enter(needed - reserved);
+            long held = reserved;
+            reserved = 0;
+            produceBudget.growOrLeave(held, needed - held);
             reserved = needed;
         }
     }
