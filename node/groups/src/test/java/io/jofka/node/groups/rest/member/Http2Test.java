@@ -3,6 +3,7 @@ package io.jofka.node.groups.rest.member;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.node.rest.data.exchange.DataLimits;
 import io.micrometer.core.instrument.Gauge;
 import io.netty.handler.codec.http2.Http2Headers;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +20,29 @@ class Http2Test {
 
     @BeforeAll
     static void start() {
-        server = new GroupServer();
+        DataLimits base = DataLimits.defaults();
+        // A write during which a test advances the clock must not count as blocked: that closes the connection.
+        Duration blockedWrite = Duration.ofHours(1);
+        server = new GroupServer(new DataLimits(
+                base.maxBodyBytes(),
+                base.maxInflationRatio(),
+                base.bodyBudgetBytes(),
+                base.maxRecordsPerRequest(),
+                base.maxJsonDepth(),
+                base.maxHeadersPerRecord(),
+                base.maxHeaderBytesPerRecord(),
+                base.maxLineBytes(),
+                base.maxAnswerBacklogBytes(),
+                base.concurrentRequests(),
+                base.longPolls(),
+                base.sseClients(),
+                base.maxReadRecords(),
+                base.maxReadBytes(),
+                base.searches(),
+                base.maxFetchPositions(),
+                base.heartbeat(),
+                blockedWrite,
+                blockedWrite));
         server.topic("t", 1);
     }
 
