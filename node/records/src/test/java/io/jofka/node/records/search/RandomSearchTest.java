@@ -29,6 +29,8 @@ import org.junit.jupiter.api.Test;
 class RandomSearchTest {
     private static final int KEYS = 40;
     private static final int MAX_TIME = 3_000;
+    /** A request that times out may pass only 100 offsets, also in a gap, and the client limits its requests. */
+    private static final int MAX_GAP = 10_000;
 
     private record Filter(String query, Predicate<JsonNode> accepts) {}
 
@@ -127,7 +129,7 @@ class RandomSearchTest {
                                 ? List.of()
                                 : List.of(new RecordHeader("h", ByteBuffer.wrap(utf8("v" + random.nextInt(9))))));
                 if (random.nextInt(30) == 0) {
-                    batch.skip(1 + random.nextInt(random.nextBoolean() ? 100_000 : 5));
+                    batch.skip(1 + random.nextInt(random.nextBoolean() ? MAX_GAP : 5));
                 }
             }
             return batch.build(0, 0);
