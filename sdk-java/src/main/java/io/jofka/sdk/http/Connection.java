@@ -67,8 +67,9 @@ final class Connection implements AutoCloseable {
         out.flush();
     }
 
-    /** Reads status and headers. Skips interim responses. */
+    /** Reads status and headers. Skips interim responses. Waits until they arrive or the connection is closed. */
     Head head() throws IOException {
+        socket.setSoTimeout(0);
         while (true) {
             String first = line(MAX_HEAD_BYTES);
             if (first.startsWith(TLS_ALERT)) {
@@ -192,7 +193,7 @@ final class Connection implements AutoCloseable {
         return isReusable && from == to;
     }
 
-    /** Sets the maximum pause while reading; 0 for no limit. */
+    /** Sets the maximum pause while reading the body of the current response. */
     void patience(int millis) throws IOException {
         socket.setSoTimeout(millis);
     }
@@ -209,15 +210,11 @@ final class Connection implements AutoCloseable {
     boolean isAlive() {
         try {
             socket.setSoTimeout(1);
-            try {
-                // the end of the stream, or bytes that belong to no response
-                in.read();
-                return false;
-            } catch (SocketTimeoutException silent) {
-                return true;
-            } finally {
-                socket.setSoTimeout(0);
-            }
+            // the end of the stream, or bytes that belong to no response
+            in.read();
+            return false;
+        } catch (SocketTimeoutException silent) {
+            return true;
         } catch (IOException e) {
             return false;
         }

@@ -179,6 +179,23 @@ class SocketTransportTest {
         assertThat(failure.getMessage(), containsString("no response within 100 ms"));
     }
 
+    @Test
+    void aRequestOnAReusedConnectionWaitsForItsWholeTimeout() throws Exception {
+        Duration minute = Duration.ofMinutes(1);
+        try (SocketTransport shortPauses = new SocketTransport(
+                new Dialer(minute, null, InetAddress::getAllByName),
+                new SocketTransport.Patience(Duration.ofMillis(1), minute, minute),
+                () -> "")) {
+            answers.add("HTTP/1.1 204 No Content\r\n\r\n");
+            shortPauses.exchange(address(), HttpRequest.get("/").timeout(minute));
+            IOException failure = assertThrows(
+                    IOException.class,
+                    () -> shortPauses.exchange(address(), HttpRequest.get("/").timeout(Duration.ofMillis(500))));
+            assertThat(failure.getMessage(), is("no response within 500 ms"));
+            assertThat(connections.get(), is(1));
+        }
+    }
+
     private static SocketTransport transport(Dialer.Names names, Duration stream, Duration idle) {
         return new SocketTransport(
                 new Dialer(Duration.ofSeconds(5), null, names),
