@@ -1,7 +1,9 @@
 package io.jofka.node.demo;
 
 import jakarta.json.Json;
+import jakarta.json.JsonBuilderFactory;
 import java.io.IOException;
+import java.util.Map;
 
 /** A member of a demo load's group. Confined to one thread. */
 final class DemoConsumer {
@@ -10,6 +12,8 @@ final class DemoConsumer {
     private static final int LEAVE_MS = 3_000;
     private static final int SESSION_MS = 10_000;
     private static final int MAX_RECORDS = 5_000;
+    /** {@link Json} looks for its provider in all jars at each call. */
+    private static final JsonBuilderFactory JSON = Json.createBuilderFactory(Map.of());
 
     private final DemoRun run;
     private final String path;
@@ -22,8 +26,8 @@ final class DemoConsumer {
     DemoConsumer(DemoRun run, String member, boolean fromStart) {
         this.run = run;
         this.path = "/api/v1/groups/" + run.plan.encodedGroup() + "/members/demo-" + member;
-        this.join = Json.createObjectBuilder()
-                .add("topics", Json.createArrayBuilder().add(run.plan.topic()))
+        this.join = JSON.createObjectBuilder()
+                .add("topics", JSON.createArrayBuilder().add(run.plan.topic()))
                 .add("sessionTimeoutMs", SESSION_MS)
                 .add("autoOffsetReset", fromStart ? "earliest" : "latest")
                 .build()
@@ -33,7 +37,7 @@ final class DemoConsumer {
     /** Joins, or reads the next records. */
     void poll() throws IOException, InterruptedException {
         boolean member = !cursor.isEmpty();
-        String next = Json.createObjectBuilder()
+        String next = JSON.createObjectBuilder()
                 .add("cursor", cursor)
                 .add("waitMs", WAIT_MS)
                 .add("maxRecords", MAX_RECORDS)
