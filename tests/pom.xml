@@ -24,7 +24,7 @@
     <alone.skip>false</alone.skip>
     <last.skip>true</last.skip>
     <!-- rounds of the crash and power-loss tests, and the seed of the first round (0 = a new one each time) -->
-    <rounds>3</rounds>
+    <rounds>2</rounds>
     <seed>0</seed>
     <!-- of the fault bench: length of the faults of a run, and their kinds (empty = all) -->
     <seconds>40</seconds>

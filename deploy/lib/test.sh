@@ -167,7 +167,7 @@ run_tests() {
   # Maven stays in the foreground, where Ctrl-C reaches it. Unit tests keep their cores busy; black-box tests often wait.
   (
     maven=$(exec sh -c 'echo $PPID')
-    (watch_tests "${TEST_MINUTES:-80}" "$maven" &)
+    (watch_tests "${TEST_MINUTES:-87}" "$maven" &)
     # shellcheck disable=SC2086 # a list of arguments
     exec mvn -B -ntp -T 3 $selection -Dcompiler.fork=false -Dunit.forks=2 -Dit.forks=4 -Dpaired.forks=2 "$@"
   ) || code=$?

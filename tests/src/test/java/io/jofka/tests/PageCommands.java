@@ -27,6 +27,9 @@ public final class PageCommands {
     /** Some builds of Maven end what they print by one, whatever they are told. */
     private static final Pattern COLOURS = Pattern.compile("\u001B\\[[0-9;]*m");
 
+    /** A block may run a Maven build, while other tests keep all cores busy. */
+    private static final Duration DEADLINE = Duration.ofMinutes(3);
+
     private PageCommands() {}
 
     record Block(String commands, String output) {}
@@ -58,7 +61,7 @@ public final class PageCommands {
                 continue;
             }
             Commands.Result result = Commands.run(
-                    Duration.ofSeconds(60),
+                    DEADLINE,
                     List.of("bash", "-e", "-c", here(node, block.commands())),
                     new byte[0],
                     environment,

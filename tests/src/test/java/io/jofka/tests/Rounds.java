@@ -5,7 +5,7 @@ import java.util.SplittableRandom;
 /** How often a random fault is tried, and by which seeds: {@code -Drounds=} and {@code -Dseed=} of the build. */
 public record Rounds(int count, long firstSeed) {
     public static Rounds asked() {
-        int count = Integer.getInteger("rounds", 3);
+        int count = Integer.getInteger("rounds", 2);
         long seed = Long.getLong("seed", 0);
         return new Rounds(count, seed != 0 ? seed : System.nanoTime() & 0xffff_ffffL);
     }

@@ -156,7 +156,7 @@ public final class FaultRun {
             cluster.createTopic(topic, PARTITIONS, REPLICAS, CONFIGS);
             cluster.awaitInSync(topic, REPLICAS);
             Target target = new Target(cluster.rest(), cluster.bootstrap(), topic, PARTITIONS, history);
-            Workload workload = new Workload(target, topic, Load.moderate(100));
+            Workload workload = new Workload(target, topic, Load.moderate());
             started = workload;
             Clients clients = new Clients(topic, workload, history);
             clients.await(

@@ -15,24 +15,23 @@ import java.util.Set;
 final class Listeners {
     private static final List<Path> TABLES = List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
     private static final String LISTEN = "0A";
-    private static final long FRESH_NANOS = Duration.ofMillis(5).toNanos();
+    /** Reading the tables takes the kernel more than 10 ms, and every relay polls. */
+    private static final long FRESH_NANOS = Duration.ofMillis(100).toNanos();
 
     private record Seen(Set<Integer> ports, long atNanos) {}
 
-    private static volatile Seen seen = new Seen(Set.of(), System.nanoTime() - FRESH_NANOS);
+    private static Seen seen = new Seen(Set.of(), System.nanoTime() - FRESH_NANOS);
 
     private Listeners() {}
 
-    static boolean has(int port) {
+    static synchronized boolean has(int port) {
         if (!Files.exists(TABLES.getFirst())) {
             return true;
         }
-        Seen now = seen;
-        if (System.nanoTime() - now.atNanos() >= FRESH_NANOS) {
-            now = new Seen(read(), System.nanoTime());
-            seen = now;
+        if (System.nanoTime() - seen.atNanos() >= FRESH_NANOS) {
+            seen = new Seen(read(), System.nanoTime());
         }
-        return now.ports().contains(port);
+        return seen.ports().contains(port);
     }
 
     /** Parses lines of the form {@code sl local_address rem_address st ...}, with addresses as {@code hex:hex}. */

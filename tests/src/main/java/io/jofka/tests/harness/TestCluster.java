@@ -132,6 +132,10 @@ public final class TestCluster implements AutoCloseable {
 
     public void start(int id) {
         nodes.put(id, NodeProcess.start(options(id), builds.getOrDefault(id, NodeProcess.jar())));
+        Front front = fronts.get(id);
+        if (front != null) {
+            Await.until(HEALED, "the relays listen", () -> Listeners.has(front.rest()) && Listeners.has(front.kafka()));
+        }
     }
 
     /** Stops a node and starts it with another build. */

@@ -13,8 +13,8 @@ public record Load(int fill, int restPerSecond, int kafkaPerSecond) {
         return new Load(fill, Integer.MAX_VALUE, 2_000);
     }
 
-    /** A load that three nodes and their clients can handle on two cores without being slowed down. */
-    public static Load moderate(int fill) {
-        return new Load(fill, 40, 300);
+    /** A load that leaves a restarting node processor time, even when two clusters share two cores. */
+    public static Load moderate() {
+        return new Load(300, 15, 100);
     }
 }

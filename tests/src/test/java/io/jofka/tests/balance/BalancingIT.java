@@ -151,7 +151,7 @@ class BalancingIT {
             String bootstrap =
                     FIRST.stream().map(id -> cluster.node(id).kafka()).collect(Collectors.joining(","));
             Target target = new Target(cluster.rest().subList(0, FIRST.size()), bootstrap, topic, PARTITIONS, history);
-            Workload workload = new Workload(target, topic, Load.moderate(100));
+            Workload workload = new Workload(target, topic, Load.moderate());
             try {
                 Await.until(
                         DEADLINE,

@@ -19,9 +19,11 @@ import java.util.TreeSet;
 /** Sends random requests of all operations to the nodes in turn, and keeps one example of each fault. */
 final class ContractFuzz {
     private static final Duration DEADLINE = Duration.ofSeconds(20);
+    private static final int REQUESTS_BETWEEN_DEMO_STOPS = 50;
 
     private final Random random;
     private final List<URI> nodes;
+    private final Rest api;
     private final List<ContractDocument.Operation> operations;
     private final Values values;
     private final Calls calls;
@@ -36,7 +38,8 @@ final class ContractFuzz {
     ContractFuzz(long seed, List<URI> nodes) {
         this.random = new Random(seed);
         this.nodes = List.copyOf(nodes);
-        ContractDocument document = new ContractDocument(new Rest(nodes.getFirst()));
+        api = new Rest(nodes.getFirst());
+        ContractDocument document = new ContractDocument(api);
         operations = document.operations();
         values = new Values(random, document);
         calls = new Calls(random, document, values);
@@ -98,6 +101,19 @@ final class ContractFuzz {
             if (!fault.isEmpty()) {
                 String example = call + "\n    " + answered.substring(0, Math.min(500, answered.length()));
                 faults.putIfAbsent(operation.id() + ": " + fault, example);
+            }
+            if (i % REQUESTS_BETWEEN_DEMO_STOPS == 0) {
+                stopDemoLoads();
+            }
+        }
+    }
+
+    /** Loads with the default lifetime would add up and take most of the processor time. */
+    private void stopDemoLoads() {
+        for (String id : api.get("/demo").orFail().json().findValuesAsText("id")) {
+            Rest.Answer answer = api.delete("/demo/" + id);
+            if (answer.status() != 404) {
+                answer.orFail();
             }
         }
     }

@@ -130,7 +130,8 @@ class GeneratedClientsIT {
                 require example.com/shop/jofka v0.0.0
                 replace example.com/shop/jofka => ../go
                 """);
-        run(List.of("go", "build", "-o", "program"), Map.of("GOFLAGS", "-mod=mod", "GOPROXY", "off"), program);
+        List<String> unoptimized = List.of("go", "build", "-gcflags=all=-N -l -dwarf=false", "-o", "program");
+        run(unoptimized, Map.of("GOFLAGS", "-mod=mod", "GOPROXY", "off"), program);
         check(List.of(program.resolve("program").toString()), "go", Map.of());
     }
 
