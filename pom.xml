@@ -354,6 +354,28 @@
       </build>
     </profile>
     <profile>
+      <!-- for ./jofka test, which runs the tests itself -->
+      <id>test-class-path</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-class-path</id>
+                <phase>package</phase>
+                <goals><goal>build-classpath</goal></goals>
+                <configuration>
+                  <outputFile>${project.build.directory}/test.classpath</outputFile>
+                  <regenerateFile>true</regenerateFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- -Dit.test=CrashIT runs this black-box test only -->
       <id>one-black-box-test</id>
       <activation><property><name>it.test</name></property></activation>
