@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class CrashIT {
     private static final int PARTITIONS = 6;
+    private static final Duration DEADLINE = Duration.ofSeconds(90);
 
     @ParameterizedTest
     @ValueSource(strings = {"forced", "replicated"})
@@ -39,7 +40,7 @@ class CrashIT {
                 Workload workload = new Workload(target, round, random.nextInt(400));
                 long before = target.history().acked();
                 Await.until(
-                        Duration.ofSeconds(30),
+                        DEADLINE,
                         name + ": acknowledgements",
                         () -> target.history().acked() > before + 50);
                 pause(200 + random.nextInt(1_500));
@@ -47,7 +48,7 @@ class CrashIT {
                 node = node.again();
                 long after = target.history().acked();
                 Await.until(
-                        Duration.ofSeconds(60),
+                        DEADLINE,
                         name + ": acknowledgements after the restart",
                         () -> target.history().acked() > after + 50);
                 workload.end();
@@ -55,7 +56,7 @@ class CrashIT {
                         target, name + ", ready after " + node.readyAfter().toMillis() + " ms");
             }
         } catch (AssertionError e) {
-            throw new AssertionError("seed " + rounds.firstSeed() + "; " + e.getMessage() + "\n" + node.logTail(), e);
+            throw new AssertionError("-Dseed=" + rounds.firstSeed() + "; " + e.getMessage() + "\n" + node.logTail(), e);
         } finally {
             node.close();
         }

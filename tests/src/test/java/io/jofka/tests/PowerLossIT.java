@@ -18,15 +18,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /**
  * Simulated power loss of a real node under load: after kill -9 its data folder is replaced by one that has what was
  * forced and a random, torn part of the rest (see {@link PowerCut}). What was acknowledged on a
- * {@code durability=forced} topic must be there.
+ * {@code durability=forced} topic must be there. So must committed offsets and idempotency keys, although the node's default
+ * durability is {@code replicated}.
  */
 class PowerLossIT {
     private static final int PARTITIONS = 4;
+    private static final Duration DEADLINE = Duration.ofSeconds(90);
 
     @Test
     void nothingAcknowledgedOnAForcedTopicIsLostWhenThePowerFails() throws Exception {
@@ -34,11 +37,14 @@ class PowerLossIT {
         assumeTrue(shim.isPresent(), "no C compiler: the power-loss test is skipped");
         Rounds rounds = Rounds.asked();
         Path scratch = Folders.temporary("powerloss");
-        NodeOptions options = NodeOptions.fresh("powerloss");
+        NodeOptions options = NodeOptions.fresh("powerloss")
+                .withProperty("log.durability", "replicated")
+                .withProperty("jofka.groups.partitions", "3");
         Run run = new Run(shim.orElseThrow(), scratch, options);
         try {
             run.start();
             run.node.api().createTopic("power", PARTITIONS, Map.of("durability", "forced", "segment.bytes", "1048576"));
+            InternalRecords internal = new InternalRecords(run.node.api());
             Target target = new Target(run.node.rest(), run.node.kafka(), "power", PARTITIONS, new History());
             for (int round = 0; round < rounds.count(); round++) {
                 SplittableRandom random = rounds.random(round);
@@ -46,16 +52,19 @@ class PowerLossIT {
                 Workload workload = new Workload(target, round, random.nextInt(400));
                 long before = target.history().acked();
                 Await.until(
-                        Duration.ofSeconds(30),
+                        DEADLINE,
                         name + ": acknowledgements",
                         () -> target.history().acked() > before + 50);
                 LockSupport.parkNanos(
                         Duration.ofMillis(200 + random.nextInt(1_500)).toNanos());
-                PowerCut.Damage damage = run.cut(random);
+                internal.write(run.node.api());
+                // chance would often keep what a missing flush has left in memory
+                PowerCut.Damage damage = run.cut(random, round % 2 == 0 ? internal::isInTheirLogs : _ -> false);
                 run.start();
+                internal.check(run.node.api());
                 long after = target.history().acked();
                 Await.until(
-                        Duration.ofSeconds(60),
+                        DEADLINE,
                         name + ": acknowledgements after the restart",
                         () -> target.history().acked() > after + 50);
                 workload.end();
@@ -66,7 +75,7 @@ class PowerLossIT {
             }
         } catch (AssertionError e) {
             throw new AssertionError(
-                    "seed " + rounds.firstSeed() + "; images kept in " + scratch + "\n" + e.getMessage() + "\n"
+                    "-Dseed=" + rounds.firstSeed() + "; images kept in " + scratch + "\n" + e.getMessage() + "\n"
                             + run.log(),
                     e);
         } finally {
@@ -97,10 +106,10 @@ class PowerLossIT {
             node = NodeProcess.start(options.withEnvironment(shim.environment(options.data(), journal())));
         }
 
-        PowerCut.Damage cut(SplittableRandom random) throws java.io.IOException {
+        PowerCut.Damage cut(SplittableRandom random, Predicate<Path> losesAll) throws java.io.IOException {
             node.kill();
             Path image = scratch.resolve("image-" + starts);
-            PowerCut.Damage damage = PowerCut.image(before(), options.data(), journal(), random, image);
+            PowerCut.Damage damage = PowerCut.image(before(), options.data(), journal(), random, image, losesAll);
             Folders.delete(options.data());
             Folders.copy(image, options.data());
             Folders.delete(before());

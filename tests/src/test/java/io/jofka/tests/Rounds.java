@@ -2,12 +2,15 @@ package io.jofka.tests;
 
 import java.util.SplittableRandom;
 
-/** How often a random fault is tried, and by which seeds: {@code -Drounds=} and {@code -Dseed=} of the build. */
+/**
+ * How often a random fault is tried, and by which seeds: {@code -Drounds=} and {@code -Dseed=}. By default, there are three
+ * rounds, and the seeds begin at {@code seeds.base}, which changes with the sources.
+ */
 public record Rounds(int count, long firstSeed) {
     public static Rounds asked() {
-        int count = Integer.getInteger("rounds", 2);
+        int count = Integer.getInteger("rounds", 3);
         long seed = Long.getLong("seed", 0);
-        return new Rounds(count, seed != 0 ? seed : System.nanoTime() & 0xffff_ffffL);
+        return new Rounds(count, seed != 0 ? seed : Long.getLong("seeds.base", 1));
     }
 
     public long seed(int round) {

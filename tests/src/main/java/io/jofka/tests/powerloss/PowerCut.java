@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -23,13 +24,15 @@ public final class PowerCut {
 
     private final Path watched;
     private final RandomGenerator random;
+    private final Predicate<Path> losesAll;
     private final Tree.Folder root = new Tree.Folder();
     private final Map<Long, Tree> byNumber = new HashMap<>();
     private long lostWrites;
     private long lostNames;
     private long tornFiles;
 
-    private PowerCut(Path watched, RandomGenerator random) {
+    private PowerCut(Path watched, RandomGenerator random, Predicate<Path> losesAll) {
+        this.losesAll = losesAll;
         this.watched = watched;
         this.random = random;
     }
@@ -46,7 +49,17 @@ public final class PowerCut {
      * @param image path of the folder to create; must not exist
      */
     public static Damage image(Path before, Path watched, Path journal, RandomGenerator random, Path image) {
-        PowerCut cut = new PowerCut(watched, random);
+        return image(before, watched, journal, random, image, _ -> false);
+    }
+
+    /**
+     * The same, but certain files keep nothing that was not flushed, so that a missing flush shows with every seed.
+     *
+     * @param losesAll selects them by their paths in the image
+     */
+    public static Damage image(
+            Path before, Path watched, Path journal, RandomGenerator random, Path image, Predicate<Path> losesAll) {
+        PowerCut cut = new PowerCut(watched, random, losesAll);
         try {
             cut.load(before, cut.root);
             long entries = Journal.read(journal, cut::replay);
@@ -208,13 +221,13 @@ public final class PowerCut {
             Path path = to.resolve(entry.getKey());
             switch (entry.getValue()) {
                 case Tree.Folder child -> write(child, path);
-                case Tree.File file -> Files.write(path, survivor(file).bytes());
+                case Tree.File file -> Files.write(path, survivor(file, path).bytes());
             }
         }
     }
 
     /** The contents of a file after the power failure. */
-    private Tree.Content survivor(Tree.File file) {
+    private Tree.Content survivor(Tree.File file, Path path) {
         Tree.Content content = file.durable.copy();
         List<Tree.Write> pending = new ArrayList<>(file.pending.values());
         if (pending.isEmpty()) {
@@ -222,7 +235,7 @@ public final class PowerCut {
         }
         tornFiles++;
         boolean resized = pending.stream().anyMatch(write -> write.data() == null);
-        switch (random.nextInt(5)) {
+        switch (losesAll.test(path) ? 0 : random.nextInt(5)) {
             case 0 -> lostWrites += pending.size();
             case 1 -> pending.forEach(content::apply);
             case 2 -> keepBeginning(content, pending);
