@@ -42,6 +42,16 @@ public final class FaultBench {
                 asked.filter(kind -> disks.isPresent() || !kind.needsDisks()).collect(Collectors.toUnmodifiableSet());
     }
 
+    /** Whether disk faults and power failures are possible. They require a C compiler. */
+    public boolean hasDiskFaults() {
+        return disks.isPresent();
+    }
+
+    /** The first seed from {@code base} on in which a disk fails, among other faults. */
+    public long seedWithFailingDisk(long base) {
+        return Plan.seedWithFailingDisk(base, lengthMs, kinds);
+    }
+
     /** The result of one run. */
     public record Result(long seed, List<String> faults, FaultRun.Report report) {
         public Result {
@@ -95,7 +105,7 @@ public final class FaultBench {
         String topic = topic(seed);
         Nemesis nemesis = new Nemesis(cluster, disks, topic);
         try {
-            FaultRun.Report report = FaultRun.withQueue(cluster, topic, _ -> nemesis.carryOut(plan));
+            FaultRun.Report report = FaultRun.withQueue(cluster, topic, clients -> nemesis.carryOut(plan, clients));
             return new Result(seed, nemesis.done(), report.withProblems(nemesis.problems()));
         } catch (AssertionError e) {
             List<String> problems = new ArrayList<>(nemesis.problems());

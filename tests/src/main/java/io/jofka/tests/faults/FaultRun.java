@@ -59,6 +59,16 @@ public final class FaultRun {
             this.history = history;
         }
 
+        /** Raises the load for some seconds. This has happened when a fault begins; call it before each further step. */
+        public void burst() {
+            workload.burst();
+        }
+
+        /** The same without waiting for acknowledgements, so that a fault may also meet a cluster that is recovering. */
+        void startBurst() {
+            workload.startBurst();
+        }
+
         /** Waits until every producer has got another acknowledgement. */
         public void awaitAllServed() {
             Map<String, Long> before = history.pace().acknowledged();
@@ -164,6 +174,7 @@ public final class FaultRun {
                             + history.pace().clients() + " of " + workload.producers(),
                     () -> history.acked() > WARM
                             && workload.producers().equals(history.pace().clients()));
+            clients.burst();
             history.pace().mark();
             fault.happen(clients);
             long healed = System.nanoTime();

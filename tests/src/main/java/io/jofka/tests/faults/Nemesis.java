@@ -58,15 +58,17 @@ final class Nemesis {
         return List.copyOf(problems);
     }
 
-    void carryOut(Plan plan) {
+    void carryOut(Plan plan, FaultRun.Clients clients) {
         SplittableRandom random = new SplittableRandom(plan.seed());
         files.prepare();
         for (Episode episode : plan.episodes()) {
-            carryOut(episode, random);
+            carryOut(episode, clients, random);
         }
     }
 
-    private void carryOut(Episode episode, SplittableRandom random) {
+    private void carryOut(Episode episode, FaultRun.Clients clients, SplittableRandom random) {
+        clients.startBurst();
+        last(Plan.MIN_REST_MS);
         if (episode.steps().stream().anyMatch(step -> step.kind().takesDataAway())) {
             cluster.awaitInSync(topic, REPLICAS);
         }
@@ -75,6 +77,7 @@ final class Nemesis {
         for (Step step : episode.steps()) {
             targets.add(target(step));
         }
+        clients.startBurst();
         List<String> words = new ArrayList<>();
         try {
             for (int i = 0; i < targets.size(); i++) {
@@ -85,7 +88,8 @@ final class Nemesis {
             end(episode, random);
         }
         done.add(String.join(" + ", words) + " for " + episode.lastMs() + " ms");
-        last(episode.restMs());
+        // the pause ends with the burst of the next episode
+        last(episode.restMs() - Plan.MIN_REST_MS);
     }
 
     private int target(Step step) {

@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 record Plan(long seed, List<Episode> episodes) {
     private static final int MIN_LAST_MS = 500;
     private static final int MAX_LAST_MS = 7_000;
-    private static final int MIN_REST_MS = 300;
+    static final int MIN_REST_MS = 300;
     private static final int MAX_REST_MS = 4_000;
 
     Plan {
@@ -81,6 +81,10 @@ record Plan(long seed, List<Episode> episodes) {
             };
         }
 
+        boolean failsDisk() {
+            return this == WRITES_FAIL || this == FORCES_FAIL;
+        }
+
         /** Whether the fault deletes the data of a node. It is then the only one of its episode. */
         boolean takesDataAway() {
             return this == WIPE || this == DAMAGE || this == DAMAGE_STOPPED;
@@ -131,6 +135,26 @@ record Plan(long seed, List<Episode> episodes) {
             at += episode.lastMs() + episode.restMs();
         }
         return new Plan(seed, episodes);
+    }
+
+    /**
+     * The first seed from {@code base} on whose plan makes a disk fail. Any seed will do if {@code kinds} has no such fault.
+     * Only then does a single run show that a failed replica is replaced, and returns after a restart.
+     */
+    static long seedWithFailingDisk(long base, int lengthMs, Set<Kind> kinds) {
+        long seed = base;
+        while (kinds.stream().anyMatch(Kind::failsDisk)
+                && of(seed, lengthMs, kinds).kinds().stream().noneMatch(Kind::failsDisk)) {
+            seed++;
+        }
+        return seed;
+    }
+
+    /** The kinds of faults that occur. */
+    Set<Kind> kinds() {
+        Set<Kind> kinds = EnumSet.noneOf(Kind.class);
+        episodes.forEach(episode -> episode.steps().forEach(step -> kinds.add(step.kind())));
+        return kinds;
     }
 
     private static Step step(SplittableRandom random, List<Kind> possible) {

@@ -17,13 +17,14 @@ final class KafkaClientProducer extends Client {
 
     private final KafkaProducer<String, String> producer;
     private final Semaphore free = new Semaphore(IN_FLIGHT);
-    private final Load load;
-    private final long startedAt = System.nanoTime();
-    private long sent;
+    private final int fill;
+    private final Rates rates;
+    private long nextNanos = System.nanoTime();
 
-    KafkaClientProducer(Target target, String name, String codec, Load load) {
+    KafkaClientProducer(Target target, String name, String codec, int fill, Rates rates) {
         super(target, name);
-        this.load = load;
+        this.fill = fill;
+        this.rates = rates;
         target.history().idempotent(name);
         this.producer = new KafkaProducer<>(
                 Map.of(
@@ -53,16 +54,14 @@ final class KafkaClientProducer extends Client {
 
     @Override
     void step() throws InterruptedException {
-        if (sent * 1_000_000_000L / load.kafkaPerSecond() > System.nanoTime() - startedAt
-                || !free.tryAcquire(100, TimeUnit.MILLISECONDS)) {
+        if (System.nanoTime() - nextNanos < 0 || !free.tryAcquire(100, TimeUnit.MILLISECONDS)) {
             pause();
             return;
         }
-        sent++;
+        nextNanos += rates.kafkaIntervalNanos();
         RecordId id = next();
         var _ = producer.send(
-                new ProducerRecord<>(target.topic(), Target.key(id), Payload.of(id, load.fill())),
-                (metadata, failure) -> {
+                new ProducerRecord<>(target.topic(), Target.key(id), Payload.of(id, fill)), (metadata, failure) -> {
                     free.release();
                     target.history().add(failure == null ? acknowledged(id, metadata) : new Event.Unknown(id));
                 });

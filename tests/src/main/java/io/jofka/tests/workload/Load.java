@@ -13,7 +13,10 @@ public record Load(int fill, int restPerSecond, int kafkaPerSecond) {
         return new Load(fill, Integer.MAX_VALUE, 2_000);
     }
 
-    /** A load that leaves a restarting node processor time, even when two clusters share two cores. */
+    /**
+     * A load that leaves a restarting node processor time, even when two clusters share two cores. Few of its requests are
+     * in flight, so call {@link Workload#burst} before each fault.
+     */
     public static Load moderate() {
         return new Load(300, 15, 100);
     }

@@ -33,18 +33,20 @@ final class RestProducer extends Client {
 
     private final Nodes nodes;
     private final Safety safety;
-    private final Load load;
+    private final int fill;
+    private final Rates rates;
     private final Map<Integer, Integer> sequences = new HashMap<>();
     private long producerId = -1;
     private int producerEpoch;
     private long requests;
     private long nextNanos = System.nanoTime();
 
-    RestProducer(Target target, String name, Safety safety, Load load, int firstNode) {
+    RestProducer(Target target, String name, Safety safety, int fill, Rates rates, int firstNode) {
         super(target, name);
         this.nodes = new Nodes(target.rest(), firstNode);
         this.safety = safety;
-        this.load = load;
+        this.fill = fill;
+        this.rates = rates;
         if (safety != Safety.PLAIN) {
             target.history().idempotent(name);
         }
@@ -56,7 +58,7 @@ final class RestProducer extends Client {
         if (!running()) {
             return;
         }
-        nextNanos = Math.max(nextNanos + 1_000_000_000L / load.restPerSecond(), System.nanoTime() - BEHIND_NANOS);
+        nextNanos = Math.max(nextNanos + rates.restIntervalNanos(), System.nanoTime() - BEHIND_NANOS);
         if (requests++ % REQUESTS_PER_NODE == 0) {
             nodes.rotate();
         }
@@ -121,7 +123,7 @@ final class RestProducer extends Client {
             body.append("\"key\":\"")
                     .append(Target.key(id))
                     .append("\",\"value\":")
-                    .append(Payload.of(id, load.fill()))
+                    .append(Payload.of(id, fill))
                     .append('}');
         }
         return body.append("]}").toString();

@@ -1,6 +1,8 @@
 package io.jofka.tests.workload;
 
+import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
+import io.jofka.tests.history.History;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -8,6 +10,11 @@ import java.util.stream.Collectors;
 
 /** The clients of one round of a run: producers of every kind and readers of both protocols, all at the same time. */
 public final class Workload {
+    /** Acknowledgements after which a burst is under way. */
+    private static final int BURST_RECORDS = 300;
+
+    private final History history;
+    private final Rates rates;
     private final List<Client> producers = new ArrayList<>();
     private final List<Client> readers = new ArrayList<>();
 
@@ -20,19 +27,38 @@ public final class Workload {
 
     /** Starts the clients, including kcat if it is installed. {@code round} is part of their names. */
     public Workload(Target target, String round, Load load) {
+        history = target.history();
+        rates = new Rates(load);
+        int fill = load.fill();
         String suffix = "-" + round;
-        producers.add(new RestProducer(target, "rest-plain" + suffix, RestProducer.Safety.PLAIN, load, 0));
-        producers.add(new RestProducer(target, "rest-sequences" + suffix, RestProducer.Safety.SEQUENCES, load, 1));
-        producers.add(new RestProducer(target, "rest-key" + suffix, RestProducer.Safety.KEY, load, 2));
-        producers.add(new KafkaClientProducer(target, "kafka-plain" + suffix, "none", load));
-        producers.add(new KafkaClientProducer(target, "kafka-lz4" + suffix, "lz4", load));
+        producers.add(new RestProducer(target, "rest-plain" + suffix, RestProducer.Safety.PLAIN, fill, rates, 0));
+        producers.add(
+                new RestProducer(target, "rest-sequences" + suffix, RestProducer.Safety.SEQUENCES, fill, rates, 1));
+        producers.add(new RestProducer(target, "rest-key" + suffix, RestProducer.Safety.KEY, fill, rates, 2));
+        producers.add(new KafkaClientProducer(target, "kafka-plain" + suffix, "none", fill, rates));
+        producers.add(new KafkaClientProducer(target, "kafka-lz4" + suffix, "lz4", fill, rates));
         if (Commands.find("kcat").isPresent()) {
-            producers.add(new KcatProducer(target, "kcat" + suffix, load.fill()));
+            producers.add(new KcatProducer(target, "kcat" + suffix, fill));
         }
         readers.add(new Readers.Following(target, "kafka-reader" + suffix));
         readers.add(new Readers.Paging(target, "rest-reader" + suffix));
         producers.forEach(Client::start);
         readers.forEach(Client::start);
+    }
+
+    /** Raises the rates of the producers for the next seconds, so that a fault meets requests in flight. */
+    public void startBurst() {
+        rates.burst();
+    }
+
+    /** Starts a burst and waits until it is under way. It lasts for some seconds from then on. */
+    public void burst() {
+        long before = history.acked();
+        Await.until(Client.PATIENCE, BURST_RECORDS + " acknowledgements in a burst", () -> {
+            check();
+            startBurst();
+            return history.acked() >= before + BURST_RECORDS;
+        });
     }
 
     /** Names of all producers. */

@@ -157,6 +157,7 @@ class BalancingIT {
                         DEADLINE,
                         "all producers are served",
                         () -> workload.producers().equals(history.pace().clients()));
+                workload.burst();
                 change.run();
             } catch (AssertionError | RuntimeException e) {
                 workload.abandon();

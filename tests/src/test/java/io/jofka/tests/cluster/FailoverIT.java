@@ -75,7 +75,8 @@ class FailoverIT {
         UnderLoad.run(
                 cluster,
                 "rolling",
-                _ -> cluster.ids().forEach(id -> {
+                clients -> cluster.ids().forEach(id -> {
+                    clients.burst();
                     cluster.node(id).stop();
                     cluster.start(id);
                     cluster.awaitInSync("rolling", 3);

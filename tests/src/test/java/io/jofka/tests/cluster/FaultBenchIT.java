@@ -2,6 +2,7 @@ package io.jofka.tests.cluster;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.empty;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jofka.tests.faults.FaultBench;
 import java.util.Arrays;
@@ -11,29 +12,51 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * The fault bench: {@code -Dseeds=} seeds from {@code -Dseed=} on, each with {@code -Dseconds=} of faults; {@code
- * -Dfaults=kill,pause} chooses kinds. By default it runs one seed, always the same.
- */
+/** The fault bench: random faults of processes, the network, disks, files and the power. */
 @Tag("cluster")
 @Tag("paired")
 class FaultBenchIT {
-    /** Its plan has faults of processes, of the network, of disks, of files and of the power. */
-    private static final long SEED = 2;
+    private static final int SECONDS = 40;
 
+    /** Its plan has faults of processes, of the network, of disks, of files and of the power. */
+    private static final long REGRESSION_SEED = 2;
+
+    /**
+     * Runs {@code -Dseeds=} seeds from {@code -Dseed=} on, each with {@code -Dseconds=} of faults; {@code
+     * -Dfaults=kill,pause} chooses kinds. By default it runs one seed, which changes with the sources.
+     */
     @Test
     void noSeedHasAnAnomaly() {
-        int count = Integer.getInteger("seeds", 1);
+        int seconds = Integer.getInteger("seconds", SECONDS);
+        String faults = System.getProperty("faults", "");
+        FaultBench bench = bench(seconds, faults);
         long given = Long.getLong("seed", 0);
-        long first = given != 0 ? given : SEED;
-        Set<String> kinds = Arrays.stream(System.getProperty("faults", "").split(",", -1))
+        long first = given != 0 ? given : bench.seedWithFailingDisk(Long.getLong("seeds.base", 1));
+        String options =
+                (seconds == SECONDS ? "" : " -Dseconds=" + seconds) + (faults.isEmpty() ? "" : " -Dfaults=" + faults);
+        run(bench, first, Integer.getInteger("seeds", 1), options);
+    }
+
+    @Test
+    @Tag("rotating")
+    void theRegressionSeedHasNoAnomaly() {
+        run(bench(SECONDS, ""), REGRESSION_SEED, 1, "");
+    }
+
+    private static FaultBench bench(int seconds, String faults) {
+        Set<String> kinds = Arrays.stream(faults.split(",", -1))
                 .filter(kind -> !kind.isEmpty())
                 .collect(Collectors.toSet());
-        FaultBench bench = new FaultBench(1_000 * Integer.getInteger("seconds", 40), kinds);
-        List<FaultBench.Result> bad = bench.run(first, count).stream()
+        return new FaultBench(1_000 * seconds, kinds);
+    }
+
+    private static void run(FaultBench bench, long first, int count, String options) {
+        List<String> failed = bench.run(first, count).stream()
                 .filter(result -> !result.report().problems().isEmpty())
+                .map(result -> "-Dseed=" + result.seed() + options)
                 .toList();
         System.out.println(bench.table());
-        assertThat(bench.table(), bad, empty());
+        assertThat("repeat with " + String.join(" or ", failed) + "\n" + bench.table(), failed, empty());
+        assumeTrue(bench.hasDiskFaults(), "no C compiler: disk faults and power failures were left out");
     }
 }

@@ -82,7 +82,7 @@ class LabIT {
 
     @Test
     void aLeaderThatIsIsolatedForTenSecondsAcknowledgesNothingAndIsReplaced() {
-        UnderLoad.run(cluster, "isolated", _ -> {
+        UnderLoad.run(cluster, "isolated", clients -> {
             // else the quorum elects first, and that takes its time too
             int other = cluster.controller();
             int leader = cluster.others(other).getFirst();
@@ -92,6 +92,7 @@ class LabIT {
                     List.of(leader, other, cluster.others(other).getLast()),
                     Map.of("min.insync.replicas", "2"));
             assertThat(cluster.leader("probe", 0), is(leader));
+            clients.burst();
             long began = System.nanoTime();
             lab(other, "isolate", leader, "{\"ttlSeconds\":" + ISOLATED_S + "}");
             cluster.awaitDeposed(other, leader);
@@ -127,7 +128,7 @@ class LabIT {
 
     @Test
     void anIsolatedNodeIsHealedAtItsOwnPortAndDisturbedLinksByAnybody() {
-        UnderLoad.run(cluster, "links", _ -> {
+        UnderLoad.run(cluster, "links", clients -> {
             int leader = cluster.leader("links", 0);
             List<Integer> others = cluster.others(leader);
             lab(leader, "isolate", leader, "{\"ttlSeconds\":600}");
@@ -136,11 +137,13 @@ class LabIT {
 
             String link = "/lab/links/" + leader + "/" + others.getFirst();
             Map<String, String> json = Map.of("Content-Type", "application/json");
+            clients.burst();
             api(others.getLast())
                     .send("PUT", link, BodyPublishers.ofString("{\"ttlSeconds\":3}"), json)
                     .orFail();
             awaitNoFault(leader);
             String thin = "{\"ttlSeconds\":600,\"delayMs\":50,\"lossPercent\":20,\"bothWays\":true}";
+            clients.burst();
             api(others.getLast())
                     .send("PUT", link, BodyPublishers.ofString(thin), json)
                     .orFail();
@@ -168,10 +171,11 @@ class LabIT {
 
     @Test
     void aFlippedBitIsFoundAndRepairedOnLeadersAndFollowers() {
-        UnderLoad.run(cluster, "flips", _ -> {
+        UnderLoad.run(cluster, "flips", clients -> {
             for (int node = 1; node <= 3; node++) {
                 int damaged = node;
                 int asked = cluster.others(node).getFirst();
+                clients.burst();
                 lab(asked, "flip-bit", damaged, "");
                 Await.until(DEADLINE, "node " + damaged + " has repaired its log", () -> {
                     JsonNode incident =
@@ -187,7 +191,7 @@ class LabIT {
 
     @Test
     void processesStandStillAndGoOnDieAndComeBack() {
-        UnderLoad.run(cluster, "processes", _ -> {
+        UnderLoad.run(cluster, "processes", clients -> {
             int leader = cluster.leader("processes", 0);
             int other = leader == 1 ? 2 : 1;
             JsonNode paused = lab(other, "pause", leader, "{\"ttlSeconds\":4}");
@@ -198,6 +202,7 @@ class LabIT {
                     () -> !api(other).get("/lab").orFail().json().path("silent").isEmpty());
             awaitNoFault(other);
 
+            clients.burst();
             lab(other, "pause", leader, "{\"ttlSeconds\":600}");
             Await.until(
                     DEADLINE,
@@ -207,6 +212,7 @@ class LabIT {
             lab(other, "resume", leader, "");
             awaitNoFault(other);
 
+            clients.burst();
             lab(other, "kill", leader, "");
             Await.until(DEADLINE, "it is dead", () -> !cluster.runs(leader));
             assertThat(lab(other, "restart", leader, "").path("silent").size(), is(0));

@@ -56,8 +56,9 @@ class SecureSwitchIT {
             UnderLoad.run(
                     cluster,
                     "plain",
-                    _ -> restart(
+                    clients -> restart(
                             cluster,
+                            clients::burst,
                             options -> options.withProperty("jofka.security.mode", "observe")
                                     .withProperty("jofka.peer.tls", "optional")));
 
@@ -66,6 +67,7 @@ class SecureSwitchIT {
                     "enforced",
                     () -> restart(
                             cluster,
+                            () -> {},
                             options -> options.withProperty("jofka.security.mode", "enforce")
                                     .withProperty("jofka.peer.tls", "true")));
             replaceAuthority(cluster);
@@ -151,12 +153,13 @@ class SecureSwitchIT {
         api.post("/acls", acl).orFail();
     }
 
-    private void restart(TestCluster cluster, UnaryOperator<NodeOptions> change) {
+    private void restart(TestCluster cluster, Runnable beforeStop, UnaryOperator<NodeOptions> change) {
         for (int id : cluster.ids()) {
             cluster.reconfigure(
                     id,
                     options -> change.apply(options.withProperty(
                             "jofka.tls.dir", keys.resolve("node-" + id).toString())));
+            beforeStop.run();
             cluster.node(id).stop();
             cluster.start(id);
         }

@@ -31,11 +31,15 @@ class UpgradeIT {
     void nodesAreUpgradedOneByOneAndOneGoesBack() {
         Path earlier = Path.of(Objects.requireNonNull(System.getProperty("jofka.earlier.jar")));
         try (TestCluster cluster = TestCluster.start("upgrade", 3, earlier)) {
-            UnderLoad.run(cluster, "upgraded", _ -> {
+            UnderLoad.run(cluster, "upgraded", clients -> {
                 replace(cluster, 1, NodeProcess.jar());
+                clients.burst();
                 replace(cluster, 2, NodeProcess.jar());
+                clients.burst();
                 replace(cluster, 2, earlier);
+                clients.burst();
                 replace(cluster, 2, NodeProcess.jar());
+                clients.burst();
                 replace(cluster, 3, NodeProcess.jar());
             });
         }

@@ -4,9 +4,11 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.everyItem;
 import static org.hamcrest.Matchers.greaterThan;
+import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.in;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThanOrEqualTo;
+import static org.hamcrest.Matchers.oneOf;
 
 import io.jofka.tests.faults.Plan.Kind;
 import io.jofka.tests.faults.Plan.Step;
@@ -45,6 +47,19 @@ class PlanTest {
                 .filter(episode -> episode.steps().size() == 2)
                 .count();
         assertThat(pairs, greaterThan(20L));
+    }
+
+    @Test
+    void theSeedsForAnyBaseHaveAFailingDiskAndTogetherEveryKind() {
+        Set<Kind> seen = EnumSet.noneOf(Kind.class);
+        for (long base = 999_999_999_999L; base > 0; base -= 33_333_333_333L) {
+            Set<Kind> kinds = Plan.of(Plan.seedWithFailingDisk(base, 40_000, ALL), 40_000, ALL)
+                    .kinds();
+            assertThat(kinds, hasItem(oneOf(Kind.WRITES_FAIL, Kind.FORCES_FAIL)));
+            seen.addAll(kinds);
+        }
+        assertThat(seen, equalTo(ALL));
+        assertThat(Plan.seedWithFailingDisk(5, 40_000, EnumSet.of(Kind.KILL)), is(5L));
     }
 
     @Test

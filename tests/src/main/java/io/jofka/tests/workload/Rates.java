@@ -1,0 +1,39 @@
+package io.jofka.tests.workload;
+
+import java.time.Duration;
+
+/** The current rates of the producers of a workload: those of its load, or higher ones during a burst. Thread-safe. */
+final class Rates {
+    private static final int BURST_REST_PER_SECOND = 50;
+    private static final int BURST_KAFKA_PER_SECOND = 400;
+    private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /** Covers a fault and the failover, and leaves the processor to a node that restarts afterwards. */
+    private static final Duration BURST = Duration.ofSeconds(2);
+
+    private final Load load;
+    private volatile long burstEndNanos = System.nanoTime();
+
+    Rates(Load load) {
+        this.load = load;
+    }
+
+    /** Starts a burst, or prolongs the current one. */
+    void burst() {
+        burstEndNanos = System.nanoTime() + BURST.toNanos();
+    }
+
+    /** Time between two requests of a REST producer. */
+    long restIntervalNanos() {
+        return intervalNanos(load.restPerSecond(), BURST_REST_PER_SECOND);
+    }
+
+    /** Time between two records of a Kafka producer. */
+    long kafkaIntervalNanos() {
+        return intervalNanos(load.kafkaPerSecond(), BURST_KAFKA_PER_SECOND);
+    }
+
+    private long intervalNanos(int usual, int inBurst) {
+        return SECOND_NANOS / (System.nanoTime() - burstEndNanos < 0 ? Math.max(usual, inBurst) : usual);
+    }
+}
