@@ -23,7 +23,6 @@
     <module>api</module>
     <module>openapi</module>
     <module>web-console</module>
-    <module>web-console/tests</module>
     <module>sdk-java</module>
     <module>sdk-java/streams</module>
     <module>sdk-java/cli</module>
@@ -43,14 +42,12 @@
     <module>node/observe</module>
     <module>node</module>
     <module>tests</module>
+    <module>tests/runner</module>
   </modules>
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <unit.forks>1</unit.forks>
-    <!-- large pages for the JVMs of tests; the other two options keep systems without them quiet -->
-    <jvm.pages>-XX:+UseTransparentHugePages -XX:+IgnoreUnrecognizedVMOptions -Xlog:pagesize=off</jvm.pages>
     <!-- true: work on Java alone; the last build of the console is packaged if there is one -->
     <console.skip>false</console.skip>
 
@@ -94,7 +91,6 @@
     <release>25</release>
     <!-- ./jofka compiles inside Maven, where javac warms up once for all modules -->
     <compiler.fork>true</compiler.fork>
-    <skipITs>false</skipITs>
     <!-- the npm script that builds the web console -->
     <console.script>build</console.script>
   </properties>
@@ -232,23 +228,12 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.3</version>
           <configuration>
-            <!-- also for simulations, the C2 compiler costs as much as it saves; without it, the code cache would have only 48 MB -->
-            <argLine>-Xms512m -Xmx1g -XX:+UseSerialGC ${jvm.pages} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+            <!-- for IDEs and mvn test; ./jofka test has a runner of its own -->
+            <argLine>-Xmx1g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
             <trimStackTrace>false</trimStackTrace>
             <useModulePath>false</useModulePath>
-            <forkCount>${unit.forks}</forkCount>
             <includes><include>**/*Test.java</include><include>**/*Sim.java</include><include>**/*Fuzz.java</include></includes>
           </configuration>
-        </plugin>
-        <plugin>
-          <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.3</version>
-          <configuration>
-            <!-- clients run for seconds: the C2 compiler would cost more than it saves -->
-            <argLine>-Xms256m -Xmx512m -XX:+UseSerialGC ${jvm.pages} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
-            <trimStackTrace>false</trimStackTrace>
-          </configuration>
-          <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
@@ -267,7 +252,7 @@
               <!-- with the C1 compiler alone, javac needs two thirds of the processor time also for a thousand files -->
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <!-- room for Error Prone's code and garbage, and large pages as in jvm.pages -->
+              <!-- room for Error Prone's code and garbage, and large pages where the system has them -->
               <arg>-J-XX:ReservedCodeCacheSize=200m</arg>
               <arg>-J-Xms1g</arg>
               <arg>-J-XX:+UseTransparentHugePages</arg>
@@ -374,16 +359,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- -Dit.test=CrashIT runs this black-box test only -->
-      <id>one-black-box-test</id>
-      <activation><property><name>it.test</name></property></activation>
-      <properties>
-        <test>no unit test</test>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-      </properties>
     </profile>
     <profile>
       <!-- the formatter runs inside Maven's own JVM and can read Java 25 only on a JDK 25; `./jofka` runs Maven on one -->

@@ -7,30 +7,6 @@
   <artifactId>jofka-tests</artifactId>
   <name>Jofka black-box tests</name>
   <description>Real processes, real clients, faults and benchmarks. Not published.</description>
-  <properties>
-    <!-- which black-box tests run; one of them: -Dit.test=ClientsIT -->
-    <it.test>*IT</it.test>
-    <!-- JVMs that run them side by side: most of them wait most of the time. More than one needs a Maven that runs on the JDK
-         of the tests, as ./jofka test sees to -->
-    <it.forks>1</it.forks>
-    <!-- the same for cluster tests with the tag "paired" -->
-    <paired.forks>1</paired.forks>
-    <paired.skip>true</paired.skip>
-    <!-- tags of tests that run only on demand; -Dexcluded.tags=none runs them too -->
-    <excluded.tags>scale</excluded.tags>
-    <!-- tags that the first pass leaves out, and those of the pass whose tests run one at a time -->
-    <later.tags>slow,cluster,last</later.tags>
-    <alone.tags>smoke</alone.tags>
-    <alone.skip>false</alone.skip>
-    <last.skip>true</last.skip>
-    <!-- rounds of the crash and power-loss tests, and the seed of the first round (0 = a new one each time) -->
-    <rounds>2</rounds>
-    <seed>0</seed>
-    <!-- of the fault bench: length of the faults of a run, and their kinds (empty = all) -->
-    <seconds>40</seconds>
-    <faults></faults>
-    <node.jar>${project.basedir}/../node/target/jofka-node.jar</node.jar>
-  </properties>
   <dependencies>
     <!-- the record-batch codec, for its benches; the node is only started as a process and never on this class path -->
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-api</artifactId></dependency>
@@ -109,86 +85,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <excludedGroups>${excluded.tags}</excludedGroups>
-          <systemPropertyVariables>
-            <jofka.node.jar>${node.jar}</jofka.node.jar>
-            <jofka.root>${project.basedir}/..</jofka.root>
-            <rounds>${rounds}</rounds>
-            <seed>${seed}</seed>
-            <seconds>${seconds}</seconds>
-            <faults>${faults}</faults>
-            <java.util.logging.config.file>${project.basedir}/logging.properties</java.util.logging.config.file>
-          </systemPropertyVariables>
-        </configuration>
-        <executions>
-          <execution>
-            <id>default</id>
-            <configuration>
-              <forkCount>${it.forks}</forkCount>
-              <excludedGroups>${excluded.tags},${later.tags}</excludedGroups>
-            </configuration>
-          </execution>
-          <execution>
-            <id>paired</id>
-            <goals><goal>integration-test</goal><goal>verify</goal></goals>
-            <configuration>
-              <skipITs>${paired.skip}</skipITs>
-              <groups>cluster &amp; paired</groups>
-              <forkCount>${paired.forks}</forkCount>
-              <runOrder>alphabetical</runOrder>
-              <reportsDirectory>${project.build.directory}/paired/failsafe-reports</reportsDirectory>
-              <summaryFile>${project.build.directory}/paired/failsafe-reports/failsafe-summary.xml</summaryFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>alone</id>
-            <goals><goal>integration-test</goal><goal>verify</goal></goals>
-            <configuration>
-              <skipITs>${alone.skip}</skipITs>
-              <groups>${alone.tags}</groups>
-              <runOrder>alphabetical</runOrder>
-              <reportsDirectory>${project.build.directory}/alone/failsafe-reports</reportsDirectory>
-              <summaryFile>${project.build.directory}/alone/failsafe-reports/failsafe-summary.xml</summaryFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>last</id>
-            <goals><goal>integration-test</goal><goal>verify</goal></goals>
-            <configuration>
-              <skipITs>${last.skip}</skipITs>
-              <groups>last</groups>
-              <reportsDirectory>${project.build.directory}/last/failsafe-reports</reportsDirectory>
-              <summaryFile>${project.build.directory}/last/failsafe-reports/failsafe-summary.xml</summaryFile>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
-  <profiles>
-    <profile>
-      <!-- ./jofka test with the option for all tests -->
-      <id>all</id>
-      <properties>
-        <later.tags>cluster,last</later.tags>
-        <paired.skip>false</paired.skip>
-        <alone.tags>cluster &amp; !paired</alone.tags>
-        <last.skip>false</last.skip>
-      </properties>
-    </profile>
-    <profile>
-      <!-- the classes that -Dit.test names run in the first pass, whatever their tags -->
-      <id>one-black-box-test</id>
-      <activation><property><name>it.test</name></property></activation>
-      <properties>
-        <later.tags>none</later.tags>
-        <paired.skip>true</paired.skip>
-        <alone.skip>true</alone.skip>
-        <last.skip>true</last.skip>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -1,0 +1,110 @@
+package io.jofka.runner;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Brings the classes of modules up to date: with javac alone after an edit of their Java files, otherwise with Maven. */
+final class Build {
+    /** Maven's progress, and its warning of a plugin that is not marked as thread-safe. */
+    private static final Pattern NOISE =
+            Pattern.compile(".*\\[INFO].*|\\[WARNING] (\\*.*|.*thread-safe.*|.*maven-toolchains-plugin.*|)");
+
+    private final Project project;
+    private final Map<String, String> properties;
+
+    Build(Project project, Map<String, String> properties) {
+        this.project = project;
+        this.properties = properties;
+    }
+
+    /** Builds what has changed, without linters. */
+    void update(List<MavenModule> modules) {
+        if (modules.stream().anyMatch(this::needsMaven)) {
+            maven(modules, "package", "-Pquick,test-class-path");
+        } else {
+            modules.forEach(Javac::update);
+        }
+    }
+
+    /** Builds with Error Prone, the type checks and the format check. */
+    void lint(List<MavenModule> modules) {
+        // without its list of sources, Maven compiles again, and so lints, what a quick build has compiled
+        withDependencies(modules).stream().flatMap(Build::sourceLists).forEach(TextFiles::delete);
+        maven(modules, "verify", "-Ptest-class-path");
+    }
+
+    boolean needsMaven(MavenModule module) {
+        FileTime built = TextFiles.modified(module.classPathFile());
+        Stream<Path> others = project.dependencies(module).stream()
+                .flatMap(other -> Stream.concat(
+                        TextFiles.list(other.directory(), 1).stream(),
+                        TextFiles.list(other.directory().resolve("src")).stream()))
+                .filter(file -> !file.toString().endsWith(".md"));
+        Stream<Path> own = Stream.concat(
+                        TextFiles.list(module.directory(), 1).stream(),
+                        TextFiles.list(module.directory().resolve("src")).stream())
+                .filter(file -> !file.toString().endsWith(".md") && !Javac.handles(module, file));
+        return hasDeletedSource(module)
+                || project.dependencies(module).stream().anyMatch(Build::hasDeletedSource)
+                || Stream.of(Stream.of(project.root().resolve("pom.xml")), others, own)
+                        .flatMap(files -> files)
+                        .anyMatch(file -> TextFiles.modified(file).compareTo(built) > 0);
+    }
+
+    /** Only Maven removes the classes of a deleted source. */
+    private static boolean hasDeletedSource(MavenModule module) {
+        return sourceLists(module)
+                .flatMap(list -> TextFiles.read(list).lines())
+                .anyMatch(source -> !Files.exists(Path.of(source)));
+    }
+
+    private static Stream<Path> sourceLists(MavenModule module) {
+        return TextFiles.list(module.directory().resolve("target/maven-status")).stream()
+                .filter(file -> file.endsWith("inputFiles.lst"));
+    }
+
+    private Set<MavenModule> withDependencies(List<MavenModule> modules) {
+        Set<MavenModule> all = new LinkedHashSet<>(modules);
+        modules.forEach(module -> all.addAll(project.dependencies(module)));
+        return all;
+    }
+
+    private void maven(List<MavenModule> modules, String goal, String profiles) {
+        FileTime began = FileTime.from(Instant.now());
+        List<String> command = new ArrayList<>(
+                List.of("mvn", "-B", "-ntp", "-T", "3", "--fail-at-end", "-DskipTests", "-Dcompiler.fork=false"));
+        command.addAll(List.of(goal, profiles, "-am", "-pl"));
+        command.add(modules.stream().map(MavenModule::path).collect(Collectors.joining(",")));
+        properties.forEach((key, value) -> command.add("-D" + key + "=" + value));
+        Path log = project.results().resolve("build.log");
+        int exit = LoggedCommand.run(command, project.root(), log, line -> {
+            if (line.matches("\\[INFO] Building Jofka \\D.*")) {
+                Progress.print("building " + line.replaceAll("^\\[INFO] Building Jofka | \\d+\\.\\d+.*", ""));
+            }
+        });
+        if (exit != 0) {
+            throw new RunFailure("the build failed:\n" + errors(log) + "\nThe full output is in " + log);
+        }
+        withDependencies(modules).forEach(module -> TextFiles.setModified(module.classPathFile(), began));
+    }
+
+    /** What compilers and npm have said, without Maven's progress. */
+    private static String errors(Path log) {
+        return TextFiles.read(log)
+                .lines()
+                .takeWhile(line -> !line.contains("To see the full stack trace"))
+                .filter(line -> !line.isBlank() && (!NOISE.matcher(line).matches() || line.contains("[exec]")))
+                .limit(200)
+                .collect(Collectors.joining("\n"));
+    }
+}

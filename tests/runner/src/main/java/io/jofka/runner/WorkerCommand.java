@@ -1,0 +1,49 @@
+package io.jofka.runner;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The command line of a {@link Worker}.
+ *
+ * @param properties the system properties of all tests
+ */
+record WorkerCommand(Project project, Map<String, String> properties) {
+    /** Also for simulations, the C2 compiler costs as much as it saves. The last three ask quietly for large pages. */
+    private static final List<String> JVM = List.of(
+            "-ea",
+            "-Xms512m",
+            "-XX:MetaspaceSize=256m",
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:ReservedCodeCacheSize=300m",
+            "--enable-native-access=ALL-UNNAMED",
+            "--sun-misc-unsafe-memory-access=allow",
+            "-XX:+UseTransparentHugePages",
+            "-XX:+IgnoreUnrecognizedVMOptions",
+            "-Xlog:pagesize=off");
+
+    static String jdkProgram(String name) {
+        return Path.of(System.getProperty("java.home"), "bin", name).toString();
+    }
+
+    List<String> of(Job job) {
+        List<String> command = new ArrayList<>(List.of(jdkProgram("java")));
+        command.addAll(JVM);
+        // black-box tests also hold embedded nodes
+        command.add(job.testClass().isBlackBox() ? "-Xmx1536m" : "-Xmx1g");
+        command.add("-Djofka.root=" + project.root());
+        if (job.testClass().isBlackBox()) {
+            command.add("-Djava.util.logging.config.file=" + project.root().resolve("tests/logging.properties"));
+        }
+        properties.forEach((key, value) -> command.add("-D" + key + "=" + value));
+        List<String> classPath = new ArrayList<>(job.module().classPath());
+        // the runner's own jar, and JUnit's launcher
+        classPath.add(System.getProperty("java.class.path"));
+        command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), "io.jofka.runner.Worker"));
+        return command;
+    }
+}

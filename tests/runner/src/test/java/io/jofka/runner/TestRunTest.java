@@ -1,0 +1,123 @@
+package io.jofka.runner;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.allOf;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsInAnyOrder;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.is;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.jofka.runner.TestResult.Outcome;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs real workers on the tests of a sample checkout. */
+@Tag("slow")
+class TestRunTest {
+    private static final Duration NO_TIMEOUT = Duration.ofMinutes(10);
+
+    private final SampleCheckout checkout;
+    private final List<String> passed = new ArrayList<>();
+
+    TestRunTest(@TempDir Path root) {
+        checkout = new SampleCheckout(root);
+    }
+
+    private List<Job> jobs(long seedsBase, String... arguments) {
+        return checkout.select(arguments).jobs(TestClass::tags, seedsBase);
+    }
+
+    private Report run(List<Job> jobs, Duration timeout) {
+        passed.clear();
+        Report report = new Report(checkout.project(), Map.of("seeds.base", "5"), jobs.size());
+        new TestRun(new WorkerCommand(checkout.project(), Map.of()), timeout, result -> {
+                    report.add(result);
+                    result.with(Outcome.PASSED).forEach(test -> passed.add(test.method()));
+                })
+                .run(jobs, 1);
+        return report;
+    }
+
+    @Test
+    void everyFailureIsReportedWithTheCommandThatRepeatsIt() {
+        checkout.test(
+                "AssertsTest", "", "@Test void fails() { Assertions.fail(\"wrong sum\"); } @Test void passes() {}");
+        checkout.test(
+                "BeforeTest",
+                "",
+                "@BeforeAll static void up() { throw new Error(\"no disk\"); } @Test void never() {}");
+        checkout.test("ExitsTest", "", "@Test void exits() { System.exit(0); }");
+        checkout.test("LaterSim", "", "@Test void seeds() { Assertions.fail(\"failed with -Dseed=77 (all: [77])\"); }");
+        checkout.test("NoisyTest", "", "@Test void prints() { System.out.print(\"no end of line\"); }");
+        checkout.compile();
+
+        Report report = run(jobs(0), NO_TIMEOUT);
+
+        assertThat(passed, contains("passes", "prints"));
+        assertThat(
+                report.repeatCommands(),
+                contains(
+                        "./jofka test api -Dtest=AssertsTest#fails -Dseeds.base=5",
+                        "./jofka test api -Dtest=BeforeTest -Dseeds.base=5",
+                        "./jofka test api -Dtest=ExitsTest -Dseeds.base=5",
+                        "./jofka test api -Dtest=LaterSim#seeds -Dseed=77"));
+        assertThat(
+                report.failures(),
+                allOf(containsString("wrong sum"), containsString("no disk"), containsString("exit code 0")));
+        assertThat(run(jobs(0, "api", "-Dtest=AssertsTest#fails"), NO_TIMEOUT).count(Outcome.FAILED), is(1L));
+        assertThat(passed, empty());
+    }
+
+    @Test
+    void aClassThatHangsFails() {
+        checkout.test("HangsTest", "", "@Test void hangs() throws Exception { Thread.currentThread().join(); }");
+        checkout.compile();
+        assertThat(run(jobs(0), Duration.ofSeconds(1)).failures(), containsString("has not ended within 1 s"));
+    }
+
+    @Test
+    void eachCommandRunsTheTestsOfItsTags() {
+        checkout.test("UnitTest", "", "@Test void unit() {} @Test @Tag(\"slow\") void slow() {}");
+        checkout.test("LongIT", "@Tag(\"cluster\") @Tag(\"share-1\")", "@Test void first() {}");
+        checkout.test("NodeIT", "", """
+            @Test @Tag("quick") void quick() {}
+            @Test void always() {}
+            @Test @Tag("share-2") void second() {}
+            @Test @Tag("scale") void onDemand() {}""");
+        checkout.compile();
+
+        run(jobs(0), NO_TIMEOUT);
+        assertThat(passed, containsInAnyOrder("unit", "quick"));
+        run(jobs(0, "--ci"), NO_TIMEOUT);
+        assertThat(passed, containsInAnyOrder("unit", "slow", "quick", "always", "first"));
+        run(jobs(1, "--ci"), NO_TIMEOUT);
+        assertThat(passed, containsInAnyOrder("unit", "slow", "quick", "always", "second"));
+        run(jobs(0, "--all"), NO_TIMEOUT);
+        assertThat(passed, containsInAnyOrder("unit", "slow", "quick", "always", "first", "second"));
+    }
+
+    @Test
+    void aNameThatSelectsNothingIsRejected() {
+        checkout.test("UnitTest", "", "@Test void unit() {}");
+        checkout.compile();
+        assertThat(
+                assertThrows(RunFailure.class, () -> jobs(0, "-Dtest=UnitTest,Missing"))
+                        .getMessage(),
+                is("there is no test class 'Missing'"));
+        assertThat(
+                assertThrows(RunFailure.class, () -> jobs(0, "gruops")).getMessage(),
+                is("there is no module 'gruops'; these exist: api node groups"));
+        assertThat(
+                run(jobs(0, "-Dtest=UnitTest#unit,UnitTest#missing"), NO_TIMEOUT)
+                        .failures(),
+                containsString("The class has no test with this name."));
+    }
+}
