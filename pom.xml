@@ -41,6 +41,7 @@
     <module>node/tier</module>
     <module>node/observe</module>
     <module>node</module>
+    <module>sdk-java/test</module>
     <module>tests</module>
     <module>tests/runner</module>
   </modules>
@@ -103,6 +104,7 @@
       <dependency><groupId>io.jofka</groupId><artifactId>jofka-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.jofka</groupId><artifactId>jofka-sdk</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.jofka</groupId><artifactId>jofka-streams</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.jofka</groupId><artifactId>jofka-test</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.jofka</groupId><artifactId>jofka-examples</artifactId><version>${project.version}</version></dependency>
 
       <!-- the MicroProfile glue that exists at 4.4.0 only -->

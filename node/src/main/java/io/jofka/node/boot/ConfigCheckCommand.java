@@ -32,7 +32,7 @@ public final class ConfigCheckCommand {
             print(config, settings);
             check(settings).forEach(warning -> System.err.println("warning: " + VisibleText.of(warning)));
         } catch (RuntimeException | ExceptionInInitializerError failure) {
-            System.err.println("jofka: the node would not start. " + Main.reason(failure));
+            System.err.println("jofka: the node would not start. " + StartFailure.reason(failure));
             System.exit(1);
         }
     }

@@ -22,13 +22,13 @@ final class FailureLabFactory {
     private FailureLabFactory() {}
 
     /** Null if the lab is disabled: the node then uses its network and disk directly. */
-    static @Nullable FailureLab of(Settings settings, NodeContext node, Network net, EventLog events) {
+    static @Nullable FailureLab of(Settings settings, NodeContext node, Network net, EventLog events, NodeHost host) {
         if (!settings.flag("jofka.lab.enabled")) {
             return null;
         }
         LOGGER.log(System.Logger.Level.WARNING, "the failure lab is open: clients can disrupt and kill this node");
         LabConfig config = LabConfig.defaults(settings.text("jofka.lab.supervisor"));
-        return new FailureLab(node, config, net, events.local());
+        return new FailureLab(node, config, net, events.local(), host.processFaults());
     }
 
     /** Returns the disk itself, or one that the lab can slow down. */

@@ -1,7 +1,6 @@
 package io.jofka.node.boot;
 
 import io.jofka.node.kafka.ProtocolClasses;
-import io.jofka.node.settings.Settings;
 import java.lang.management.ManagementFactory;
 import java.security.Security;
 
@@ -46,7 +45,7 @@ public final class Main {
         try {
             io.helidon.Main.main(args);
         } catch (Throwable failure) {
-            System.err.println("jofka: the node cannot start. " + reason(failure));
+            System.err.println("jofka: the node cannot start. " + StartFailure.reason(failure));
             System.exit(1);
         }
     }
@@ -71,20 +70,5 @@ public final class Main {
         if (System.getProperty(ttl) == null) {
             System.setProperty(ttl, "1");
         }
-    }
-
-    /** The message for the operator; the stack trace is logged only for unexpected failures. */
-    static String reason(Throwable failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof Settings.BadSettings || cause instanceof StartFailure) {
-                return String.valueOf(cause.getMessage());
-            }
-            if (cause instanceof java.net.BindException) {
-                return "A port is already in use: " + cause.getMessage()
-                        + ". Another node may be running. Set server.port and jofka.kafka.port to use other ports.";
-            }
-        }
-        System.getLogger(Main.class.getName()).log(System.Logger.Level.ERROR, "unexpected error at startup", failure);
-        return String.valueOf(failure.getMessage());
     }
 }

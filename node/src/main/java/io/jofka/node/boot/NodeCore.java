@@ -3,6 +3,7 @@ package io.jofka.node.boot;
 import io.helidon.webserver.WebServerConfig;
 import io.helidon.webserver.http.HttpRouting;
 import io.jofka.node.boot.NodeAddresses.Advertised;
+import io.jofka.node.boot.OrderlyStop.Component;
 import io.jofka.node.broker.PartitionServices;
 import io.jofka.node.broker.forward.ClusterServices;
 import io.jofka.node.broker.replica.Broker;
@@ -10,6 +11,7 @@ import io.jofka.node.broker.replica.ControllerServices;
 import io.jofka.node.broker.replica.DirectoryStore;
 import io.jofka.node.broker.replica.OpeningTopicAdmin;
 import io.jofka.node.common.Clock;
+import io.jofka.node.common.Disk;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.NoNetwork;
 import io.jofka.node.common.NodeContext;
@@ -29,7 +31,6 @@ import io.jofka.node.live.events.EventLog;
 import io.jofka.node.live.metrics.NodeGauges;
 import io.jofka.node.live.metrics.ProcessGauges;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.NodeImage.Endpoint;
 import io.jofka.node.observe.Observe;
 import io.jofka.node.peer.PeerNetwork;
@@ -57,6 +58,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -66,7 +68,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -77,18 +80,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeCore implements AutoCloseable {
     private static final System.Logger LOGGER = System.getLogger(NodeCore.class.getName());
-    private static final int EXIT_FAULT = 3;
     private static final int DRAIN_MS = 5_000;
     private static final int REGISTER_MS = 600_000;
-    private static final int LEAVE_MS = 3_000;
-    private static final int STOP_MS = 90_000;
     private static final int FIRST_REPORT_S = 5;
     private static final int REPORT_S = 10;
 
     private final Settings settings;
     private final NodeAddresses addresses;
     private final NodeTls tls;
-    private final OrderlyStop stop = new OrderlyStop(STOP_MS, NodeCore::exitLate);
+    private final NodeHost host;
+    private final OrderlyStop stop;
+    private final ProcessGauges processGauges = new ProcessGauges();
     private final NodeContext node;
     private final NodeHealth health = new NodeHealth();
     private final PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -115,7 +117,10 @@ final class NodeCore implements AutoCloseable {
     private final ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("jofka-ticker").daemon().factory());
 
-    NodeCore(Settings settings, NodeAddresses addresses) {
+    /** @param opened receives what must be closed if this constructor fails */
+    NodeCore(Settings settings, NodeAddresses addresses, NodeHost host, Consumer<Component> opened) {
+        this.host = host;
+        stop = OrderlyStop.of(host);
         this.settings = settings;
         this.addresses = addresses;
         tls = new NodeTls(settings);
@@ -130,29 +135,17 @@ final class NodeCore implements AutoCloseable {
         problems = new ProblemWriter(nodeId, requestIds);
         ClusterSettings cluster = ClusterSettings.of(settings);
         alone = cluster.isAlone(nodeId);
-        peers = alone
-                ? null
-                : PeerNetworkFactory.of(
-                        settings,
-                        cluster,
-                        cluster.id(),
-                        () -> Optional.ofNullable(images).map(MetadataImages::current),
-                        tls.forPeers());
+        peers = alone ? null : peerNetwork(cluster, opened);
         controllers = new ControllerWait(cluster, nodeId, peers == null ? _ -> Optional.empty() : peers::failure);
         health.waitsFor(controllers::missing);
         Network bare = peers == null ? new NoNetwork() : peers;
-        lab = FailureLabFactory.of(settings, node, bare, events);
+        lab = FailureLabFactory.of(settings, node, bare, events, host);
         Network net = lab == null ? bare : lab.net();
         live.serve(net);
         KafkaRaftMetadataLog log =
                 new KafkaRaftMetadataLog(NodeConfigFactory.raft(settings), net, clock, random, events);
-        directory = LogDirectory.open(
-                node,
-                settings.path("jofka.data-dir").resolve("log"),
-                log.clusterId(),
-                FailureLabFactory.disk(lab, NioDisk.forLogs()),
-                NodeConfigFactory.storage(settings));
-        directory.reserve(settings.number("jofka.log.reserve"));
+        opened.accept(new Component("metadata log", log::close));
+        directory = logDirectory(log.clusterId(), opened);
         metadata = new MetadataPlane(
                 NodeConfigFactory.metadata(settings, directory.directoryId()),
                 log,
@@ -161,30 +154,54 @@ final class NodeCore implements AutoCloseable {
                 node,
                 live.events().local(),
                 this::fatal);
+        opened.accept(new Component("metadata", metadata::close));
         images = metadata.images();
         access = new UserAccess(settings, metadata, node);
-        EffectiveConfigs configs = metadata.configs();
-        broker = new Broker(
-                node,
-                NodeConfigFactory.broker(settings),
-                new DirectoryStore(directory),
-                new ControllerServices(
-                        metadata.incarnation(),
-                        metadata.images(),
-                        configs,
-                        metadata.producerIds(),
-                        metadata.isrChanges()::propose),
-                metadata.watched(net),
-                health::unhealthy);
-        broker.watched(live.traffic());
-        broker.scrubEvery(settings.number("jofka.log.scrub-interval"));
+        broker = broker(net, opened);
         platform = platform(net);
         extensions = new Extensions(platform);
         demo = new DemoLoads(nodeId, clock, events, net, platform::nodeIds);
-        createFeatures(cluster.broker() ? cluster.controllers().size() : 1);
-        kafka = kafkaListener().limitedBy(metadata.images(), configs);
+        createFeatures(cluster.broker() ? cluster.controllers().size() : 1, opened);
+        kafka = kafkaListener().limitedBy(metadata.images(), metadata.configs());
         ScheduledFuture<?> _ = ticker.scheduleWithFixedDelay(this::sweep, 1, 1, TimeUnit.SECONDS);
         tls.watch(ticker, events, metrics);
+    }
+
+    private PeerNetwork peerNetwork(ClusterSettings cluster, Consumer<Component> opened) {
+        Supplier<Optional<ClusterImage>> image =
+                () -> Optional.ofNullable(images).map(MetadataImages::current);
+        PeerNetwork network = PeerNetworkFactory.of(settings, cluster, cluster.id(), image, tls.forPeers());
+        opened.accept(new Component("internal network", network::close));
+        return network;
+    }
+
+    private LogDirectory logDirectory(String clusterId, Consumer<Component> opened) {
+        Path folder = settings.path("jofka.data-dir").resolve("log");
+        Disk disk = FailureLabFactory.disk(lab, NioDisk.forLogs());
+        LogDirectory logs = LogDirectory.open(node, folder, clusterId, disk, NodeConfigFactory.storage(settings));
+        opened.accept(new Component("log directory", logs::close));
+        logs.reserve(settings.number("jofka.log.reserve"));
+        return logs;
+    }
+
+    private Broker broker(Network net, Consumer<Component> opened) {
+        ControllerServices controller = new ControllerServices(
+                metadata.incarnation(),
+                metadata.images(),
+                metadata.configs(),
+                metadata.producerIds(),
+                metadata.isrChanges()::propose);
+        Broker built = new Broker(
+                node,
+                NodeConfigFactory.broker(settings),
+                new DirectoryStore(directory),
+                controller,
+                metadata.watched(net),
+                health::unhealthy);
+        opened.accept(new Component("broker", () -> built.close().get()));
+        built.watched(live.traffic());
+        built.scrubEvery(settings.number("jofka.log.scrub-interval"));
+        return built;
     }
 
     /** Opens the internal port, since the controllers need each other, and reports those that the node waits for. */
@@ -225,11 +242,10 @@ final class NodeCore implements AutoCloseable {
         }
     }
 
-    /** Ends the process, since a node must not serve without its metadata; its supervisor restarts it. */
+    /** Ends the node, since it must not serve without its metadata. */
     void fatal(String what, Throwable cause) {
         health.unhealthy(cause);
-        LOGGER.log(System.Logger.Level.ERROR, what + ": the process exits", cause);
-        Runtime.getRuntime().halt(EXIT_FAULT);
+        host.fail(what, cause);
     }
 
     private Platform platform(Network net) {
@@ -267,11 +283,12 @@ final class NodeCore implements AutoCloseable {
                 live.figures());
     }
 
-    private void createFeatures(int expectedBrokers) {
+    private void createFeatures(int expectedBrokers, Consumer<Component> opened) {
         for (FeatureType type : Features.ALL) {
             features.add(type.create()
                     .apply(new FeatureContext(
                             platform, extensions, settings, broker, expectedBrokers, List.copyOf(features))));
+            opened.accept(new Component("feature", features.getLast()::close));
         }
         Observe.serve(
                 platform,
@@ -335,6 +352,12 @@ final class NodeCore implements AutoCloseable {
      * accepts Kafka clients. Returns what the listeners advertise, REST first.
      */
     List<Advertised> open(int restPort) {
+        if (restPort <= 0) {
+            // the web server only logs that it cannot listen
+            throw new StartFailure(
+                    "REST port " + settings.text("server.port") + " is already in use. Set server.port to use another.",
+                    null);
+        }
         try {
             if (peers != null) {
                 meetControllers(peers);
@@ -366,7 +389,7 @@ final class NodeCore implements AutoCloseable {
                     metadata.watched(platform.net()));
             health.opened(new SyncCheck(
                     node.nodeId(), metadata.images()::current, node.clock(), settings.number("jofka.health.sync-max")));
-            Thread.ofVirtual().name("jofka-process-metrics").start(() -> ProcessGauges.register(metrics));
+            Thread.ofVirtual().name("jofka-process-metrics").start(() -> processGauges.register(metrics));
             return listeners;
         } catch (StartFailure e) {
             throw e;
@@ -403,12 +426,12 @@ final class NodeCore implements AutoCloseable {
     }
 
     /** Ends what clients and other nodes use; requests are answered meanwhile, and forwarded where others lead. */
-    void leave() {
+    void leave(boolean handOver) {
         health.closing();
         int self = settings.integer("server.node-id");
         live.events().publish("node.stopping", "Node " + self + " is stopping", Map.of("node", self));
-        if (!alone && registered) {
-            stop.step("leadership", this::handOver);
+        if (handOver && !alone && registered) {
+            stop.step("leadership", () -> Handover.run(self, metadata, broker));
         }
         stop.step("demo loads", demo::close);
         stop.step("tails of records", platform.data().streams()::endTails);
@@ -419,7 +442,6 @@ final class NodeCore implements AutoCloseable {
     public void close() {
         stop.step("record streams", platform.data().streams()::close);
         features.reversed().forEach(feature -> stop.step(feature.getClass().getSimpleName(), feature::close));
-
         stop.step("Kafka listener", () -> kafka.stop(DRAIN_MS));
         stop.step("live", live::close);
         stop.step("broker", () -> broker.close().get());
@@ -433,37 +455,8 @@ final class NodeCore implements AutoCloseable {
             stop.step("internal network", net::close);
         }
         ticker.shutdownNow();
+        processGauges.close();
         stop.close();
         LOGGER.log(System.Logger.Level.INFO, "stopped");
-    }
-
-    private static void exitLate(String step) {
-        LOGGER.log(
-                System.Logger.Level.ERROR,
-                "not stopped after {0} s, because closing this takes too long: {1}. The process exits; the next start"
-                        + " checks the logs",
-                STOP_MS / 1_000,
-                step);
-        Runtime.getRuntime().halt(EXIT_FAULT);
-    }
-
-    /** Moves leadership to other nodes before this node rejects requests; those that arrive meanwhile are forwarded. */
-    private void handOver() throws Exception {
-        metadata.leave(LEAVE_MS).get(LEAVE_MS + 1_000L, TimeUnit.MILLISECONDS);
-        int self = settings.integer("server.node-id");
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LEAVE_MS);
-        MetadataImages newest = metadata.images();
-        while (System.nanoTime() < deadline && leads(newest.current(), self)) {
-            newest.await(newest.current().index() + 1, 100);
-        }
-        while (System.nanoTime() < deadline && broker.isHandingOver()) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
-        }
-    }
-
-    private static boolean leads(ClusterImage image, int node) {
-        return image.topics().stream()
-                .flatMap(topic -> topic.partitions().stream())
-                .anyMatch(partition -> partition.leader() == node);
     }
 }

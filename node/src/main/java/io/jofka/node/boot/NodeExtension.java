@@ -24,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  * Ties the node to the lifecycle of the MicroProfile container: built before the HTTP server, opened after it is bound.
  */
 public class NodeExtension implements Extension {
-    private static final System.Logger LOGGER = System.getLogger(NodeExtension.class.getName());
-
     /** Nodes that start together, their launcher and their first clients have the processor before what can wait. */
     private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -41,34 +39,12 @@ public class NodeExtension implements Extension {
         Settings read = SettingsSources.read(ConfigProvider.getConfig());
         JsonLogFormatter.apply(read);
         ShutdownLogging.keep();
-        NodeAddresses addresses = NodeAddresses.of(read, ThisMachine.real());
-        StartChecks.run(read, addresses)
-                .forEach(warning -> LOGGER.log(System.Logger.Level.WARNING, "Setting: " + warning));
-        ListenAddress.requireFree(read.text("server.address"), read.integer("server.port"));
-        LOGGER.log(
-                System.Logger.Level.INFO,
-                "Jofka {0}, data in {1}, non-default settings: {2}",
-                Version.text(),
-                read.path("jofka.data-dir"),
-                read.changed().isEmpty() ? "none" : String.join(", ", read.changed()));
         settings = read;
-        DataFolder.create(read.path("jofka.data-dir"));
-        NodeCore built = build(read, addresses);
-        DataFolder.protect(read.path("jofka.data-dir"));
+        NodeCore built = NodeFactory.create(read, new ProcessHost());
         core = built;
         ServerCdiExtension server = beans.getExtension(ServerCdiExtension.class);
         built.customise(ServerBuilderAccess.of(server));
         late = built.routes(server.serverRoutingBuilder());
-    }
-
-    private static NodeCore build(Settings settings, NodeAddresses addresses) {
-        try {
-            return new NodeCore(settings, addresses);
-        } catch (StartFailure e) {
-            throw e;
-        } catch (RuntimeException e) {
-            throw new StartFailure(String.valueOf(e.getMessage()), e);
-        }
     }
 
     void open(
@@ -81,12 +57,6 @@ public class NodeExtension implements Extension {
             throw new IllegalStateException("the container was opened before the node was built");
         }
         int restPort = beans.getExtension(ServerCdiExtension.class).port();
-        if (restPort <= 0) {
-            // the container continues without its server
-            throw new StartFailure(
-                    "REST port " + read.text("server.port") + " is already in use. Set server.port to use another.",
-                    null);
-        }
         List<Advertised> listeners = built.open(restPort);
         long tookMs = System.currentTimeMillis()
                 - ManagementFactory.getRuntimeMXBean().getStartTime();
@@ -120,7 +90,7 @@ public class NodeExtension implements Extension {
         leaving = true;
         NodeCore built = core;
         if (built != null) {
-            built.leave();
+            built.leave(true);
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
  */
 final class OrderlyStop implements AutoCloseable {
     private static final System.Logger LOGGER = System.getLogger(OrderlyStop.class.getName());
+    private static final int LIMIT_S = 90;
 
     private final long limitMs;
     private final Consumer<String> late;
@@ -24,6 +25,21 @@ final class OrderlyStop implements AutoCloseable {
     OrderlyStop(long limitMs, Consumer<String> late) {
         this.limitMs = limitMs;
         this.late = late;
+    }
+
+    /** With the time limit of a node. */
+    static OrderlyStop of(NodeHost host) {
+        return new OrderlyStop(
+                TimeUnit.SECONDS.toMillis(LIMIT_S),
+                step -> host.abandon(
+                        "not stopped after " + LIMIT_S + " s, because closing this takes too long: " + step));
+    }
+
+    /** Something that is open, with its name for the log. */
+    record Component(String name, Step close) {}
+
+    void steps(Iterable<Component> components) {
+        components.forEach(component -> step(component.name(), component.close()));
     }
 
     interface Step {

@@ -40,7 +40,8 @@ final class ReadyLine {
         return listener.endpoint().port() != listener.openPort();
     }
 
-    private static String shown(String ownHost, Advertised listener) {
+    /** Host and port at which this machine reaches a listener. */
+    static String shown(String ownHost, Advertised listener) {
         return isMapped(listener) ? ownHost + ":" + listener.openPort() : text(listener.endpoint());
     }
 

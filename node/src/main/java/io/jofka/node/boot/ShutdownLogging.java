@@ -12,21 +12,29 @@ public final class ShutdownLogging extends LogManager {
     private static final String ENGINE = "org.apache.kafka.raft.KafkaRaftClient";
 
     /** Log managers themselves keep only weak references to loggers. */
-    private volatile @Nullable Logger engine;
+    @SuppressWarnings({"unused", "FieldCanBeLocal"})
+    private static volatile @Nullable Logger engine;
+
+    private volatile boolean kept;
 
     /** Keeps the current configuration until the process has ended. */
     static void keep() {
         if (getLogManager() instanceof ShutdownLogging manager) {
-            Logger logger = Logger.getLogger(ENGINE);
-            // a warning that no other controller took over, also where there is none
-            logger.setFilter(line -> !String.valueOf(line.getMessage()).endsWith("shutdown timed out after 0ms"));
-            manager.engine = logger;
+            filterEngine();
+            manager.kept = true;
         }
+    }
+
+    /** Drops the Raft engine's warning that no other controller took over, which it also logs where there is none. */
+    static void filterEngine() {
+        Logger logger = Logger.getLogger(ENGINE);
+        logger.setFilter(line -> !String.valueOf(line.getMessage()).endsWith("shutdown timed out after 0ms"));
+        engine = logger;
     }
 
     @Override
     public void reset() {
-        if (engine == null) {
+        if (!kept) {
             super.reset();
         }
     }

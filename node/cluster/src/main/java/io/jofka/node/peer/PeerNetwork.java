@@ -125,6 +125,8 @@ public final class PeerNetwork implements Network, AutoCloseable {
             encryption.ifPresent(tls -> tls.encrypt(server));
             return server.host(config.host())
                     .port(config.port())
+                    .shutdownHook(false)
+                    .featuresDiscoverServices(false)
                     .connectionOptions(options -> options.tcpNoDelay(true))
                     .maxTcpConnections(config.maxConnections())
                     .shutdownGracePeriod(Duration.ofMillis(CLOSE_MS))

@@ -22,11 +22,7 @@ public final class FailureLab implements AutoCloseable {
     private final FaultyNetwork net;
 
     /** @param here events for the readers of this node only */
-    public FailureLab(NodeContext node, LabConfig config, Network net, EventSink here) {
-        this(node, config, net, here, new OwnProcess());
-    }
-
-    FailureLab(NodeContext node, LabConfig config, Network net, EventSink here, ProcessFaults process) {
+    public FailureLab(NodeContext node, LabConfig config, Network net, EventSink here, ProcessFaults process) {
         this.self = node.nodeId();
         this.config = config;
         this.events = node.events();

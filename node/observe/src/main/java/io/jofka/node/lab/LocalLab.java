@@ -121,6 +121,9 @@ final class LocalLab {
     }
 
     private LabResponse pause(long ttlMs) {
+        if (!process.canPause()) {
+            return report(0, "node " + self + " cannot be paused, because it is embedded in another program");
+        }
         if (isTooLong(ttlMs)) {
             return report(0, "node " + self + " cannot be paused for " + ttlMs + " ms");
         }

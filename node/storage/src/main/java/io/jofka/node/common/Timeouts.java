@@ -6,6 +6,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Timeouts {
     /**
-     * The timer thread is woken when a timeout is due before all others. An empty task keeps that from happening to
+     * The timer thread is woken when a timeout is due before all others. While timeouts are set, an empty task keeps that from happening to
      * timeouts that are not shorter than this, such as those of consumers that wait for records.
      */
     private static final int PERIOD_MS = 500;
@@ -24,9 +25,13 @@ public final class Timeouts {
     private static final ScheduledThreadPoolExecutor TIMER = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().name("jofka-timeouts").daemon().factory());
 
+    private static final AtomicBoolean TICKING = new AtomicBoolean();
+
     static {
         TIMER.setRemoveOnCancelPolicy(true);
-        var _ = TIMER.scheduleAtFixedRate(() -> {}, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
+        // the thread ends when no node needs it
+        TIMER.setKeepAliveTime(2L * PERIOD_MS, TimeUnit.MILLISECONDS);
+        TIMER.allowCoreThreadTimeOut(true);
     }
 
     private Timeouts() {}
@@ -37,7 +42,22 @@ public final class Timeouts {
      * {@link LockSupport#unpark} has given to the caller.
      */
     public static Future<?> after(long nanos, Runnable task) {
+        if (!TICKING.get() && TICKING.compareAndSet(false, true)) {
+            scheduleTick();
+        }
         return TIMER.schedule(task, nanos, TimeUnit.NANOSECONDS);
+    }
+
+    private static void scheduleTick() {
+        var _ = TIMER.schedule(Timeouts::tick, PERIOD_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private static void tick() {
+        if (TIMER.getQueue().isEmpty()) {
+            TICKING.set(false);
+        } else {
+            scheduleTick();
+        }
     }
 
     /** Like {@link Future#get(long, TimeUnit)}: a timeout leaves the future as it is. */

@@ -49,8 +49,7 @@ final class BrokerLoggers {
 
     private static Level level(String name) {
         for (String one = name; ; one = above(one)) {
-            Logger logger = LogManager.getLogManager().getLogger(one);
-            Level own = logger == null ? null : logger.getLevel();
+            Level own = Logger.getLogger(one).getLevel();
             if (own != null || one.isEmpty()) {
                 return own == null ? Level.INFO : own;
             }

@@ -86,7 +86,9 @@ class NodeGaugesTest {
     @Test
     void theProcessIsDescribed() {
         PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        ProcessGauges.register(metrics);
+        try (ProcessGauges process = new ProcessGauges()) {
+            process.register(metrics);
+        }
         String all = metrics.scrape();
         for (String name : List.of(
                 "jvm_memory_used_bytes{area=\"heap\"",

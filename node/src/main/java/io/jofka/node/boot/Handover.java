@@ -1,0 +1,33 @@
+package io.jofka.node.boot;
+
+import io.jofka.node.broker.replica.Broker;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.controller.runtime.MetadataPlane;
+import io.jofka.node.metadata.ClusterImage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** Moves leadership to other nodes before a node rejects requests; those that arrive meanwhile are forwarded. */
+final class Handover {
+    private static final int LEAVE_MS = 3_000;
+
+    private Handover() {}
+
+    static void run(int self, MetadataPlane metadata, Broker broker) throws Exception {
+        metadata.leave(LEAVE_MS).get(LEAVE_MS + 1_000L, TimeUnit.MILLISECONDS);
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LEAVE_MS);
+        MetadataImages newest = metadata.images();
+        while (System.nanoTime() < deadline && leads(newest.current(), self)) {
+            newest.await(newest.current().index() + 1, 100);
+        }
+        while (System.nanoTime() < deadline && broker.isHandingOver()) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+        }
+    }
+
+    private static boolean leads(ClusterImage image, int node) {
+        return image.topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .anyMatch(partition -> partition.leader() == node);
+    }
+}
