@@ -80,8 +80,8 @@ record NodeDecisions(MetadataLimits limits) {
     /**
      * Changes one replica of a restarted node. If another replica is in sync or eligible, that one leads. Otherwise the
      * node continues in a new epoch: records that the previous incarnation had not flushed may be lost, and offsets
-     * written twice must be distinguishable (KIP-101). If the node has another disk, no replica is known to have the
-     * records, and an operator must decide.
+     * written twice must be distinguishable (KIP-101). That also holds for the last eligible replica if none is in
+     * sync. If the node has another disk, no replica is known to have the records, and an operator must decide.
      *
      * <p>With {@code durability=forced}, all acknowledged records are on disk, so the replica stays in sync: after a
      * crash of all nodes, the others may be dead without being known to be, and removing the replica that returns would
@@ -116,7 +116,8 @@ record NodeDecisions(MetadataLimits limits) {
             draft.isr = PartitionDraft.without(draft.isr, self);
             leadership.repair(topic, draft);
         }
-        if (!leadership.forced(topic)) {
+        boolean lastElectable = draft.isr.isEmpty() && draft.eligible.equals(self);
+        if (!leadership.forced(topic) && !lastElectable) {
             draft.eligible = PartitionDraft.without(draft.eligible, self);
         }
     }

@@ -8,9 +8,11 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.metadata.Decision;
 import io.jofka.node.metadata.MetadataCommand.AlterConfigs;
+import io.jofka.node.metadata.MetadataCommand.AlterIsr;
 import io.jofka.node.metadata.MetadataCommand.ConfigChange;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
+import io.jofka.node.metadata.MetadataCommand.IsrChange;
 import io.jofka.node.metadata.MetadataCommand.NewTopic;
 import io.jofka.node.metadata.MetadataCommand.RegisterNode;
 import io.jofka.node.metadata.MetadataLimits;
@@ -126,11 +128,31 @@ final class EligibleTest {
         create(Map.of(MIN_ISR, "2", "durability", "replicated"));
         twoOfThreeDie();
         fence(2, false);
-        NodeImage last = kit.image.node(1).orElseThrow();
-        kit.run(RegisterNode.of(
-                kit.image,
-                new NodeImage(1, new UUID(9, 9), true, true, true, "", last.endpoints(), last.logDirectories())));
+        restart(1);
         assertThat("node 1 may have lost its page cache", state(), is("leader 2 isr [2] eligible []"));
+    }
+
+    @Test
+    void theLastEligibleReplicaLeadsAfterItsRestartIfNoneIsInSync() {
+        create(Map.of(MIN_ISR, "2", "durability", "replicated"));
+        twoOfThreeDie();
+        fence(3, false);
+        TopicImage topic = kit.image.topic("t").orElseThrow();
+        PartitionImage p = topic.partitions().getFirst();
+        IsrChange resignation = new IsrChange(topic.id(), 0, p.leaderEpoch(), p.partitionEpoch(), List.of(), Map.of());
+        kit.run(new AlterIsr(1, kit.image.node(1).orElseThrow().incarnation(), List.of(resignation)));
+        assertThat(state(), is("leader -1 isr [] eligible [2]"));
+        restart(2);
+        fence(2, false);
+        assertThat(state(), is("leader 2 isr [2] eligible []"));
+    }
+
+    private void restart(int node) {
+        NodeImage last = kit.image.node(node).orElseThrow();
+        MachineFixture.accepted(kit.run(RegisterNode.of(
+                kit.image,
+                new NodeImage(
+                        node, new UUID(9, node), true, true, true, "", last.endpoints(), last.logDirectories()))));
     }
 
     @Test
