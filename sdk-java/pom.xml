@@ -20,4 +20,14 @@
     <!-- checks classes without locks in every order of their accesses to memory -->
     <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <profiles>
+    <profile>
+      <!-- the test fixtures that choose seeds; a build without tests has none -->
+      <id>fixtures</id>
+      <activation><property><name>!maven.test.skip</name></property></activation>
+      <dependencies>
+        <dependency><groupId>io.jofka</groupId><artifactId>jofka-api</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -43,6 +43,9 @@
       <!-- modules use the test fixtures of those below them; a build without tests has none -->
       <id>fixtures</id>
       <activation><property><name>!maven.test.skip</name></property></activation>
+      <dependencies>
+        <dependency><groupId>io.jofka</groupId><artifactId>jofka-api</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>

@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.instanceOf;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.api.sim.Seeds;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
@@ -16,7 +17,7 @@ class BatchRewriterTest {
 
     @Test
     void recordsThatStayKeepOffsetsTimesAndProducer() {
-        for (long seed = 0; seed < 200; seed++) {
+        Seeds.of(200).forEach(seed -> {
             RandomRecords draw = new RandomRecords(seed);
             ByteBuffer from = KafkaBatches.build(KafkaBatches.Shape.draw(draw), draw.batch(1_000));
             List<LogRecord> all = BatchReader.of(from, 0, LIMITS).toList();
@@ -39,7 +40,7 @@ class BatchRewriterTest {
             assertThat(at, BatchChecks.storedStructure(to, 1 << 30), instanceOf(BatchCheck.Valid.class));
             assertThat(at, BatchChecks.storedRecords(to, LIMITS), instanceOf(BatchCheck.Valid.class));
             assertSameFrame(at, BatchHeader.read(from, 0), BatchHeader.read(to, 0), expected);
-        }
+        });
     }
 
     private static void assertSameFrame(String at, BatchHeader before, BatchHeader after, List<LogRecord> records) {

@@ -10,11 +10,14 @@ import static org.hamcrest.Matchers.not;
 
 import com.sun.management.ThreadMXBean;
 import io.jofka.api.fault.Fault;
+import io.jofka.api.sim.Seeds;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -26,21 +29,29 @@ class HostileTest {
 
     @Test
     void whateverTheBytesAreTheChecksAnswerAndTheReadersThrowBadBatch() {
-        int refused = 0;
-        for (long seed = 0; seed < 1_500; seed++) {
-            RandomRecords draw = new RandomRecords(seed);
-            Random random = draw.random();
-            ByteBuffer batch = RoundTripTest.build(draw.oneOf(Compression.values()), draw.batch(0), 0);
-            for (int i = random.nextInt(4); i >= 0; i--) {
-                batch.put(random.nextInt(Math.min(batch.limit(), 200)), HostileBytes.interesting(random));
-            }
-            if (random.nextBoolean()) {
-                HostileBytes.repair(batch);
-            }
-            batch.limit(random.nextInt(4) == 0 ? random.nextInt(batch.limit() + 1) : batch.limit());
-            refused += survives(batch) ? 0 : 1;
+        Seeds.of(1_500).forEach(seed -> survives(damaged(seed)));
+    }
+
+    @Test
+    @Tag("slow")
+    void manyDamagedBatchesAreRefused() {
+        AtomicInteger refused = new AtomicInteger();
+        Seeds.fixed(300).forEach(seed -> refused.addAndGet(survives(damaged(seed)) ? 0 : 1));
+        assertThat(refused.get(), greaterThan(80));
+    }
+
+    private static ByteBuffer damaged(long seed) {
+        RandomRecords draw = new RandomRecords(seed);
+        Random random = draw.random();
+        ByteBuffer batch = RoundTripTest.build(draw.oneOf(Compression.values()), draw.batch(0), 0);
+        for (int i = random.nextInt(4); i >= 0; i--) {
+            batch.put(random.nextInt(Math.min(batch.limit(), 200)), HostileBytes.interesting(random));
         }
-        assertThat(refused, greaterThan(400));
+        if (random.nextBoolean()) {
+            HostileBytes.repair(batch);
+        }
+        batch.limit(random.nextInt(4) == 0 ? random.nextInt(batch.limit() + 1) : batch.limit());
+        return batch;
     }
 
     @Test

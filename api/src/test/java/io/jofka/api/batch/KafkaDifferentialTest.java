@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.instanceOf;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.api.sim.Seeds;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -19,11 +20,11 @@ import org.junit.jupiter.api.Test;
 /** Our codec against Kafka's own, on valid batches, in both directions. */
 class KafkaDifferentialTest {
     private static final InflationLimits LIMITS = InflationLimits.defaults();
-    private static final int SEEDS = RandomRecords.seeds(400);
+    private static final Seeds SEEDS = Seeds.of(400);
 
     @Test
     void weReadWhatKafkaBuilds() {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        SEEDS.forEach(seed -> {
             RandomRecords draw = new RandomRecords(seed);
             long base = draw.random().nextLong(1L << 55);
             List<LogRecord> records = draw.batch(base);
@@ -34,12 +35,12 @@ class KafkaDifferentialTest {
             assertThat(at, BatchChecks.records(batch, LIMITS), instanceOf(BatchCheck.Valid.class));
             assertSameFields(at, batch);
             assertThat(at, BatchReader.of(batch, 0, LIMITS).toList(), is(KafkaBatches.read(batch)));
-        }
+        });
     }
 
     @Test
     void kafkaReadsWhatWeBuild() {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        SEEDS.forEach(seed -> {
             RandomRecords draw = new RandomRecords(seed);
             long base = draw.random().nextLong(1L << 55);
             List<LogRecord> records = draw.batch(base);
@@ -51,12 +52,12 @@ class KafkaDifferentialTest {
                     at,
                     KafkaBatches.read(batch),
                     is(BatchReader.of(batch, 0, LIMITS).toList()));
-        }
+        });
     }
 
     @Test
     void withoutCompressionBothBuildTheSameBytes() {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        SEEDS.forEach(seed -> {
             RandomRecords draw = new RandomRecords(seed);
             long base = draw.random().nextLong(1L << 55);
             List<LogRecord> records = draw.batch(base);
@@ -72,7 +73,7 @@ class KafkaDifferentialTest {
                     drawn.leaderEpoch());
             assertThat(
                     "seed " + seed + " " + shape, build(shape, records, base), is(KafkaBatches.build(shape, records)));
-        }
+        });
     }
 
     @Test
@@ -126,7 +127,7 @@ class KafkaDifferentialTest {
 
     @Test
     void recompressedBatchesHoldTheSameForKafka() {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        SEEDS.forEach(seed -> {
             RandomRecords draw = new RandomRecords(seed);
             List<LogRecord> records = draw.batch(draw.random().nextLong(1L << 55));
             ByteBuffer from = KafkaBatches.build(KafkaBatches.Shape.draw(draw), records);
@@ -136,12 +137,12 @@ class KafkaDifferentialTest {
             assertThat(at, KafkaBatches.read(to), is(KafkaBatches.read(from)));
             assertSameFields(at, to);
             assertThat(at, BatchHeader.read(to, 0).compression(), is(codec));
-        }
+        });
     }
 
     @Test
     void aDeleteHorizonIsReadByKafkaAndChangesNoTimestamp() {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        SEEDS.forEach(seed -> {
             RandomRecords draw = new RandomRecords(seed);
             List<LogRecord> records = draw.batch(1000);
             ByteBuffer from = KafkaBatches.build(KafkaBatches.Shape.draw(draw), records);
@@ -150,7 +151,7 @@ class KafkaDifferentialTest {
             assertThat(KafkaBatches.only(to).deleteHorizonMs(), is(OptionalLong.of(1_234_567_890_123L)));
             assertThat("seed " + seed, KafkaBatches.read(to), is(KafkaBatches.read(from)));
             assertSameFields("seed " + seed, to);
-        }
+        });
     }
 
     private static ByteBuffer build(KafkaBatches.Shape shape, List<LogRecord> records, long base) {

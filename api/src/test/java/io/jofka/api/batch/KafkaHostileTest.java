@@ -4,12 +4,14 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.api.sim.Seeds;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,7 +21,6 @@ import org.junit.jupiter.api.Test;
  */
 class KafkaHostileTest {
     private static final InflationLimits LIMITS = InflationLimits.defaults();
-    private static final int SEEDS = RandomRecords.seeds(1_500);
 
     /** Where Kafka's reader is laxer, by what we say; each is a row of docs/internals/format.md. */
     private static final List<Pattern> STRICTER = List.of(
@@ -37,14 +38,16 @@ class KafkaHostileTest {
 
     @Test
     void damagedBatchesAreJudgedAlike() {
-        TreeMap<String, Integer> seen = new TreeMap<>();
-        for (long seed = 0; seed < SEEDS; seed++) {
-            RandomRecords draw = new RandomRecords(seed);
-            ByteBuffer hostile = draw(draw);
-            judge("seed " + seed, hostile, seen);
-        }
-        assertThat(seen.toString(), seen.getOrDefault("both refuse", 0), greaterThan(SEEDS / 10));
-        assertThat(seen.toString(), seen.getOrDefault("both accept", 0), greaterThan(SEEDS / 10));
+        Seeds.of(1_500).forEach(KafkaHostileTest::judge);
+    }
+
+    @Test
+    @Tag("slow")
+    void manyDamagedBatchesAreAcceptedAndManyRefused() {
+        Map<String, Integer> seen = new TreeMap<>();
+        Seeds.fixed(300).forEach(seed -> seen.merge(judge(seed), 1, Integer::sum));
+        assertThat(seen.toString(), seen.getOrDefault("both refuse", 0), greaterThan(30));
+        assertThat(seen.toString(), seen.getOrDefault("both accept", 0), greaterThan(30));
     }
 
     private static ByteBuffer draw(RandomRecords draw) {
@@ -61,23 +64,22 @@ class KafkaHostileTest {
         };
     }
 
-    private static void judge(String at, ByteBuffer hostile, Map<String, Integer> seen) {
+    private static String judge(long seed) {
+        ByteBuffer hostile = draw(new RandomRecords(seed));
         String refused = ours(hostile);
         List<LogRecord> theirs = theirs(hostile);
-        String verdict;
         if (refused.isEmpty()) {
             List<LogRecord> read = BatchReader.of(hostile, 0, LIMITS).toList();
-            assertThat(at + ": we accept, Kafka's records are", theirs, is(read));
-            verdict = "both accept";
-        } else if (theirs == null) {
-            verdict = "both refuse";
-        } else {
-            boolean known = STRICTER.stream()
-                    .anyMatch(sentence -> sentence.matcher(refused).matches());
-            assertThat(at + ": Kafka accepts; we say: " + refused, known, is(true));
-            verdict = "stricter";
+            assertThat("we accept, Kafka's records are", theirs, is(read));
+            return "both accept";
         }
-        seen.merge(verdict, 1, Integer::sum);
+        if (theirs == null) {
+            return "both refuse";
+        }
+        boolean known =
+                STRICTER.stream().anyMatch(sentence -> sentence.matcher(refused).matches());
+        assertThat("Kafka accepts; we say: " + refused, known, is(true));
+        return "stricter";
     }
 
     /** The sentence of refusal, empty if accepted. */

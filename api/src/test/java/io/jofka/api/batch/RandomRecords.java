@@ -80,9 +80,4 @@ final class RandomRecords {
         }
         return headers;
     }
-
-    /** The number of seeds: {@code -Dseeds}, or {@code -Dseeds.percent} of the usual number. */
-    static int seeds(int usual) {
-        return Integer.getInteger("seeds", Math.max(1, usual * Integer.getInteger("seeds.percent", 100) / 100));
-    }
 }

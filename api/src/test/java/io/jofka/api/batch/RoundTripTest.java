@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.instanceOf;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.api.sim.Seeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,12 +15,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class RoundTripTest {
     private static final InflationLimits LIMITS = InflationLimits.defaults();
-    private static final int SEEDS = RandomRecords.seeds(60);
+    private static final Seeds SEEDS = Seeds.of(60);
 
     @ParameterizedTest
     @EnumSource
     void whatIsBuiltIsReadBackEqual(Compression codec) {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        SEEDS.forEach(seed -> {
             RandomRecords draw = new RandomRecords(seed);
             long base = draw.random().nextLong(1L << 50);
             List<LogRecord> records = draw.batch(base);
@@ -30,13 +31,13 @@ class RoundTripTest {
             assertThat(reader.header().compression(), is(codec));
             assertThat(reader.header().nextOffset(), is(base + records.size()));
             assertThat(reader.header().leaderEpoch(), is(7));
-        }
+        });
     }
 
     @ParameterizedTest
     @EnumSource
     void batchesAreReadFromDirectBuffersAtAnyPosition(Compression codec) {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        SEEDS.forEach(seed -> {
             RandomRecords draw = new RandomRecords(seed);
             ByteBuffer first = build(codec, draw.batch(0), 0);
             List<LogRecord> records = draw.batch(1000);
@@ -50,12 +51,12 @@ class RoundTripTest {
             assertThat(readers.size(), is(2));
             assertThat("seed " + seed, readers.get(1).toList(), is(records));
             assertThat(both.position(), is(13));
-        }
+        });
     }
 
     @Test
     void appendTimeReplacesEveryTimestampAndKeepsTheChecksumRight() {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        SEEDS.forEach(seed -> {
             RandomRecords draw = new RandomRecords(seed);
             ByteBuffer batch = build(draw.oneOf(Compression.values()), draw.batch(0), 0);
             BatchFields.setLogAppendTime(batch, 0, 123_456_789L);
@@ -63,7 +64,7 @@ class RoundTripTest {
             for (LogRecord record : BatchReader.of(batch, 0, LIMITS)) {
                 assertThat("seed " + seed, record.timestampMs(), is(123_456_789L));
             }
-        }
+        });
     }
 
     @Test
@@ -84,14 +85,14 @@ class RoundTripTest {
 
     @Test
     void recordsAreTheSameFromArraysAndFromBuffers() {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        SEEDS.forEach(seed -> {
             List<LogRecord> records = new RandomRecords(seed).batch(0);
             BatchBuilder arrays = new BatchBuilder(Compression.NONE, -1);
             for (LogRecord record : records) {
                 arrays.appendBytes(record.timestampMs(), bytes(record.key()), bytes(record.value()), record.headers());
             }
             assertThat("seed " + seed, arrays.build(0, 7), is(build(Compression.NONE, records, 0)));
-        }
+        });
     }
 
     private static byte @Nullable [] bytes(@Nullable ByteBuffer buffer) {
@@ -125,7 +126,7 @@ class RoundTripTest {
 
     @Test
     void sizeOfAnUncompressedBatchIsKnownBeforeItIsBuilt() {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        SEEDS.forEach(seed -> {
             BatchBuilder builder = new BatchBuilder(Compression.NONE, -1);
             for (LogRecord record : new RandomRecords(seed).batch(0)) {
                 int before = builder.sizeBytes();
@@ -135,7 +136,7 @@ class RoundTripTest {
             }
             int expected = builder.sizeBytes();
             assertThat("seed " + seed, builder.build(0, 0).limit(), is(expected));
-        }
+        });
     }
 
     static ByteBuffer build(Compression codec, List<LogRecord> records, long base) {

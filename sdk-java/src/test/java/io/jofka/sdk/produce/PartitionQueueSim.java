@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.not;
 
 import io.jofka.api.batch.Compression;
 import io.jofka.api.fault.Fault;
+import io.jofka.api.sim.Seeds;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.http.HttpRequest;
 import io.jofka.sdk.http.HttpResponse;
@@ -44,11 +45,7 @@ class PartitionQueueSim {
 
     @Test
     void recordsAreStoredOnceAndInOrderWhateverIsLostOrLate() {
-        long first = Long.getLong("seed", 1);
-        long count = System.getProperty("seed") == null ? Long.getLong("seeds", 500) : 1;
-        for (long seed = first; seed < first + count; seed++) {
-            new World(seed).run();
-        }
+        Seeds.of(500).forEach(seed -> new World(seed).run());
     }
 
     /** One history. */

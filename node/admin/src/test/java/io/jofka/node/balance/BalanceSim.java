@@ -4,12 +4,12 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThanOrEqualTo;
 
+import io.jofka.api.sim.Seeds;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.BalanceState;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
-import io.jofka.node.sim.Seeds;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -5,10 +5,10 @@ import static org.hamcrest.Matchers.lessThan;
 import static org.hamcrest.Matchers.lessThanOrEqualTo;
 
 import io.jofka.api.batch.BatchHeader;
+import io.jofka.api.sim.Seeds;
 import io.jofka.node.broker.BatchOrder.Arrival;
 import io.jofka.node.broker.replica.Batches;
 import io.jofka.node.common.TopicPartition;
-import io.jofka.node.sim.Seeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;

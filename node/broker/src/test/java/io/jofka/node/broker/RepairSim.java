@@ -1,21 +1,20 @@
 package io.jofka.node.broker;
 
 import static org.hamcrest.MatcherAssert.assertThat;
-import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.jofka.api.sim.PinnedSeeds;
+import io.jofka.api.sim.Seeds;
 import io.jofka.node.broker.replica.FileDamage;
 import io.jofka.node.broker.replica.ReplicaClients;
 import io.jofka.node.broker.replica.ReplicaController;
 import io.jofka.node.broker.replica.ReplicaFaults;
+import io.jofka.node.broker.replica.ReplicaLogging;
 import io.jofka.node.broker.replica.ReplicaNode;
-import io.jofka.node.broker.replica.ReplicaSeeds;
 import io.jofka.node.broker.replica.ReplicaTransactions;
 import io.jofka.node.broker.replica.ReplicaWorld;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.PartitionImage;
-import io.jofka.node.sim.Seeds;
 import io.jofka.node.storage.DamagedRecords;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.LogIntegrity;
@@ -27,10 +26,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,12 +43,12 @@ class RepairSim {
 
     @BeforeAll
     static void quiet() {
-        ReplicaSeeds.quiet();
+        ReplicaLogging.quiet();
     }
 
     @AfterAll
     static void loud() {
-        ReplicaSeeds.loud();
+        ReplicaLogging.loud();
     }
 
     @Test
@@ -59,13 +58,12 @@ class RepairSim {
 
     /** Each bug is a method of {@link LogIntegrity} that does nothing, or always answers the same. */
     @ParameterizedTest
-    @CsvSource({"needsRepair,false,damaged", "isEndConfirmed,true,A1", "restoreAborted,,G1a"})
-    void plantedBugIsFound(String method, @Nullable Boolean answer, String violation) {
+    @CsvSource({"needsRepair,false,damaged,8", "isEndConfirmed,true,A1,1", "restoreAborted,,G1a,2"})
+    @Tag("slow")
+    void plantedBugIsFound(String method, @Nullable Boolean answer, String violation, long pinned) {
         UnaryOperator<Log> planted = log ->
                 replacing(Log.class, log, "integrity", replacing(LogIntegrity.class, log.integrity(), method, answer));
-        AssertionError found = assertThrows(
-                AssertionError.class, () -> LongStream.rangeClosed(1, 300).forEach(seed -> run(seed, planted)));
-        assertThat(found.getMessage(), containsString(violation));
+        PinnedSeeds.assertFinds(method, violation, seed -> run(seed, planted), pinned);
     }
 
     private static <T> T replacing(Class<T> type, T real, String name, @Nullable Object answer) {

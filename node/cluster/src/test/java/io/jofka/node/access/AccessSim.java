@@ -4,7 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.is;
 
-import io.jofka.node.sim.Seeds;
+import io.jofka.api.sim.Seeds;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;

@@ -1,11 +1,8 @@
 package io.jofka.node.consensus;
 
-import static org.hamcrest.MatcherAssert.assertThat;
-import static org.hamcrest.Matchers.containsString;
-import static org.hamcrest.Matchers.empty;
-
+import io.jofka.api.sim.PinnedSeeds;
+import io.jofka.api.sim.Seeds;
 import io.jofka.node.consensus.SimulatedQuorum.Planted;
-import io.jofka.node.sim.Seeds;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -17,6 +14,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,73 +45,77 @@ class ConsensusSim {
 
     @Test
     void fixedVotersLoseNothingAndGoOn() {
-        Set<Mark> unseen = EnumSet.complementOf(EnumSet.copyOf(OF_CHANGES));
-        run(false, 300, unseen);
+        runRange(false, 300);
+    }
+
+    @Test
+    void rarePathsOfFixedVotersAreReached() {
+        PinnedSeeds.assertReach(
+                EnumSet.complementOf(EnumSet.copyOf(OF_CHANGES)),
+                seed -> run(seed, false, Planted.NOTHING).marks.keySet(),
+                2,
+                5);
     }
 
     /** The door for changes of voters is shut; this keeps the guard behind it alive (docs/internals/decisions/0020-fixed-voters.md). */
     @Test
     void guardedVotersMayChange() {
-        Set<Mark> unseen = EnumSet.complementOf(EnumSet.copyOf(OF_FIXED_VOTERS));
-        run(true, 150, unseen);
+        runRange(true, 150);
     }
 
-    private static void run(boolean changesVoters, int usual, Set<Mark> unseen) {
-        Seeds seeds = Seeds.of(usual);
+    @Test
+    void rarePathsOfChangingVotersAreReached() {
+        PinnedSeeds.assertReach(
+                EnumSet.complementOf(EnumSet.copyOf(OF_FIXED_VOTERS)),
+                seed -> run(seed, true, Planted.NOTHING).marks.keySet(),
+                30,
+                63);
+    }
+
+    private static void runRange(boolean changesVoters, int usual) {
         Map<String, Integer> met = new TreeMap<>();
-        seeds.forEach(seed -> {
+        Seeds.of(usual).forEach(seed -> {
             SimulatedQuorum quorum = run(seed, changesVoters, Planted.NOTHING);
-            quorum.marks.forEach((mark, times) -> {
-                unseen.remove(mark);
-                met.merge(mark.name(), times, Integer::sum);
-            });
+            quorum.marks.forEach((mark, times) -> met.merge(mark.name(), times, Integer::sum));
             quorum.failures.forEach((what, times) -> met.merge("ended: " + what, times, Integer::sum));
         });
         if (Integer.getInteger("seeds") != null) {
             System.out.println("changes of voters " + changesVoters + ": " + met);
         }
-        if (seeds.isComplete()) {
-            assertThat("paths that no seed met", unseen, empty());
-        }
     }
 
     private static SimulatedQuorum run(long seed, boolean changesVoters, Planted planted) {
-        return run(new QuorumRun(seed, changesVoters, planted, Optional.empty()), seed);
+        return run(new QuorumRun(seed, changesVoters, planted, Optional.empty()));
     }
 
-    private static SimulatedQuorum run(QuorumRun run, long seed) {
+    private static SimulatedQuorum run(QuorumRun run) {
         try {
             run.run();
             return run.quorum;
         } catch (RuntimeException | Error e) {
-            throw new AssertionError(
-                    "seed " + seed + " (-Dseed=" + seed + ") at " + run.quorum.timeline.nowMs() + " ms: "
-                            + e.getMessage(),
-                    e);
+            throw new AssertionError("at " + run.quorum.timeline.nowMs() + " ms: " + e.getMessage(), e);
         }
     }
 
     /** What is run above with logs in memory, with the engine's own log in files beside them: they must not differ. */
     @Test
+    @Tag("slow")
     void logInMemoryIsLikeTheOneInFiles(@TempDir Path directory) {
-        for (long seed = 1; seed <= 4; seed++) {
+        Seeds.fixed(4).forEach(seed -> {
             Path files = directory.resolve(Long.toString(seed));
-            run(new QuorumRun(seed, seed % 2 == 0, Planted.NOTHING, Optional.of(files)), seed);
-        }
+            run(new QuorumRun(seed, seed % 2 == 0, Planted.NOTHING, Optional.of(files)));
+        });
     }
 
     /** A simulation that cannot find them would say nothing about what it does not find. */
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NOTHING")
     void plantedFaultsAreFound(Planted planted) {
-        String found = "";
-        for (long seed = 1; seed <= 100 && found.isEmpty(); seed++) {
-            try {
-                run(seed, planted == Planted.NO_GUARD, planted);
-            } catch (AssertionError e) {
-                found = String.valueOf(e.getMessage());
-            }
-        }
-        assertThat(found, containsString(planted.finding));
+        long pinned = switch (planted) {
+            case NO_GUARD -> 19;
+            default -> 1;
+        };
+        PinnedSeeds.assertFinds(
+                planted, planted.finding, seed -> run(seed, planted == Planted.NO_GUARD, planted), pinned);
     }
 }

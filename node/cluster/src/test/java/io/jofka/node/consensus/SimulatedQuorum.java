@@ -26,7 +26,7 @@ final class SimulatedQuorum {
         /** A vote that a power cut takes back. */
         NO_VOTE("engine of node");
 
-        /** Part of what the first seed that finds it says. */
+        /** Part of the message of the failure that it causes. */
         final String finding;
 
         Planted(String finding) {

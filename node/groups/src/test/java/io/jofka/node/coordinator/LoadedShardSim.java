@@ -3,6 +3,8 @@ package io.jofka.node.coordinator;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.greaterThan;
 
+import io.jofka.api.sim.PinnedSeeds;
+import io.jofka.api.sim.Seeds;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
@@ -19,7 +21,6 @@ import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
 import io.jofka.node.groups.message.GroupSettings;
-import io.jofka.node.sim.Seeds;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +30,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -153,11 +153,11 @@ final class LoadedShardSim {
 
     @Test
     void noOffsetExpiresBeforeItsRetentionTime() {
-        Seeds seeds = Seeds.of(100);
-        AtomicInteger count = new AtomicInteger();
-        seeds.forEach(seed -> count.addAndGet(run(seed)));
-        if (seeds.isComplete()) {
-            assertThat("some offsets expire after their retention time", count.get(), greaterThan(0));
-        }
+        Seeds.of(100).forEach(LoadedShardSim::run);
+    }
+
+    @Test
+    void offsetsExpireAfterTheirRetentionTime() {
+        PinnedSeeds.assertReach(List.of("an expiry"), seed -> run(seed) > 0 ? List.of("an expiry") : List.of(), 1);
     }
 }

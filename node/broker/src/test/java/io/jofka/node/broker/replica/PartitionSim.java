@@ -1,17 +1,14 @@
 package io.jofka.node.broker.replica;
 
-import static org.hamcrest.MatcherAssert.assertThat;
-import static org.hamcrest.Matchers.greaterThan;
-import static org.hamcrest.Matchers.is;
-
+import io.jofka.api.sim.PinnedSeeds;
+import io.jofka.api.sim.Seeds;
 import io.jofka.node.broker.replica.SimPartition.Planted;
 import io.jofka.node.sim.PowerCut;
-import io.jofka.node.sim.Seeds;
 import io.jofka.node.storage.StorageFailure;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -43,7 +40,7 @@ class PartitionSim {
         QUIET.setLevel(null);
     }
 
-    /** Rare paths that a thousand seeds must cover. */
+    /** Rare paths that the pinned seeds must cover. */
     private enum Covered {
         CLEAN_STOP,
         KILL,
@@ -55,31 +52,25 @@ class PartitionSim {
 
     @Test
     void promisesHoldUnderFaults() {
-        Map<Covered, Integer> covered = new EnumMap<>(Covered.class);
-        Seeds seeds = Seeds.of(1_000);
-        seeds.forEach(seed -> run(seed, Planted.NOTHING, covered));
-        if (seeds.isComplete()) {
-            for (Covered path : Covered.values()) {
-                assertThat("seeds that cover " + path, covered.getOrDefault(path, 0), greaterThan(0));
-            }
-        }
+        Seeds.of(1_000).forEach(seed -> run(seed, Planted.NOTHING));
+    }
+
+    @Test
+    void rarePathsAreReached() {
+        PinnedSeeds.assertReach(EnumSet.allOf(Covered.class), seed -> run(seed, Planted.NOTHING), 5, 6);
     }
 
     @ParameterizedTest
     @EnumSource(value = Planted.class, mode = EnumSource.Mode.EXCLUDE, names = "NOTHING")
     void plantedFaultIsFound(Planted planted) {
-        boolean found = false;
-        for (long seed = 1; seed <= 200 && !found; seed++) {
-            try {
-                run(seed, planted, new EnumMap<>(Covered.class));
-            } catch (AssertionError e) {
-                found = true;
-            }
-        }
-        assertThat(planted + " was found by the checker", found, is(true));
+        long pinned = switch (planted) {
+            case ACK_BEFORE_FORCE -> 2;
+            default -> 1;
+        };
+        PinnedSeeds.assertFinds(planted, "", seed -> run(seed, planted), pinned);
     }
 
-    private static void run(long seed, Planted planted, Map<Covered, Integer> covered) {
+    private static Set<Covered> run(long seed, Planted planted) {
         SplittableRandom random = new SplittableRandom(seed);
         boolean forced = planted != Planted.NOTHING || random.nextInt(3) > 0;
         SimPartition partition = new SimPartition(random.split(), forced, planted);
@@ -89,15 +80,14 @@ class PartitionSim {
             int kind = random.nextInt(4);
             producers.add(new SimProducer(random.split(), partition.history, i + 1, kind > 0, kind == 3, !forced));
         }
+        Set<Covered> covered = EnumSet.noneOf(Covered.class);
         new Run(random, partition, producers, covered).steps();
+        return covered;
     }
 
     /** One seed. */
     private record Run(
-            SplittableRandom random,
-            SimPartition partition,
-            List<SimProducer> producers,
-            Map<Covered, Integer> covered) {
+            SplittableRandom random, SimPartition partition, List<SimProducer> producers, Set<Covered> covered) {
         void steps() {
             start();
             for (int i = 0; i < STEPS; i++) {
@@ -105,11 +95,11 @@ class PartitionSim {
                     step();
                     partition.verify();
                 } catch (PowerCut cut) {
-                    cover(Covered.POWER_CUT_INSIDE_AN_OPERATION);
+                    covered.add(Covered.POWER_CUT_INSIDE_AN_OPERATION);
                     crash();
                 }
                 if (partition.hasFailed()) {
-                    cover(Covered.STORAGE_FAILED);
+                    covered.add(Covered.STORAGE_FAILED);
                     producers.forEach(SimProducer::resolve);
                     kill();
                 }
@@ -145,20 +135,20 @@ class PartitionSim {
         private void fault(int dice) {
             switch (dice) {
                 case 90, 91 -> {
-                    cover(Covered.CLEAN_STOP);
+                    covered.add(Covered.CLEAN_STOP);
                     partition.stop();
                     producers.forEach(SimProducer::disconnected);
                     start();
                 }
                 case 92, 93 -> {
-                    cover(Covered.KILL);
+                    covered.add(Covered.KILL);
                     kill();
                 }
                 case 94 -> crash();
                 case 95 -> partition.disk.cutPowerAt(1 + random.nextInt(12));
                 case 96 -> partition.failRandomOperation();
                 case 97 -> {
-                    cover(Covered.DISK_FULL);
+                    covered.add(Covered.DISK_FULL);
                     partition.disk.limitFreeBytes(random.nextInt(300));
                 }
                 default -> partition.disk.heal();
@@ -172,7 +162,7 @@ class PartitionSim {
         }
 
         private void crash() {
-            cover(Covered.POWER_CUT);
+            covered.add(Covered.POWER_CUT);
             producers.forEach(SimProducer::resolve);
             partition.cutPower();
             producers.forEach(SimProducer::disconnected);
@@ -197,10 +187,6 @@ class PartitionSim {
                 partition.history.mayHaveLost(partition.logEnd());
                 producers.forEach(SimProducer::transactionMayBeLost);
             }
-        }
-
-        private void cover(Covered path) {
-            covered.merge(path, 1, Integer::sum);
         }
     }
 }

@@ -3,12 +3,14 @@ package io.jofka.node.broker.replica;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.api.sim.PinnedSeeds;
+import io.jofka.api.sim.Seeds;
 import io.jofka.node.broker.replica.ReplicaWorld.Mark;
 import io.jofka.node.broker.replica.ReplicaWorld.Planted;
 import java.util.Arrays;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -18,32 +20,44 @@ import org.junit.jupiter.api.Test;
  * node's vote and its partitions at the same time.
  */
 class WholeClusterSim {
-    /** The seed at the end once found a bug. */
-    private static final ReplicaSeeds SEEDS = new ReplicaSeeds(true, 200, 1_009);
-
-    private static final ReplicaSeeds WITH_TRANSACTIONS = new ReplicaSeeds(true, true, 100);
-
     @BeforeAll
     static void quiet() {
-        ReplicaSeeds.quiet();
+        ReplicaLogging.quiet();
     }
 
     @AfterAll
     static void loud() {
-        ReplicaSeeds.loud();
+        ReplicaLogging.loud();
     }
 
     @Test
     void promisesHoldUnderFaults() {
-        SEEDS.checkGuarantees(
-                Arrays.stream(Mark.values()).filter(Mark::isOfQuorum).collect(Collectors.toSet()));
+        Seeds.of(200, 1_009).forEach(seed -> ReplicaRun.of(seed, Planted.NOTHING, true));
+    }
+
+    @Test
+    void rarePathsOfTheQuorumAreReached() {
+        PinnedSeeds.assertReach(
+                Arrays.stream(Mark.values()).filter(Mark::isOfQuorum).toList(),
+                seed -> ReplicaRun.of(seed, Planted.NOTHING, true).keySet(),
+                9,
+                18,
+                30,
+                87);
     }
 
     /** {@link ReplicaTransactions} says what is checked. */
     @Test
     void transactionsAreShownWholeAndOnce() {
-        WITH_TRANSACTIONS.checkGuarantees(
-                Arrays.stream(Mark.values()).filter(Mark::isOfTransactions).collect(Collectors.toSet()));
+        Seeds.of(100).forEach(seed -> ReplicaRun.withTransactions(seed, true));
+    }
+
+    @Test
+    void rarePathsOfTransactionsAreReached() {
+        PinnedSeeds.assertReach(
+                Arrays.stream(Mark.values()).filter(Mark::isOfTransactions).toList(),
+                seed -> ReplicaRun.withTransactions(seed, true).keySet(),
+                1);
     }
 
     @Test
@@ -51,12 +65,11 @@ class WholeClusterSim {
         assertThat(ReplicaRun.trace(7, true), is(ReplicaRun.trace(7, true)));
     }
 
-    /**
-     * The controller accepts proposals of former leaders. One seed in 200 shows it, now 153. The search begins there, to
-     * be short; a change that shifts the histories only makes it longer.
-     */
+    /** The controller accepts proposals of former leaders. */
     @Test
+    @Tag("slow")
     void staleEpochsThatAreAcceptedAreFound() {
-        assertThat(SEEDS.finds(Planted.STALE_EPOCHS_ACCEPTED, 153, 3_000), is(true));
+        Planted planted = Planted.STALE_EPOCHS_ACCEPTED;
+        PinnedSeeds.assertFinds(planted, "A1", seed -> ReplicaRun.of(seed, planted, true), 10);
     }
 }

@@ -30,8 +30,8 @@ public final class SimulatedPlane {
     private static final int HEARTBEAT_MS = 50;
     private static final int SESSION_MS = 300;
     private static final int BALANCE_MS = 400;
-    /** When a controller that accepts stale epochs is told a proposal once more. */
-    private static final int STALE_MS = 400;
+    /** The delays after which a controller that accepts stale epochs is told a proposal again. */
+    private static final List<Integer> STALE_MS = List.of(50, 100, 200, 300, 400, 600, 800);
     /** A connection that is silent for so long is given up. */
     private static final int MOST_MS = 250;
 
@@ -248,9 +248,11 @@ public final class SimulatedPlane {
             net.serve(call, (from, request) -> {
                 CompletableFuture<byte[]> answer = handler.handle(from, request);
                 if (acceptsStaleEpochs && call.equals(Call.COMMAND)) {
-                    later(STALE_MS, () -> {
-                        var _ = handler.handle(from, StaleEpochs.renewed(request, images.image()));
-                    });
+                    for (int delayMs : STALE_MS) {
+                        later(delayMs, () -> {
+                            var _ = handler.handle(from, StaleEpochs.renewed(request, images.image()));
+                        });
+                    }
                 }
                 wake();
                 return answer;

@@ -32,13 +32,13 @@ class MetadataKillTest {
 
     @Test
     void acknowledgedTopicsSurviveKillsAtAnyMoment() throws Exception {
-        long seed = Long.getLong("seed", System.nanoTime());
+        long seed = Long.getLong("seed", Long.getLong("seeds.base", 1));
         Random random = new Random(seed);
         Map<String, UUID> acknowledged = new HashMap<>();
         for (int kill = 0; kill < KILLS; kill++) {
             runAndKill("k" + kill, 1 + random.nextInt(80), acknowledged);
             try (Plane node = Plane.start(directory)) {
-                assertThat("seed " + seed + ", kill " + kill, missing(node, acknowledged), is(Set.of()));
+                assertThat("-Dseed=" + seed + ", kill " + kill, missing(node, acknowledged), is(Set.of()));
                 assertThat(node.faults().isEmpty(), is(true));
             }
         }

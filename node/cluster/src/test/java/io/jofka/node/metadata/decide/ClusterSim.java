@@ -1,6 +1,6 @@
 package io.jofka.node.metadata.decide;
 
-import io.jofka.node.sim.Seeds;
+import io.jofka.api.sim.Seeds;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 

@@ -1,10 +1,8 @@
 package io.jofka.node.groups.machine;
 
-import static org.hamcrest.MatcherAssert.assertThat;
-import static org.hamcrest.Matchers.is;
-
+import io.jofka.api.sim.PinnedSeeds;
+import io.jofka.api.sim.Seeds;
 import io.jofka.node.groups.machine.GroupWorld.Planted;
-import io.jofka.node.sim.Seeds;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,14 +38,10 @@ class GroupSim {
     @ParameterizedTest
     @EnumSource(value = Planted.class, mode = EnumSource.Mode.EXCLUDE, names = "NOTHING")
     void plantedFaultIsFound(Planted planted) {
-        boolean found = false;
-        for (long seed = 1; seed <= 300 && !found; seed++) {
-            try {
-                GroupRun.of(seed, planted);
-            } catch (AssertionError e) {
-                found = true;
-            }
-        }
-        assertThat(planted + " was found", found, is(true));
+        long pinned = switch (planted) {
+            case RESPONSES_BEFORE_COMMIT -> 168;
+            default -> 1;
+        };
+        PinnedSeeds.assertFinds(planted, "", seed -> GroupRun.of(seed, planted), pinned);
     }
 }

@@ -1,12 +1,14 @@
 package io.jofka.node.groups.machine;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.jofka.api.sim.Seeds;
 import io.jofka.node.common.PatternExpansion;
 import io.jofka.node.shard.Topics.Topic;
 import java.time.Duration;
@@ -78,9 +80,19 @@ final class TopicPatternTest {
 
     @Test
     void theEstimateIsNeverFarBelowWhatTheCompilerMakes() {
-        Random random = new Random(Long.getLong("seed", 1));
+        Seeds.of(200).forEach(TopicPatternTest::checkEstimates);
+    }
+
+    @Test
+    void manyRandomExpressionsAreValid() {
+        assertThat(checkEstimates(1), greaterThan(50));
+    }
+
+    /** Returns how many of a thousand expressions were valid. */
+    private static int checkEstimates(long seed) {
+        Random random = new Random(seed);
         int valid = 0;
-        for (int i = 0; i < 200_000; i++) {
+        for (int i = 0; i < 1_000; i++) {
             String expression = random(random);
             if (PatternExpansion.exceeds(expression, 2_000)) {
                 continue;
@@ -93,7 +105,7 @@ final class TopicPatternTest {
                 // what is not valid has no size
             }
         }
-        assertThat("many are valid", valid > 10_000, is(true));
+        return valid;
     }
 
     @ParameterizedTest

@@ -3,6 +3,7 @@ package io.jofka.node.queues.machine;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.api.sim.Seeds;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.queues.proto.Ack;
 import io.jofka.node.queues.proto.Copied;
@@ -23,7 +24,6 @@ import io.jofka.node.queues.proto.StoredKey;
 import io.jofka.node.queues.proto.StoredValue;
 import io.jofka.node.shard.ClockReading;
 import io.jofka.node.shard.Effects;
-import io.jofka.node.sim.Seeds;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -10,9 +10,9 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.matchesPattern;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.jofka.api.sim.Seeds;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.rest.data.schema.InvalidValue;
-import io.jofka.node.sim.Seeds;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -183,30 +183,35 @@ class AvroOracleTest {
 
     @Test
     void noValueRefutesCompatibleAndAvroAgrees() {
-        Seeds seeds = Seeds.of(1000, 498, 1615);
-        AtomicInteger compatibleChanges = new AtomicInteger();
-        seeds.forEach(seed -> {
-            Schema writer = RandomAvro.schema(seed, 0, false);
-            Schema reader = RandomAvro.schema(seed, 1, false);
-            List<String> reasons = schema(reader.toString()).incompatibilities(schema(writer.toString()), true, false);
-            boolean avroAccepts = SchemaCompatibility.checkReaderWriterCompatibility(reader, writer)
-                    .getResult()
-                    .getIncompatibilities()
-                    .isEmpty();
-            Random random = new Random(seed);
-            Runnable readOne = () -> read(writer, reader, write(writer, RandomAvro.value(writer, random, 0), false));
-            String pair = reader + " reading " + writer + ": " + reasons;
-            if (reasons.isEmpty()) {
-                assertThat(pair, avroAccepts, is(true));
-                IntStream.range(0, 20).forEach(_ -> readOne.run());
-                compatibleChanges.addAndGet(reader.equals(writer) ? 0 : 1);
-            } else if (avroAccepts) { // its reader fails on these, unless all other branches stay the same
-                reasons.forEach(reason -> assertThat(
-                        pair, reason, matchesPattern(".*cannot read (enum|fixed) .*MISSING_UNION_BRANCH.*")));
-            }
-        });
-        if (seeds.isComplete()) {
-            assertThat(compatibleChanges.get(), greaterThan(100));
+        Seeds.of(1000, 498, 1615).forEach(AvroOracleTest::checkChange);
+    }
+
+    @Test
+    void manyRandomChangesAreCompatible() {
+        AtomicInteger compatible = new AtomicInteger();
+        Seeds.fixed(1000).forEach(seed -> compatible.addAndGet(checkChange(seed) ? 1 : 0));
+        assertThat(compatible.get(), greaterThan(100));
+    }
+
+    /** Returns whether the schema has changed and is compatible. */
+    private static boolean checkChange(long seed) {
+        Schema writer = RandomAvro.schema(seed, 0, false);
+        Schema reader = RandomAvro.schema(seed, 1, false);
+        List<String> reasons = schema(reader.toString()).incompatibilities(schema(writer.toString()), true, false);
+        boolean avroAccepts = SchemaCompatibility.checkReaderWriterCompatibility(reader, writer)
+                .getResult()
+                .getIncompatibilities()
+                .isEmpty();
+        Random random = new Random(seed);
+        Runnable readOne = () -> read(writer, reader, write(writer, RandomAvro.value(writer, random, 0), false));
+        String pair = reader + " reading " + writer + ": " + reasons;
+        if (reasons.isEmpty()) {
+            assertThat(pair, avroAccepts, is(true));
+            IntStream.range(0, 20).forEach(_ -> readOne.run());
+        } else if (avroAccepts) { // its reader fails on these, unless all other branches stay the same
+            reasons.forEach(reason ->
+                    assertThat(pair, reason, matchesPattern(".*cannot read (enum|fixed) .*MISSING_UNION_BRANCH.*")));
         }
+        return reasons.isEmpty() && !reader.equals(writer);
     }
 }

@@ -3,12 +3,13 @@ package io.jofka.node.registry.catalog;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.everyItem;
 import static org.hamcrest.Matchers.hasItem;
-import static org.hamcrest.Matchers.hasItems;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.oneOf;
 
 import com.google.protobuf.ByteString;
 import io.jofka.api.fault.Fault;
+import io.jofka.api.sim.PinnedSeeds;
+import io.jofka.api.sim.Seeds;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.controller.MetadataImages;
@@ -31,7 +32,6 @@ import io.jofka.node.registry.proto.RegistryReply;
 import io.jofka.node.registry.proto.StoredReference;
 import io.jofka.node.registry.proto.StoredSchema;
 import io.jofka.node.registry.proto.StoredVersion;
-import io.jofka.node.sim.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -59,15 +59,21 @@ class RegistrySim {
             Stream.concat(CHECKED.stream(), Stream.of(IMPORTS)).toList();
     private static final List<String> SYMBOLS = List.of("\"A\"", "\"B\"", "\"C\"", "\"D\"");
 
-    private final Set<String> outcomes = new TreeSet<>();
-
     @Test
     void idsKeepTheirMeaningAndNoVersionPassesAStaleCheck() {
-        Seeds seeds = Seeds.of(60);
-        seeds.forEach(seed -> new History(seed).run());
-        if (seeds.isComplete()) {
-            assertThat(outcomes, hasItems("DONE 0", "STALE 0", "UNKNOWN 0", "REFUSED 42205", "REFUSED 42206"));
-        }
+        Seeds.of(60).forEach(seed -> new History(seed).run());
+    }
+
+    @Test
+    void everyOutcomeIsReached() {
+        PinnedSeeds.assertReach(
+                List.of("DONE 0", "STALE 0", "UNKNOWN 0", "REFUSED 42205", "REFUSED 42206"),
+                seed -> {
+                    History history = new History(seed);
+                    history.run();
+                    return history.outcomes;
+                },
+                4);
     }
 
     @Test
@@ -89,8 +95,9 @@ class RegistrySim {
                 .toList();
     }
 
-    private final class History {
+    private static final class History {
         private final Random random;
+        private final Set<String> outcomes = new TreeSet<>();
         private final MachineFixture cluster = new MachineFixture().nodes(1);
         private final List<SimNode> nodes = List.of(new SimNode(), new SimNode(), new SimNode());
         private final List<Runnable> pending = new ArrayList<>();

@@ -14,17 +14,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import io.jofka.api.sim.Seeds;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.format.SchemaSource;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.JsonView;
-import io.jofka.node.sim.Seeds;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The unmodified validator judges which values a schema accepts. */
@@ -38,24 +39,28 @@ final class JsonSchemaRandomTest {
 
     @Test
     void valuesRoundTripAndNeverRefuteCompatibility() {
-        Seeds seeds = Seeds.of(100);
-        seeds.forEach(seed -> {
-            RandomJsonSchemas random = new RandomJsonSchemas(new Random(seed));
-            List<JsonNode> values = IntStream.range(0, 200)
-                    .mapToObj(i -> random.value(i % 4))
-                    .distinct()
-                    .toList();
-            Map<String, Version> versions = new LinkedHashMap<>();
-            for (int i = 0; i < 6; i++) {
-                versions.computeIfAbsent(random.text(), text -> roundTrip(text, values));
-                random.change();
-            }
-            versions.values().forEach(writer -> versions.values().forEach(reader -> compare(writer, reader, values)));
-        });
-        System.out.println(provedWidenings + " of " + widenings + " apparent widenings were proved compatible");
-        if (seeds.isComplete()) {
-            assertThat(provedWidenings, greaterThan(Math.max(120, widenings * 2 / 3)));
+        Seeds.of(100).forEach(this::checkVersions);
+    }
+
+    @Test
+    @Tag("slow")
+    void mostWideningsAreProvedCompatible() {
+        Seeds.fixed(100).forEach(this::checkVersions);
+        assertThat(provedWidenings, greaterThan(Math.max(120, widenings * 2 / 3)));
+    }
+
+    private void checkVersions(long seed) {
+        RandomJsonSchemas random = new RandomJsonSchemas(new Random(seed));
+        List<JsonNode> values = IntStream.range(0, 200)
+                .mapToObj(i -> random.value(i % 4))
+                .distinct()
+                .toList();
+        Map<String, Version> versions = new LinkedHashMap<>();
+        for (int i = 0; i < 6; i++) {
+            versions.computeIfAbsent(random.text(), text -> roundTrip(text, values));
+            random.change();
         }
+        versions.values().forEach(writer -> versions.values().forEach(reader -> compare(writer, reader, values)));
     }
 
     private static Version roundTrip(String text, List<JsonNode> values) {

@@ -1,22 +1,16 @@
 package io.jofka.node.storage.log;
 
-import static org.hamcrest.MatcherAssert.assertThat;
-import static org.hamcrest.Matchers.hasItem;
-import static org.hamcrest.Matchers.is;
-
 import io.jofka.api.batch.BatchFields;
-import io.jofka.node.sim.Seeds;
+import io.jofka.api.sim.PinnedSeeds;
+import io.jofka.api.sim.Seeds;
 import io.jofka.node.storage.LogIntegrity;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,33 +40,37 @@ class DamageSim {
 
     @Test
     void replicasRepairEachOther() {
-        Seeds seeds = Seeds.of(300, 427, 1732, 1912, 8474, 17885);
-        Set<String> damaged = new TreeSet<>();
-        seeds.forEach(seed -> {
-            DamageHistory history = new DamageHistory(seed, UnaryOperator.identity());
-            history.run();
-            history.trace.stream()
-                    .map(line -> line.split(" ", 3))
-                    .filter(words -> words.length == 3)
-                    .forEach(words -> damaged.add(words[1]));
-        });
-        if (seeds.isComplete()) {
-            List.of(
-                            ".log",
-                            ".index",
-                            ".snapshot",
-                            ".cleaned",
-                            ".swap",
-                            ".index.tmp",
-                            "aborted",
-                            "start",
-                            "truncated",
-                            "checkpoint",
-                            "clean",
-                            "meta",
-                            "meta.copy")
-                    .forEach(kind -> assertThat(damaged, hasItem(kind)));
-        }
+        Seeds.of(300, 427, 1732, 1912, 8474, 17885)
+                .forEach(seed -> new DamageHistory(seed, UnaryOperator.identity()).run());
+    }
+
+    @Test
+    void everyKindOfFileIsDamaged() {
+        List<String> kinds = List.of(
+                ".log",
+                ".index",
+                ".snapshot",
+                ".cleaned",
+                ".swap",
+                ".index.tmp",
+                "aborted",
+                "start",
+                "truncated",
+                "checkpoint",
+                "clean",
+                "meta",
+                "meta.copy");
+        PinnedSeeds.assertReach(kinds, DamageSim::damagedKinds, 1, 42, 50, 110, 427);
+    }
+
+    private static List<String> damagedKinds(long seed) {
+        DamageHistory history = new DamageHistory(seed, UnaryOperator.identity());
+        history.run();
+        return history.trace.stream()
+                .map(line -> line.split(" ", 3))
+                .filter(words -> words.length == 3)
+                .map(words -> words[1])
+                .toList();
     }
 
     /** A fault in one method of {@link LogIntegrity}, and the invariant that it breaks. */
@@ -134,15 +132,13 @@ class DamageSim {
     @ParameterizedTest
     @EnumSource
     void plantedBugIsFound(Bug bug) {
-        assertThat(LongStream.rangeClosed(1, 1000).anyMatch(seed -> finds(seed, bug)), is(true));
-    }
-
-    private static boolean finds(long seed, Bug bug) {
-        try {
-            new DamageHistory(seed, bug::plant).run();
-            return false;
-        } catch (AssertionError found) {
-            return String.valueOf(found.getMessage()).startsWith(bug.finding);
-        }
+        long pinned = switch (bug) {
+            case COPY_HAS_A_WRONG_BASE_OFFSET, REPAIR_DOES_NOTHING -> 2;
+            case TOMBSTONES_DO_NOT_WAIT_FOR_OTHER_REPLICAS -> 8;
+            case ABORTED_INDEX_IS_NOT_RESTORED -> 9;
+            case COPY_OVERSTATES_THE_DAMAGE -> 12;
+            default -> 1;
+        };
+        PinnedSeeds.assertFinds(bug, bug.finding, seed -> new DamageHistory(seed, bug::plant).run(), pinned);
     }
 }

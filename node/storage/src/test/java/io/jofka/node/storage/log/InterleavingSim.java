@@ -3,7 +3,7 @@ package io.jofka.node.storage.log;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
-import io.jofka.node.sim.Seeds;
+import io.jofka.api.sim.Seeds;
 import io.jofka.node.storage.Log;
 import io.jofka.node.storage.StorageFailure;
 import java.util.ArrayDeque;

@@ -1,6 +1,6 @@
 package io.jofka.node.storage.log;
 
-import io.jofka.node.sim.Seeds;
+import io.jofka.api.sim.Seeds;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;

@@ -3,7 +3,7 @@ package io.jofka.node.storage.log;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.lessThanOrEqualTo;
 
-import io.jofka.node.sim.Seeds;
+import io.jofka.api.sim.Seeds;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;

@@ -4,11 +4,10 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
-import static org.hamcrest.Matchers.startsWith;
 
-import io.jofka.node.sim.Seeds;
+import io.jofka.api.sim.PinnedSeeds;
+import io.jofka.api.sim.Seeds;
 import java.util.EnumSet;
-import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -35,22 +34,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TierSim {
     @BeforeAll
     static void quiet() {
-        ReplicaSeeds.quiet();
+        ReplicaLogging.quiet();
     }
 
     @AfterAll
     static void loud() {
-        ReplicaSeeds.loud();
+        ReplicaLogging.loud();
     }
 
     @Test
     void invariantsHoldUnderFaults() {
-        Seeds seeds = Seeds.of(250);
-        Set<TierPath> missed = EnumSet.allOf(TierPath.class);
-        seeds.forEach(seed -> missed.removeAll(TierRun.of(seed, TierBug.NONE).reached));
-        if (seeds.isComplete()) {
-            assertThat("paths that no seed reaches", missed, empty());
-        }
+        Seeds.of(250).forEach(seed -> TierRun.of(seed, TierBug.NONE));
+    }
+
+    @Test
+    void rarePathsAreReached() {
+        PinnedSeeds.assertReach(
+                EnumSet.allOf(TierPath.class), seed -> TierRun.of(seed, TierBug.NONE).reached, 2, 13, 42, 62, 139);
     }
 
     @ParameterizedTest
@@ -78,17 +78,10 @@ class TierSim {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void plantedBugIsFound(TierBug bug) {
-        assertThat(firstViolation(bug), startsWith(bug.invariant));
-    }
-
-    private static String firstViolation(TierBug bug) {
-        for (long seed = 1; seed <= 2_000; seed++) {
-            try {
-                var _ = TierRun.of(seed, bug);
-            } catch (AssertionError e) {
-                return e.getMessage() + " with seed " + seed;
-            }
-        }
-        return "none";
+        long pinned = switch (bug) {
+            case LOCAL_START_AS_LOG_START -> 2;
+            default -> 3;
+        };
+        PinnedSeeds.assertFinds(bug, bug.invariant, seed -> TierRun.of(seed, bug), pinned);
     }
 }

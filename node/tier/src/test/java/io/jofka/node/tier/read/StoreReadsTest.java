@@ -11,6 +11,7 @@ import static org.hamcrest.Matchers.lessThanOrEqualTo;
 import io.jofka.api.batch.BatchFields;
 import io.jofka.api.batch.BatchSequence;
 import io.jofka.api.batch.InflationLimits;
+import io.jofka.api.sim.Seeds;
 import io.jofka.node.broker.RemoteReads.Batches;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.metadata.RemoteLog;
@@ -34,7 +35,6 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** In virtual time, with a store that answers all waiting requests every 100 ms. */
 class StoreReadsTest {
@@ -224,14 +224,13 @@ class StoreReadsTest {
         assertThat(finish(large.getLast()).join().slice().nextOffset(), is(3L));
     }
 
-    static LongStream seeds() {
-        return LongStream.rangeClosed(1, Long.getLong("seeds", 40));
+    @Test
+    void readsAndSearchesMatchAListOfRecords() {
+        Seeds.of(40).forEach(seed -> new StoreReadsTest().compareWithAList(seed));
     }
 
     /** With gaps, unordered timestamps, and a log start that may lie inside a batch. */
-    @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
-    void readsAndSearchesMatchAListOfRecords(long seed) {
+    private void compareWithAList(long seed) {
         Random random = new Random(seed);
         List<TimestampedOffset> records = new ArrayList<>();
         long offset = 0;

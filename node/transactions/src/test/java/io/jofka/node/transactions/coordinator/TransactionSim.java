@@ -1,14 +1,14 @@
 package io.jofka.node.transactions.coordinator;
 
 import static org.hamcrest.MatcherAssert.assertThat;
-import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.api.sim.PinnedSeeds;
+import io.jofka.api.sim.Seeds;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.groups.message.GroupAnswer.Offsets;
 import io.jofka.node.groups.message.GroupRequest.FetchOffsets;
 import io.jofka.node.groups.message.GroupRequest.WhilePending;
-import io.jofka.node.sim.Seeds;
 import io.jofka.node.transactions.coordinator.TransactionClient.Attempt;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -180,11 +179,12 @@ public final class TransactionSim {
 
     @Test
     void everyTransactionIsVisibleAsAWholeOrNotAtAll() {
-        Seeds seeds = Seeds.of(1_000);
-        AtomicInteger count = new AtomicInteger();
-        seeds.forEach(seed -> count.addAndGet(new Run(seed).run()));
-        if (seeds.isComplete()) {
-            assertThat("some transactions are committed", count.get(), greaterThan(0));
-        }
+        Seeds.of(1_000).forEach(seed -> new Run(seed).run());
+    }
+
+    @Test
+    void transactionsAreCommitted() {
+        PinnedSeeds.assertReach(
+                List.of("a commit"), seed -> new Run(seed).run() > 0 ? List.of("a commit") : List.of(), 1);
     }
 }

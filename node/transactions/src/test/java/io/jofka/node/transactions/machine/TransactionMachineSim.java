@@ -2,13 +2,13 @@ package io.jofka.node.transactions.machine;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.equalTo;
-import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.api.sim.PinnedSeeds;
+import io.jofka.api.sim.Seeds;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.shard.PartitionSet;
-import io.jofka.node.sim.Seeds;
 import io.jofka.node.transactions.machine.TransactionAction.WriteMarkers;
 import io.jofka.node.transactions.machine.TransactionAnswer.Open;
 import io.jofka.node.transactions.machine.TransactionAnswer.Owner;
@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -214,11 +213,12 @@ final class TransactionMachineSim {
 
     @Test
     void everyTransactionHasOneOutcomeAndItsProducerKnowsIt() {
-        Seeds seeds = Seeds.of(200);
-        AtomicInteger count = new AtomicInteger();
-        seeds.forEach(seed -> count.addAndGet(run(seed).committed));
-        if (seeds.isComplete()) {
-            assertThat("some transactions are committed", count.get(), greaterThan(0));
-        }
+        Seeds.of(200).forEach(TransactionMachineSim::run);
+    }
+
+    @Test
+    void transactionsAreCommitted() {
+        PinnedSeeds.assertReach(
+                List.of("a commit"), seed -> run(seed).committed > 0 ? List.of("a commit") : List.of(), 1);
     }
 }
