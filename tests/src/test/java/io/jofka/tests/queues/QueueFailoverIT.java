@@ -20,8 +20,10 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,6 +34,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,7 +51,7 @@ class QueueFailoverIT {
     private final Set<String> produced = ConcurrentHashMap.newKeySet();
 
     private final Map<String, String> handledBy = new ConcurrentHashMap<>();
-    private final Map<String, Long> acceptedNanos = new ConcurrentHashMap<>();
+    private final Deliveries deliveries = new Deliveries();
     private final Set<String> faults = ConcurrentHashMap.newKeySet();
 
     private static TestCluster start() {
@@ -70,7 +73,9 @@ class QueueFailoverIT {
         try (TestCluster cluster = start()) {
             cluster.createTopic(NAME, 1, 3, Map.of());
             int coordinator = queue(cluster, 1)
-                    .put("", "{'topics':['jobs'],'configs':{'queue.backoff.ms':''}}")
+                    .put(
+                            "",
+                            "{'topics':['jobs'],'configs':{'queue.backoff.ms':'','share.record.lock.duration.ms':600000}}")
                     .orFail()
                     .json()
                     .path("coordinator")
@@ -123,7 +128,7 @@ class QueueFailoverIT {
     @Test
     void noRecordIsLostEarlyOrDeliveredAfterItsAccept() throws IOException {
         try (TestCluster cluster = start();
-                Receiver receiver = new Receiver(post -> handle(post.body(), "webhook", Long.MIN_VALUE) ? 200 : 500);
+                Receiver receiver = new Receiver(this::workOverWebhook);
                 Background work = new Background()) {
             cluster.createTopic(NAME, 3, 3, Map.of());
             queue(cluster, 1)
@@ -160,6 +165,7 @@ class QueueFailoverIT {
                                     .allMatch(lag -> lag.asLong() == 0));
             work.finish();
             assertThat(faults, empty());
+            assertThat(deliveries.afterAccept(), empty());
             assertThat(queue(cluster, 1).describe().path("dead").asInt(), is(0));
             assertThat(Set.copyOf(handledBy.values()), containsInAnyOrder("rest", "kafka", "webhook"));
             System.out.println(kills + " kills, " + produced.size() + " records");
@@ -197,42 +203,43 @@ class QueueFailoverIT {
         }
     }
 
-    /**
-     * Returns whether the job succeeds.
-     *
-     * @param askedNanos when the worker asked for the record; unknown for those that get theirs ahead of time
-     */
-    private boolean handle(String value, String worker, long askedNanos) {
-        Long accepted = acceptedNanos.get(value);
-        if (accepted != null && (askedNanos == Long.MIN_VALUE || askedNanos - accepted > 0)) {
-            faults.add(worker + " got " + value + " after its accept");
-        }
+    /** Returns whether the job succeeds. */
+    private boolean handle(String value, String worker, int deliveryCount) {
         if (System.currentTimeMillis() < Long.parseLong(value.substring(value.indexOf(' ') + 1))) {
             faults.add(worker + " got " + value + " early");
         }
         boolean succeeds = ThreadLocalRandom.current().nextInt(10) > 0;
+        deliveries.add(value, worker, deliveryCount, succeeds);
         if (succeeds) {
             handledBy.put(value, worker);
         }
         return succeeds;
     }
 
+    private int workOverWebhook(Receiver.Post post) {
+        int count = Integer.parseInt(Objects.requireNonNull(post.headers().get("jofka-delivery-count")));
+        return handle(post.body(), "webhook", count) ? 200 : 500;
+    }
+
     private void workOverRest(List<URI> nodes, Background work) {
         List<TestQueue> queues =
                 nodes.stream().map(node -> new TestQueue(new Rest(node), NAME)).toList();
         for (int turn = 0; work.running(); turn++) {
+            TestQueue queue = queues.get(turn % 3);
             try {
-                long askedNanos = System.nanoTime();
-                Rest.Answer answer = queues.get(turn % 3).post("/receive", "{'maxRecords':3,'waitMs':500}");
+                int acceptsBefore = deliveries.accepts();
+                Rest.Answer answer = queue.post("/receive", "{'maxRecords':3,'waitMs':500}");
                 for (JsonNode record : answer.status() == 200 ? TestQueue.records(answer) : List.<JsonNode>of()) {
-                    boolean succeeds = handle(record.path("value").asText(), "rest", askedNanos);
+                    String value = record.path("value").asText();
+                    if (deliveries.isAmongFirstAccepts(value, acceptsBefore)) {
+                        faults.add("rest asked after the accept of " + value + " and got it");
+                    }
+                    boolean succeeds = handle(
+                            value, "rest", record.required("deliveryCount").asInt());
                     Rest.Answer acknowledged =
-                            queues.get(turn % 3).acknowledge(List.of(record), succeeds ? "" : ",'action':'release'");
-                    // after a long failover, another worker may have the record without having seen it yet
-                    if (succeeds
-                            && acknowledged.status() == 200
-                            && System.nanoTime() - askedNanos < TimeUnit.SECONDS.toNanos(4)) {
-                        acceptedNanos.put(record.path("value").asText(), System.nanoTime());
+                            queue.acknowledge(List.of(record), succeeds ? "" : ",'action':'release'");
+                    if (succeeds && acknowledged.status() == 200) {
+                        deliveries.accepted(value);
                     }
                 }
                 assertThat(answer.text(), answer.status(), oneOf(200, 503, 504));
@@ -243,18 +250,31 @@ class QueueFailoverIT {
     }
 
     private void workOverKafka(String bootstrap, Background work) {
+        // an accept names no delivery, so it may finish a later one that is still in the buffer of this consumer
+        Set<String> maybeBuffered = new HashSet<>();
         try (KafkaShareConsumer<String, String> consumer = ShareConsumerIT.consumer(bootstrap, NAME)) {
             while (work.running()) {
                 List<ConsumerRecord<String, String>> accepted = new ArrayList<>();
-                for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(500))) {
-                    boolean succeeds = handle(record.value(), "kafka", System.nanoTime() - TimeUnit.SECONDS.toNanos(1));
+                ConsumerRecords<String, String> polled = consumer.poll(Duration.ofMillis(500));
+                for (ConsumerRecord<String, String> record : polled) {
+                    int count = record.deliveryCount().orElseThrow();
+                    if (maybeBuffered.remove(record.value())) {
+                        deliveries.allow(record.value(), count);
+                    }
+                    boolean succeeds = handle(record.value(), "kafka", count);
                     consumer.acknowledge(record, succeeds ? AcknowledgeType.ACCEPT : AcknowledgeType.RELEASE);
                     accepted.addAll(succeeds ? List.of(record) : List.of());
+                }
+                if (polled.count() < ShareConsumerIT.MAX_POLL_RECORDS) {
+                    maybeBuffered.clear();
                 }
                 consumer.commitSync(RECOVERY)
                         .forEach((partition, error) -> accepted.stream()
                                 .filter(record -> error.isEmpty() && record.partition() == partition.partition())
-                                .forEach(record -> acceptedNanos.put(record.value(), System.nanoTime())));
+                                .forEach(record -> {
+                                    deliveries.accepted(record.value());
+                                    maybeBuffered.add(record.value());
+                                }));
             }
         }
     }

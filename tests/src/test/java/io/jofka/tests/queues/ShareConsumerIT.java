@@ -30,6 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kafka's share consumer, unchanged. */
 class ShareConsumerIT {
+    static final int MAX_POLL_RECORDS = 10;
+
     @SuppressWarnings("NullAway.Init")
     private static NodeProcess node;
 
@@ -54,7 +56,7 @@ class ShareConsumerIT {
                         "share.acknowledgement.mode",
                         "explicit",
                         "max.poll.records",
-                        "10"),
+                        MAX_POLL_RECORDS),
                 new StringDeserializer(),
                 new StringDeserializer());
         consumer.subscribe(List.of(queue));
