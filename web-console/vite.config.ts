@@ -18,5 +18,5 @@ export default defineConfig(({ command }) => ({
       ]),
     ),
   },
-  test: { include: ['src/**/*.test.ts'] },
+  test: { include: ['src/**/*.test.ts'], testTimeout: 60_000 },
 }));

@@ -30,7 +30,7 @@ final class OrderlyStopTest {
     @Test
     void allStepsShareOneDeadlineAndTheOneThatTakesTooLongIsNamed() {
         CountDownLatch stuck = new CountDownLatch(1);
-        try (OrderlyStop stop = new OrderlyStop(50, what -> {
+        try (OrderlyStop stop = new OrderlyStop(5_000, what -> {
             late.add(what);
             stuck.countDown();
         })) {

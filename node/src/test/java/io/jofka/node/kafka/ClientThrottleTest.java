@@ -13,6 +13,7 @@ import io.jofka.node.access.QuotaKey;
 import io.jofka.node.metadata.MetadataCommand.QuotaChange;
 import io.jofka.node.records.kafka.PlainData;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -44,6 +45,7 @@ final class ClientThrottleTest {
     @BeforeEach
     void open() throws IOException {
         node = new WholeKafkaNode();
+        node.clock.stop();
         node.cluster.add("t", 1, Map.of());
         wire = node.connect();
     }
@@ -63,10 +65,12 @@ final class ClientThrottleTest {
     }
 
     /** The connection must not be read for that time. */
-    private void expectPause(int throttleMs, long sinceNanos) throws IOException {
+    private void expectPause(int throttleMs) throws IOException {
         assertThat(throttleMs, allOf(greaterThan(100), lessThan(2_000)));
+        long sinceNanos = node.clock.nanos();
+        node.clock.stopAfter(Duration.ofMillis(throttleMs));
         wire.call(ApiKeys.API_VERSIONS, 3, new ApiVersionsRequestData());
-        long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNanos);
+        long tookMs = TimeUnit.NANOSECONDS.toMillis(node.clock.nanos() - sinceNanos);
         assertThat(tookMs, greaterThanOrEqualTo(throttleMs - 1L));
     }
 
@@ -82,8 +86,7 @@ final class ClientThrottleTest {
     void aProducerOverItsQuotaIsToldToWaitAndNotReadMeanwhile() throws IOException {
         limit(QuotaKey.PRODUCER_BYTE_RATE, 10_000);
         assertThat(produce(50_000).throttleTimeMs(), is(0));
-        long since = System.nanoTime();
-        expectPause(produce(53_000).throttleTimeMs(), since);
+        expectPause(produce(53_000).throttleTimeMs());
     }
 
     @Test
@@ -91,8 +94,7 @@ final class ClientThrottleTest {
         produce(51_500);
         limit(QuotaKey.CONSUMER_BYTE_RATE, 10_000);
         assertThat(fetch(), is(0));
-        long since = System.nanoTime();
-        expectPause(fetch(), since);
+        expectPause(fetch());
     }
 
     private int fetch() throws IOException {
@@ -106,6 +108,7 @@ final class ClientThrottleTest {
 
     @Test
     void requestsThatTakeLongAreThrottled() throws IOException {
+        node.clock.resume();
         limit(QuotaKey.REQUEST_PERCENTAGE, 0.01);
         int throttleMs = 0;
         while (throttleMs == 0) {
@@ -136,10 +139,9 @@ final class ClientThrottleTest {
         limit(QuotaKey.CONTROLLER_MUTATION_RATE, 10);
         assertThat(create(7, "many", 105).topics().find("many").errorCode(), is(Errors.NONE.code()));
 
-        long since = System.nanoTime();
         CreateTopicsResponseData refused = create(7, "more", 1);
         assertThat(refused.topics().find("more").errorCode(), is(Errors.THROTTLING_QUOTA_EXCEEDED.code()));
-        expectPause(refused.throttleTimeMs(), since);
+        expectPause(refused.throttleTimeMs());
 
         assertThat("after the wait", create(7, "more", 5).topics().find("more").errorCode(), is(Errors.NONE.code()));
         CreateTopicsResponseData slowed = create(5, "old", 1);

@@ -105,13 +105,12 @@ final class KafkaListenerTest {
     void aLongPollAnswersAsSoonAsARecordIsThere() throws IOException {
         try (Wire consumer = node.connect();
                 Wire producer = node.connect()) {
-            consumer.send(ApiKeys.FETCH, 16, 5, PlainData.fetch(node.cluster, "t", 0, 0, 15_000));
+            // longer than the consumer waits for its response
+            consumer.send(ApiKeys.FETCH, 16, 5, PlainData.fetch(node.cluster, "t", 0, 0, 3 * Wire.TIMEOUT_MS));
             TestNode.await("the fetch to wait", () -> node.log.waitingFetches.get() == 1);
-            long since = System.nanoTime();
             producer.call(ApiKeys.PRODUCE, 9, PlainData.produce(node.cluster, "t", 0, 1, PlainData.records("now")));
             FetchResponseData fetched = consumer.receive(FetchResponseData.class, ApiKeys.FETCH, 16, 5);
             assertThat(PlainData.records(fetched).remaining(), greaterThan(60));
-            assertThat("woken, not timed out", System.nanoTime() - since < 10_000_000_000L);
         }
     }
 

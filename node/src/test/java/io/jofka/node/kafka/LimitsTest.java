@@ -9,6 +9,7 @@ import io.jofka.node.records.kafka.PlainData;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -63,14 +64,16 @@ final class LimitsTest {
 
     @Test
     void anIdleConnectionIsClosedAndABusyOneIsNot() throws IOException {
-        // long enough that a busy machine does not make a busy connection idle
+
         WholeKafkaNode node = node(limits -> limits.put("idleMs", 3_000));
+        node.clock.stop();
         try (Wire idle = node.connect();
                 Wire busy = node.connect()) {
-            long end = System.nanoTime() + 20_000_000_000L;
+            long end = System.nanoTime() + 60_000_000_000L;
             boolean closed = false;
             while (!closed && System.nanoTime() < end) {
                 busy.send(offsets(1)).receive(ApiKeys.LIST_OFFSETS, 9, 1);
+                node.clock.advance(Duration.ofMillis(500));
                 closed = idle.closedWithin(20);
             }
             assertThat(closed, is(true));
@@ -107,6 +110,7 @@ final class LimitsTest {
     @Test
     void aClientThatNeverReadsIsCutOffAndItsSlicesAreClosed() throws IOException {
         WholeKafkaNode node = node(limits -> limits.put("writeStallMs", 500));
+        node.clock.stop();
         try (Wire deaf = node.connect()) {
             deaf.call(ApiKeys.LIST_OFFSETS, 9, PlainData.listOffsets("t", 0, -1));
             deaf.call(ApiKeys.PRODUCE, 9, PlainData.produce(node.cluster, "t", 0, 1, PlainData.bytes(9 << 20)));
@@ -115,6 +119,7 @@ final class LimitsTest {
                 burst.writeBytes(Wire.frame(ApiKeys.FETCH, 12, i, PlainData.fetch(node.cluster, "t", 0, 0, 0)));
             }
             deaf.send(burst.toByteArray());
+            node.clock.resume();
             TestNode.await("the connection to be cut", () -> node.listener.connections() == 0);
             assertThat(node.counter("jofka.kafka.connections.timed.out"), is(1.0));
         }
@@ -153,7 +158,7 @@ final class LimitsTest {
     }
 
     @Test
-    void memoryForRequestsIsBoundedAndThoseWhoWaitAreServedInTime() throws IOException {
+    void memoryForRequestsIsBoundedAndThoseWhoWaitAreServedInTime() throws Exception {
         int mib = 1 << 20;
         WholeKafkaNode node = node(limits -> {
             limits.put("maxFrameBytes", 4 * mib);
@@ -182,7 +187,7 @@ final class LimitsTest {
             node.log.held.forEach(Runnable::run);
             first.receive(ApiKeys.PRODUCE, 9, 1);
             second.receive(ApiKeys.PRODUCE, 9, 2);
-            assertThat(sender.isAlive(), is(false));
+            assertThat(sender.join(Duration.ofMinutes(1)), is(true));
         }
     }
 

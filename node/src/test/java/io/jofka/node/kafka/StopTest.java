@@ -2,7 +2,6 @@ package io.jofka.node.kafka;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
-import static org.hamcrest.Matchers.lessThan;
 
 import io.jofka.node.records.kafka.PlainData;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 final class StopTest {
     private WholeKafkaNode node;
@@ -53,15 +53,15 @@ final class StopTest {
         assertThat(node.lentBytes(), is(0.0));
     }
 
+    /** The listener would wait three minutes for the answer. */
     @Test
+    @Timeout(60)
     void stopDoesNotWaitBeyondItsDeadline() throws IOException {
         node.log.holdProduces = true;
         try (Wire producer = node.connect()) {
             producer.send(ApiKeys.PRODUCE, 9, 1, PlainData.produce(node.cluster, "t", 0, -1, PlainData.records("x")));
             TestNode.await("the produce", () -> node.log.held.size() == 1);
-            long since = System.nanoTime();
             stop(200);
-            assertThat(System.nanoTime() - since, lessThan(10_000_000_000L));
             assertThat(producer.closedByServer(), is(true));
         }
         node.log.held.forEach(Runnable::run);

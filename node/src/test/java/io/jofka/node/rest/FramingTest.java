@@ -46,7 +46,7 @@ class FramingTest {
     private static String raw(String request) throws IOException {
         ByteArrayOutputStream answer = new ByteArrayOutputStream();
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.server.port())) {
-            socket.setSoTimeout(8_000);
+            socket.setSoTimeout(60_000);
             socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
             socket.getInputStream().transferTo(answer);
         } catch (SocketTimeoutException open) {

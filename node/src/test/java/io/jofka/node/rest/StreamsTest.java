@@ -36,9 +36,12 @@ final class StreamsTest {
         assertThat(node.get("/api/v1/streams").body(), containsString("\"application\":\"app\""));
         assertThat(node.get("/api/v1/streams/app").body(), containsString("\"lag\":3"));
 
-        CompletableFuture<HttpResponse<String>> asked =
-                CompletableFuture.supplyAsync(() -> node.get("/api/v1/streams/app/tables/count/rows?key=to"));
+        CompletableFuture<HttpResponse<String>> asked = CompletableFuture.supplyAsync(
+                () -> node.get("/api/v1/streams/app/tables/count/rows?key=to"), Thread::startVirtualThread);
         HttpResponse<String> question = node.post(EXCHANGE + "?waitMs=2000", report("[]", "[]"));
+        while (question.body().equals(idle.body()) && !asked.isDone()) {
+            question = node.post(EXCHANGE + "?waitMs=2000", report("[]", "[]"));
+        }
         assertThat(question.body(), containsString("\"key\":\"to\""));
         String id = question.body().replaceAll(".*\"id\":(\\d+).*", "$1");
         node.post(
@@ -47,7 +50,7 @@ final class StreamsTest {
                         "[]",
                         "[{\"id\":" + id + ",\"tasks\":[0],\"rows\":[{\"task\":0,\"key\":\"to\",\"value\":\"2\"}]}]"));
 
-        HttpResponse<String> row = asked.get(10, TimeUnit.SECONDS);
+        HttpResponse<String> row = asked.get(60, TimeUnit.SECONDS);
         assertThat(row.body(), is("{\"items\":[{\"key\":\"to\",\"task\":0,\"value\":\"2\"}]}"));
     }
 

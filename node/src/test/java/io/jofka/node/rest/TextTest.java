@@ -37,7 +37,7 @@ class TextTest {
     /** {@code line} and {@code headers} leave byte by byte as their characters say. */
     private static String send(String line, String headers, byte[] body) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.server.port())) {
-            socket.setSoTimeout(8_000);
+            socket.setSoTimeout(60_000);
             String head = line + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n" + headers + "Content-Length: "
                     + body.length + "\r\n\r\n";
             ByteArrayOutputStream request = new ByteArrayOutputStream();

@@ -44,11 +44,25 @@ public final class SocketTransport implements Transport {
     }
 
     SocketTransport(Dialer dialer, Patience patience, Supplier<String> authorization) {
+        this(
+                dialer,
+                patience,
+                authorization,
+                new ScheduledThreadPoolExecutor(
+                        1,
+                        task -> Thread.ofPlatform()
+                                .daemon()
+                                .name("jofka-deadlines")
+                                .unstarted(task)));
+    }
+
+    /** @param deadlines closes connections whose time is over; shut down with this transport */
+    SocketTransport(
+            Dialer dialer, Patience patience, Supplier<String> authorization, ScheduledThreadPoolExecutor deadlines) {
         this.dialer = dialer;
         this.patience = patience;
         this.authorization = authorization;
-        this.deadlines = new ScheduledThreadPoolExecutor(
-                1, task -> Thread.ofPlatform().daemon().name("jofka-deadlines").unstarted(task));
+        this.deadlines = deadlines;
         deadlines.setRemoveOnCancelPolicy(true);
     }
 

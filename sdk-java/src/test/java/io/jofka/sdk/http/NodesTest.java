@@ -29,7 +29,7 @@ class NodesTest {
 
     private final Script script = new Script();
     private final Nodes nodes =
-            new Nodes(script, List.of(URI.create("http://a"), URI.create("http://b")), Duration.ofMillis(300));
+            new Nodes(script, List.of(URI.create("http://a"), URI.create("http://b")), Duration.ofMinutes(1));
 
     /** Gives its answers in their order, the last one for ever. */
     private static final class Script implements Transport {
@@ -99,7 +99,8 @@ class NodesTest {
                 "404 {\"code\":\"NOT_FOUND\"}"
             })
     void whatFollowsALostAnswerDoesNotProveThatNothingWasDone(String last) {
-        HttpRequest truncate = HttpRequest.of("POST", "/truncate").asRepeatable();
+        HttpRequest truncate =
+                HttpRequest.of("POST", "/truncate").asRepeatable().timeout(Duration.ofMillis(300));
         assertThat(failure(truncate, LOST, last).isOutcomeUnknown(), is(true));
         script.answers.clear();
         assertThat(failure(truncate, last).isOutcomeUnknown(), is(false));

@@ -23,9 +23,13 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,7 +39,7 @@ import org.junit.jupiter.api.Timeout;
 class SocketTransportTest {
     private static final String SMALL = "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok";
 
-    private final SocketTransport transport = new SocketTransport(Duration.ofSeconds(5), null, () -> "Basic me");
+    private final SocketTransport transport = new SocketTransport(Duration.ofSeconds(20), null, () -> "Basic me");
     private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> requests = new LinkedBlockingQueue<>();
     private ServerSocket server;
@@ -168,7 +172,7 @@ class SocketTransportTest {
         acceptor.join();
         assertThrows(
                 NotSent.class,
-                () -> transport.exchange(address(), HttpRequest.get("/").timeout(Duration.ofSeconds(5))));
+                () -> transport.exchange(address(), HttpRequest.get("/").timeout(Duration.ofSeconds(20))));
     }
 
     @Test
@@ -198,7 +202,7 @@ class SocketTransportTest {
 
     private static SocketTransport transport(Dialer.Names names, Duration stream, Duration idle) {
         return new SocketTransport(
-                new Dialer(Duration.ofSeconds(5), null, names),
+                new Dialer(Duration.ofSeconds(20), null, names),
                 new SocketTransport.Patience(Duration.ofSeconds(20), stream, idle),
                 () -> "");
     }
@@ -206,23 +210,35 @@ class SocketTransportTest {
     @Test
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void anAnswerThatHasBegunMayTakeLongerThanTheDeadline() throws Exception {
-        Duration deadline = Duration.ofSeconds(2);
-        CompletableFuture<HttpResponse> slow = new CompletableFuture<>();
-        Thread.ofVirtual().start(() -> {
-            try {
-                slow.complete(
-                        transport.exchange(address(), HttpRequest.get("/slow").timeout(deadline)));
-            } catch (IOException | InterruptedException e) {
-                slow.completeExceptionally(e);
-            }
+        Duration minute = Duration.ofMinutes(1);
+        ScheduledThreadPoolExecutor deadlines = new ScheduledThreadPoolExecutor(1);
+        CompletableFuture<Boolean> held = new CompletableFuture<>();
+        CompletableFuture<Boolean> begun = new CompletableFuture<>();
+        // the deadline is over at once, but cannot act before the answer has begun
+        deadlines.execute(() -> {
+            held.complete(true);
+            begun.join();
         });
-        requests.take();
-        // its deadline is the later one
-        assertThrows(
-                IOException.class,
-                () -> transport.exchange(address(), HttpRequest.get("/silent").timeout(deadline)));
-        rest.countDown();
-        assertThat(text(slow.get()), is("abcd"));
+        held.get();
+        try (SocketTransport late = new SocketTransport(
+                new Dialer(minute, null, InetAddress::getAllByName),
+                new SocketTransport.Patience(minute, minute, minute),
+                () -> "",
+                deadlines)) {
+            FutureTask<HttpResponse> slow = new FutureTask<>(
+                    () -> late.exchange(address(), HttpRequest.get("/slow").timeout(Duration.ofMillis(1))));
+            Thread.startVirtualThread(slow);
+            requests.take();
+            while (!deadlines.getQueue().isEmpty() && !Thread.currentThread().isInterrupted()) {
+                LockSupport.parkNanos(1_000_000);
+            }
+            begun.complete(true);
+            deadlines.schedule(() -> {}, 2, TimeUnit.MILLISECONDS).get();
+            rest.countDown();
+            assertThat(text(slow.get()), is("abcd"));
+        } finally {
+            begun.complete(true);
+        }
     }
 
     @Test

@@ -46,7 +46,7 @@ final class InternalTopicTest {
 
     @Test
     void nobodyHasUsedItAlsoWhereItCouldNotBeMadeByDefault() throws Exception {
-        assertThat(topic.isUnused(1_000), is(true));
+        assertThat(topic.isUnused(60_000), is(true));
         assertThat("nothing is made", controller.image.topics().size(), is(0));
     }
 
@@ -54,7 +54,7 @@ final class InternalTopicTest {
     void theControllerKnowsOfAFirstUseThatThisNodeHasNotHeardOf() throws Exception {
         NewTopic made = new NewTopic(NAME, new UUID(2, 2), 3, 1, Map.of(), Map.of());
         controller.decide(new MetadataCommand.CreateTopics(List.of(made)), false);
-        assertThat(topic.isUnused(1_000), is(false));
+        assertThat(topic.isUnused(60_000), is(false));
         assertThat("nothing is removed", controller.image.topics().size(), is(1));
     }
 

@@ -11,6 +11,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import io.jofka.node.common.ByteStrings;
+import io.jofka.node.common.Clock;
 import io.jofka.node.common.Network;
 import io.jofka.node.peer.proto.PeerRequest;
 import io.jofka.node.peer.proto.PeerResponse;
@@ -56,7 +57,8 @@ final class PeerChannel {
     private final Executor threads;
     private final ScheduledExecutorService timers;
     private final Supplier<ManagedChannel> maker;
-    private final AtomicLong retriedNanos = new AtomicLong(System.nanoTime() - RETRY_NANOS);
+    private final Clock clock;
+    private final AtomicLong retriedNanos;
     private final AtomicInteger waiting = new AtomicInteger();
     private volatile Connection connection;
     private volatile boolean closed;
@@ -98,11 +100,14 @@ final class PeerChannel {
             boolean control,
             int maxBytes,
             Executor threads,
-            ScheduledExecutorService timers) {
+            ScheduledExecutorService timers,
+            Clock clock) {
         this.name = name;
         this.control = control;
         this.threads = threads;
         this.timers = timers;
+        this.clock = clock;
+        this.retriedNanos = new AtomicLong(clock.nanos() - RETRY_NANOS);
         this.maker = () -> channels.get()
                 .channelType(NioSocketChannel.class)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MS)
@@ -216,7 +221,7 @@ final class PeerChannel {
 
     private void timedOut(Connection used, CompletableFuture<byte[]> future) {
         if (future.completeExceptionally(new Network.Unanswered(name + " did not answer in time"))
-                && used.isDead(System.nanoTime())) {
+                && used.isDead(clock.nanos())) {
             renew(used);
         }
     }
@@ -232,7 +237,7 @@ final class PeerChannel {
     /** Ends the library's growing pause between connection attempts, so that a restarted node is found immediately. */
     private void reconnect(ManagedChannel channel) {
         if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
-            long now = System.nanoTime();
+            long now = clock.nanos();
             long last = retriedNanos.get();
             if (now - last >= RETRY_NANOS && retriedNanos.compareAndSet(last, now)) {
                 channel.resetConnectBackoff();

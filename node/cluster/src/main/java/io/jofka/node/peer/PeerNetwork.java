@@ -7,7 +7,9 @@ import io.helidon.webserver.WebServer;
 import io.helidon.webserver.WebServerConfig;
 import io.helidon.webserver.grpc.GrpcConfig;
 import io.helidon.webserver.grpc.GrpcRouting;
+import io.jofka.node.common.Clock;
 import io.jofka.node.common.Network;
+import io.jofka.node.common.SystemClock;
 import io.jofka.node.tls.PeerTls;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.nio.NioEventLoopGroup;
@@ -51,6 +53,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
     private final PeerConfig config;
     private final IntFunction<Optional<PeerAddress>> addresses;
     private final Optional<PeerEncryption> encryption;
+    private final Clock clock;
     private final PeerCalls calls;
     private final EventLoopGroup loops = new NioEventLoopGroup(LOOPS, new DefaultThreadFactory("jofka-peer", true));
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
@@ -86,7 +89,13 @@ public final class PeerNetwork implements Network, AutoCloseable {
      * @param tls present if this node can encrypt its connections to others
      */
     public PeerNetwork(PeerConfig config, IntFunction<Optional<PeerAddress>> addresses, Optional<PeerTls> tls) {
+        this(config, addresses, tls, new SystemClock());
+    }
+
+    /** @param clock decides when connections are made anew; the timeouts of calls pass in real time */
+    PeerNetwork(PeerConfig config, IntFunction<Optional<PeerAddress>> addresses, Optional<PeerTls> tls, Clock clock) {
         this.config = config;
+        this.clock = clock;
         this.encryption = tls.map(PeerEncryption::new);
         this.addresses = addresses;
         this.timers.setRemoveOnCancelPolicy(true);
@@ -215,7 +224,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
         waiting.put(id, answer);
         var _ = answer.whenComplete((_, failure) -> {
             contacts.note(node, failure);
-            dialects.note(node, failure == null || failure instanceof Rejected, System.nanoTime());
+            dialects.note(node, failure == null || failure instanceof Rejected, clock.nanos());
             waiting.remove(id);
             permit.release();
         });
@@ -252,8 +261,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
     }
 
     private boolean isEncrypted(int node) {
-        return encryption.isPresent()
-                && (encryption.get().isRequired() || dialects.isEncrypted(node, System.nanoTime()));
+        return encryption.isPresent() && (encryption.get().isRequired() || dialects.isEncrypted(node, clock.nanos()));
     }
 
     private PeerChannel connection(int node, boolean large, Target target) {
@@ -263,7 +271,8 @@ public final class PeerNetwork implements Network, AutoCloseable {
                 !large,
                 large ? config.maxBulkBytes() : config.maxControlBytes(),
                 threads,
-                timers);
+                timers,
+                clock);
     }
 
     private NettyChannelBuilder channelTo(Target target) {

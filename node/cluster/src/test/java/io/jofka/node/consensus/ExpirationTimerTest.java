@@ -23,7 +23,7 @@ class ExpirationTimerTest {
     void aWaitEndsWithTheEnginesTimeoutUnlessItEndedBefore() throws Exception {
         try (ExpirationTimer timer = new ExpirationTimer()) {
             long began = System.nanoTime();
-            CompletableFuture<String> served = timer.failAfter(10);
+            CompletableFuture<String> served = timer.failAfter(TimeUnit.HOURS.toMillis(1));
             CompletableFuture<String> quiet = timer.failAfter(20);
             served.complete("records");
             assertTimeout(quiet);

@@ -7,18 +7,20 @@ import static org.hamcrest.Matchers.lessThan;
 import static org.hamcrest.Matchers.not;
 
 import io.jofka.node.common.SecureRandomSource;
-import io.jofka.node.common.SystemClock;
+import io.jofka.node.sim.AdvancingClock;
 import io.jofka.node.sim.LocalNet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -35,9 +37,13 @@ final class KafkaRaftClusterTest {
     private static final List<Integer> VOTERS = List.of(0, 1, 2);
     private static final long DEADLINE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
+    /** A fetch timeout that is longer than a test waits, so that a leader stays in office on a slow machine. */
+    private static final int ENDLESS_FETCH_MS = (int) TimeUnit.NANOSECONDS.toMillis(2 * DEADLINE_NANOS);
+
     @TempDir
     Path directory;
 
+    private final AdvancingClock clock = new AdvancingClock();
     private final LocalNet net = new LocalNet();
     private final Map<Integer, MetadataLog> logs = new HashMap<>();
     private final Map<Integer, Recorder> recorders = new HashMap<>();
@@ -45,7 +51,16 @@ final class KafkaRaftClusterTest {
 
     @AfterEach
     void close() {
+        clock.resume();
         logs.values().forEach(MetadataLog::close);
+    }
+
+    /** Starts all voters, and returns the leader that they all follow from now on. */
+    private int startWithLastingLeader() throws Exception {
+        VOTERS.forEach(node -> start(node, ENDLESS_FETCH_MS));
+        put("first");
+        awaitEverywhere();
+        return log(0).status().leader();
     }
 
     private void start(int node) {
@@ -59,7 +74,7 @@ final class KafkaRaftClusterTest {
 
     private void start(RaftConfig config) {
         int node = config.nodeId();
-        MetadataLog log = new KafkaRaftMetadataLog(config, net.of(node), new SystemClock(), new SecureRandomSource());
+        MetadataLog log = new KafkaRaftMetadataLog(config, net.of(node), clock, new SecureRandomSource());
         Recorder recorder = new Recorder();
         logs.put(node, log);
         recorders.put(node, recorder);
@@ -158,13 +173,9 @@ final class KafkaRaftClusterTest {
         awaitEverywhere();
     }
 
-    /** The fetch timeout is longer than this test waits. */
     @Test
     void deadLeaderIsSucceededBeforeTheFetchTimeout() throws Exception {
-        int fetchMs = (int) TimeUnit.NANOSECONDS.toMillis(2 * DEADLINE_NANOS);
-        VOTERS.forEach(node -> start(node, fetchMs));
-        int leader = put("of the first leader");
-        awaitEverywhere();
+        int leader = startWithLastingLeader();
         net.down(leader);
         await(
                 "another leads",
@@ -191,10 +202,11 @@ final class KafkaRaftClusterTest {
         for (int left = VOTERS.size(); left > 0; left--) {
             int closes =
                     left > 1 ? put("with " + left) : logs.keySet().iterator().next();
-            long began = System.nanoTime();
-            log(closes).close();
-            // the engine's own patience is 5 s
-            assertThat(System.nanoTime() - began, is(lessThan(TimeUnit.SECONDS.toNanos(4))));
+            // the engine's own patience of 5 s never ends
+            clock.stopAfter(Duration.ofSeconds(4));
+            CompletableFuture.runAsync(log(closes)::close, Thread::startVirtualThread)
+                    .get(60, TimeUnit.SECONDS);
+            clock.resume();
             logs.remove(closes);
         }
     }
@@ -261,8 +273,7 @@ final class KafkaRaftClusterTest {
     @ParameterizedTest
     @ValueSource(strings = {".checkpoint", ".log"})
     void newNodeGetsANewSnapshotInsteadOfDamagedFiles(String suffix) throws Exception {
-        VOTERS.forEach(this::start);
-        int leader = put("first");
+        int leader = startWithLastingLeader();
         int term = log(leader).status().term();
         long index = log(leader).append(term, List.of(new byte[] {'x'})).get(20, TimeUnit.SECONDS);
         List<byte[]> state = List.of("first".getBytes(StandardCharsets.UTF_8), new byte[] {'x'});
@@ -332,7 +343,7 @@ final class KafkaRaftClusterTest {
         RaftConfig other = new RaftConfig(directory.resolve("n0"), 0, "another", VOTERS, 300, 600, 8 << 20, false);
         String refusal = "";
         try {
-            new KafkaRaftMetadataLog(other, net.of(0), new SystemClock(), new SecureRandomSource()).close();
+            new KafkaRaftMetadataLog(other, net.of(0), clock, new SecureRandomSource()).close();
         } catch (UnusableMetadataFolderException e) {
             refusal = String.valueOf(e.getMessage());
         }
@@ -463,9 +474,7 @@ final class KafkaRaftClusterTest {
 
     @Test
     void theSuccessorStandsFirstAndNobodyElseLeads() throws Exception {
-        VOTERS.forEach(this::start);
-        int first = put("first");
-        awaitEverywhere();
+        int first = startWithLastingLeader();
         // the engine puts the voter with more of the log, or with the lower id, first: ask for the other one
         int wanted = VOTERS.stream()
                 .filter(node -> node != first)
@@ -474,6 +483,8 @@ final class KafkaRaftClusterTest {
                 .orElseThrow();
         await("the successor has all", () -> isCaughtUp(log(first).status(), wanted));
         int term = log(first).status().term();
+        // no election timeout passes
+        clock.stop();
         log(first).transfer(term, wanted);
         await(
                 "the next leader",

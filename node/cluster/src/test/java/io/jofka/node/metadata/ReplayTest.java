@@ -3,7 +3,6 @@ package io.jofka.node.metadata;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
-import static org.hamcrest.Matchers.lessThan;
 
 import io.jofka.node.access.AclFilter;
 import io.jofka.node.access.AclFilter.NameMatch;
@@ -40,6 +39,7 @@ import io.jofka.node.metadata.codec.ImageTables;
 import io.jofka.node.metadata.codec.RecordCodec;
 import io.jofka.node.metadata.decide.MachineFixture;
 import io.jofka.node.metadata.proto.RecordEnvelope;
+import io.jofka.node.sim.ResourceCap;
 import io.jofka.node.storage.disk.NioDisk;
 import io.jofka.node.storage.snapshot.H2Images;
 import io.jofka.node.storage.snapshot.ImageDatabase;
@@ -51,7 +51,6 @@ import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -224,12 +223,13 @@ class ReplayTest {
     @Test
     void tenThousandTopicsOneByOneStayCheap() {
         MachineFixture cluster = new MachineFixture().nodes(3);
-        long began = System.nanoTime();
-        for (int i = 0; i < 10_000; i++) {
-            cluster.create(cluster.topic("topic-" + i, 1, 1));
-        }
-        long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
+        // a copy of all topics for each new one would allocate more than this
+        ResourceCap.run(250 << 20, () -> {
+            for (int i = 0; i < 10_000; i++) {
+                cluster.create(cluster.topic("topic-" + i, 1, 1));
+            }
+            return cluster.image;
+        });
         assertThat(cluster.image.topics().size(), is(10_000));
-        assertThat(tookMs, is(lessThan(5_000L)));
     }
 }

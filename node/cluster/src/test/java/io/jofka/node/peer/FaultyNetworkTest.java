@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,7 +33,11 @@ final class FaultyNetworkTest {
 
     private static final Map<Integer, PeerAddress> BOOK = new ConcurrentHashMap<>();
     private static final Map<Way, Integer> FATES = new ConcurrentHashMap<>();
-    private static final AtomicInteger HANDLED = new AtomicInteger();
+
+    /** Each request has a length of its own, since one may arrive after its test has ended. */
+    private static final AtomicInteger LAST_LENGTH = new AtomicInteger(100);
+
+    private static final Map<Integer, CompletableFuture<Boolean>> HANDLED = new ConcurrentHashMap<>();
 
     private static final PeerNetwork PLAIN = node(1);
     private static final PeerNetwork BARE = node(2);
@@ -46,12 +51,16 @@ final class FaultyNetworkTest {
         return new FaultyNetwork(2, BARE, (from, to) -> FATES.getOrDefault(new Way(from, to), 0));
     }
 
+    private static CompletableFuture<Boolean> handled(int length) {
+        return HANDLED.computeIfAbsent(length, _ -> new CompletableFuture<>());
+    }
+
     @BeforeAll
     static void open() throws IOException {
         for (Network net : List.of(PLAIN, DISTURBED)) {
             for (Network.Call call : List.of(Network.Call.COMMAND, Network.Call.FETCH, FaultyNetwork.LAB)) {
                 net.serve(call, (_, request) -> {
-                    HANDLED.incrementAndGet();
+                    handled(request.length).complete(true);
                     return CompletableFuture.completedFuture(request);
                 });
             }
@@ -72,45 +81,45 @@ final class FaultyNetworkTest {
     @BeforeEach
     void heal() {
         FATES.clear();
-        HANDLED.set(0);
     }
 
     private static int ask(Network net, int to, Network.Call call, int timeoutMs) throws Exception {
-        return net.call(to, call, new byte[7], timeoutMs).get(20, TimeUnit.SECONDS).length;
+        return net.call(to, call, new byte[7], timeoutMs).get(60, TimeUnit.SECONDS).length;
     }
 
-    private static void assertSilent(Network net, int to, Network.Call call) throws Exception {
+    /** Returns whether the request was carried out by then. */
+    private static boolean assertSilent(Network net, int to, Network.Call call) throws Exception {
+        int length = LAST_LENGTH.incrementAndGet();
         long began = System.nanoTime();
         try {
-            ask(net, to, call, SHORT_MS);
+            net.call(to, call, new byte[length], SHORT_MS).get(60, TimeUnit.SECONDS);
             throw new AssertionError("there was an answer to " + call);
         } catch (ExecutionException e) {
             assertThat(Objects.requireNonNull(e.getCause()), instanceOf(Network.Unanswered.class));
         }
         long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
         assertThat("silent, not refused", tookMs, greaterThanOrEqualTo(SHORT_MS - 20L));
+        return handled(length).isDone();
     }
 
     @Test
     void anIsolatedNodeLooksSilentFromBothSidesAndStillTakesOrdersOfTheLab() throws Exception {
         for (Network.Call call : BOTH_PORTS) {
-            assertThat(ask(PLAIN, 2, call, 10_000), is(7));
-            assertThat(ask(DISTURBED, 1, call, 10_000), is(7));
+            assertThat(ask(PLAIN, 2, call, 60_000), is(7));
+            assertThat(ask(DISTURBED, 1, call, 60_000), is(7));
         }
         FATES.put(new Way(1, 2), MessageFaults.LOST);
         FATES.put(new Way(2, 1), MessageFaults.LOST);
-        HANDLED.set(0);
         for (Network.Call call : BOTH_PORTS) {
-            assertSilent(PLAIN, 2, call);
-            assertSilent(DISTURBED, 1, call);
+            assertThat("it arrived", assertSilent(PLAIN, 2, call), is(false));
+            assertThat("it arrived", assertSilent(DISTURBED, 1, call), is(false));
         }
-        assertThat("nothing arrived anywhere", HANDLED.get(), is(0));
-        assertThat(ask(PLAIN, 2, FaultyNetwork.LAB, 10_000), is(7));
-        assertThat(ask(DISTURBED, 1, FaultyNetwork.LAB, 10_000), is(7));
+        assertThat(ask(PLAIN, 2, FaultyNetwork.LAB, 60_000), is(7));
+        assertThat(ask(DISTURBED, 1, FaultyNetwork.LAB, 60_000), is(7));
         FATES.clear();
         for (Network.Call call : BOTH_PORTS) {
-            assertThat(ask(PLAIN, 2, call, 10_000), is(7));
-            assertThat(ask(DISTURBED, 1, call, 10_000), is(7));
+            assertThat(ask(PLAIN, 2, call, 60_000), is(7));
+            assertThat(ask(DISTURBED, 1, call, 60_000), is(7));
         }
     }
 
@@ -118,13 +127,13 @@ final class FaultyNetworkTest {
     void whereOnlyAnswersAreLostTheRequestIsCarriedOut() throws Exception {
         FATES.put(new Way(2, 1), MessageFaults.LOST);
         for (Network.Call call : BOTH_PORTS) {
-            HANDLED.set(0);
             assertSilent(PLAIN, 2, call);
-            assertThat(HANDLED.get(), is(1));
+            int length = LAST_LENGTH.incrementAndGet();
+            CompletableFuture<byte[]> unanswered = PLAIN.call(2, call, new byte[length], 120_000);
+            assertThat(handled(length).get(60, TimeUnit.SECONDS), is(true));
+            assertThat(unanswered.isDone(), is(false));
         }
-        HANDLED.set(0);
-        assertSilent(DISTURBED, 1, Network.Call.COMMAND);
-        assertThat("the request itself was lost", HANDLED.get(), is(0));
+        assertThat("the request itself was lost", assertSilent(DISTURBED, 1, Network.Call.COMMAND), is(false));
     }
 
     @Test
@@ -133,16 +142,16 @@ final class FaultyNetworkTest {
         FATES.put(new Way(1, 2), MessageFaults.LOST);
         for (Network.Call call : BOTH_PORTS) {
             List<CompletableFuture<byte[]>> lost =
-                    List.of(PLAIN.call(2, call, new byte[1], 60_000), DISTURBED.call(1, call, new byte[1], 60_000));
+                    List.of(PLAIN.call(2, call, new byte[1], 120_000), DISTURBED.call(1, call, new byte[1], 120_000));
             DISTURBED.healed();
             assertThat("the fault is still at work", lost.get(1).isDone(), is(false));
             // the request of the other node is on its way still
-            ask(PLAIN, 2, FaultyNetwork.LAB, 10_000);
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+            ask(PLAIN, 2, FaultyNetwork.LAB, 60_000);
+            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
             FATES.clear();
             while (!lost.stream().allMatch(CompletableFuture::isDone) && System.nanoTime() < deadline) {
                 DISTURBED.healed();
-                Thread.onSpinWait();
+                LockSupport.parkNanos(1_000_000);
             }
             assertThat(lost.getLast().isCompletedExceptionally(), is(true));
             assertThat("answered, or told at once", lost.getFirst().isDone(), is(true));
@@ -157,7 +166,7 @@ final class FaultyNetworkTest {
         FATES.put(new Way(1, 2), 150);
         for (Network net : List.of(PLAIN, DISTURBED)) {
             long began = System.nanoTime();
-            assertThat(ask(net, net == PLAIN ? 2 : 1, Network.Call.COMMAND, 10_000), is(7));
+            assertThat(ask(net, net == PLAIN ? 2 : 1, Network.Call.COMMAND, 60_000), is(7));
             assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began), greaterThanOrEqualTo(300L));
         }
     }

@@ -5,7 +5,9 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.hasItem;
+import static org.hamcrest.Matchers.instanceOf;
 import static org.hamcrest.Matchers.is;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Network;
@@ -13,7 +15,7 @@ import io.jofka.node.peer.FaultyNetwork;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -49,14 +51,20 @@ final class LabServiceTest {
         throw new AssertionError(outcome.toString());
     }
 
-    private boolean hears(int from, int to) {
-        try {
-            CompletableFuture<byte[]> answer =
-                    labs.parts(from).net().call(to, Network.Call.COMMAND, new byte[] {1}, 200);
-            return answer.get(5, TimeUnit.SECONDS).length == 1;
-        } catch (Exception e) {
-            return false;
-        }
+    private byte[] call(int from, int to, int timeoutMs) throws Exception {
+        return labs.parts(from)
+                .net()
+                .call(to, Network.Call.COMMAND, new byte[] {1}, timeoutMs)
+                .get();
+    }
+
+    private void assertHeard(int from, int to) throws Exception {
+        assertThat(call(from, to, 60_000), is(new byte[] {1}));
+    }
+
+    private void assertUnheard(int from, int to) {
+        ExecutionException failure = assertThrows(ExecutionException.class, () -> call(from, to, 200));
+        assertThat(failure.getCause(), instanceOf(Network.NetFailure.class));
     }
 
     private void serve() {
@@ -68,42 +76,43 @@ final class LabServiceTest {
     }
 
     @Test
-    void aNodeIsIsolatedAtTheRequestOfAnotherAndHealedByAThird() {
+    void aNodeIsIsolatedAtTheRequestOfAnotherAndHealedByAThird() throws Exception {
         serve();
-        assertThat(hears(1, 2), is(true));
+        assertHeard(1, 2);
         assertThat(faults(labs.lab(1).isolate(2, 30)), contains(InjectedFault.isolated(2)));
-        assertThat(hears(1, 2), is(false));
-        assertThat(hears(2, 3), is(false));
-        assertThat(hears(1, 3), is(true));
+        assertUnheard(1, 2);
+        assertUnheard(2, 3);
+        assertHeard(1, 3);
         assertThat(faults(labs.lab(3).heal(2)), empty());
-        assertThat(hears(1, 2), is(true));
-        assertThat(hears(2, 3), is(true));
+        assertHeard(1, 2);
+        assertHeard(2, 3);
         assertThat(labs.events.toString(), containsString("2 lab.begun Failure lab: isolation of node 2"));
         assertThat(labs.events.toString(), containsString("2 lab.healed"));
     }
 
     @Test
-    void aFaultEndsByItselfAndIsTold() {
+    void aFaultEndsByItselfAndIsTold() throws Exception {
         serve();
         labs.lab(1).isolate(2, 30);
         labs.clock.advanceMs(30_000);
-        assertThat(hears(2, 1), is(true));
+        assertHeard(2, 1);
         assertThat(labs.lab(1).state().faults(), empty());
         labs.parts(2).sweep();
         assertThat(labs.events.toString(), containsString("2 lab.expired"));
     }
 
     @Test
-    void aLinkIsCutBothWaysByOneNodeAndHealedInOneDirection() {
+    void aLinkIsCutBothWaysByOneNodeAndHealedInOneDirection() throws Exception {
         serve();
         labs.lab(3).link(1, 2, 0, 100, true, 30);
-        assertThat(hears(1, 2), is(false));
-        assertThat(hears(2, 1), is(false));
-        assertThat(hears(2, 3), is(true));
+        assertUnheard(1, 2);
+        assertUnheard(2, 1);
+        assertHeard(2, 3);
         assertThat(faults(labs.lab(3).healLink(2, 1)), contains(InjectedFault.link(1, 2, 0, 100)));
-        assertThat("a request still has no answer", hears(2, 1), is(false));
+        // a request still has no answer
+        assertUnheard(2, 1);
         labs.lab(2).healLink(1, 2);
-        assertThat(hears(2, 1), is(true));
+        assertHeard(2, 1);
     }
 
     @Test
@@ -151,10 +160,7 @@ final class LabServiceTest {
     @Test
     void whoStandsStillFollowsNoOrderWhenItGoesOn() {
         List<byte[]> orders = new CopyOnWriteArrayList<>();
-        labs.network.of(2).serve(FaultyNetwork.LAB, (_, order) -> {
-            orders.add(order);
-            return new CompletableFuture<>();
-        });
+        labs.halted.put(2, orders);
         assertThat(refused(labs.lab(1).isolate(2, 30)).detail(), containsString("is not responding"));
         assertThat("it was only asked how it is", orders.size(), is(1));
         assertThat(orders.getFirst(), is(LabWire.REPORT.toByteArray()));

@@ -12,6 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -21,6 +23,10 @@ public final class TestLabs implements AutoCloseable {
     final Queue<String> events = new ConcurrentLinkedQueue<>();
     final Queue<String> signals = new ConcurrentLinkedQueue<>();
     final LocalNet network = new LocalNet();
+
+    /** Nodes that stand still, with the requests that were sent to them. */
+    final Map<Integer, List<byte[]>> halted = new ConcurrentHashMap<>();
+
     volatile Runnable onEvent = () -> {};
     private final Map<Integer, FailureLab> parts = new HashMap<>();
     final List<TopicImage> topics = new CopyOnWriteArrayList<>();
@@ -32,7 +38,7 @@ public final class TestLabs implements AutoCloseable {
     TestLabs(String supervisor, Integer... ids) {
         this.ids = List.of(ids);
         this.supervisor = supervisor;
-        this.ids.forEach(id -> parts.put(id, make(id, network.of(id))));
+        this.ids.forEach(id -> parts.put(id, make(id, new PatientNetwork(network.of(id), halted))));
         this.ids.forEach(id -> services.put(id, service(parts(id), id, this.ids)));
     }
 
@@ -77,6 +83,24 @@ public final class TestLabs implements AutoCloseable {
 
     ReplicaKit logs(int id) {
         return logs.computeIfAbsent(id, _ -> new ReplicaKit());
+    }
+
+    /** Waits long for the answers of other labs, which would otherwise count as silent on a slow machine. */
+    private record PatientNetwork(Network net, Map<Integer, List<byte[]>> halted) implements Network {
+        @Override
+        public CompletableFuture<byte[]> call(int node, Call call, byte[] request, int timeoutMs) {
+            List<byte[]> unread = halted.get(node);
+            if (unread != null) {
+                unread.add(request);
+                return CompletableFuture.failedFuture(new Unanswered("node " + node + " did not answer in time"));
+            }
+            return net.call(node, call, request, Math.max(timeoutMs, 60_000));
+        }
+
+        @Override
+        public void serve(Call call, Handler handler) {
+            net.serve(call, handler);
+        }
     }
 
     private record Image(List<TopicImage> topics) implements BareImage {

@@ -2,18 +2,18 @@ package io.jofka.node.live;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsString;
-import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThan;
 import static org.hamcrest.Matchers.not;
 
 import io.jofka.node.common.Network;
-import io.jofka.node.common.SystemClock;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.live.feed.Feed;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.sim.AdvancingClock;
 import io.jofka.node.sim.LocalNet;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +24,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Three nodes that watch each other in real time. */
+/** Three nodes that watch each other. */
 class ClusterMonitorTest {
     private static final TopicImage ORDERS = new TopicImage(
             "orders",
@@ -35,11 +35,12 @@ class ClusterMonitorTest {
             0,
             0);
 
+    private final AdvancingClock clock = new AdvancingClock();
     private final LocalNet net = new LocalNet();
     private final List<LivePlane> nodes = List.of(node(1), node(2), node(3));
 
     private LivePlane node(int id) {
-        LivePlane live = new LivePlane(id, new SystemClock(), LiveConfig.defaults());
+        LivePlane live = new LivePlane(id, clock, LiveConfig.defaults());
         Network port = net.of(id);
         live.serve(port);
         QuietNode node = new QuietNode(List.of(ORDERS), 1, 2, 3);
@@ -50,6 +51,7 @@ class ClusterMonitorTest {
 
     @AfterEach
     void close() {
+        clock.resume();
         nodes.forEach(LivePlane::close);
     }
 
@@ -73,8 +75,16 @@ class ClusterMonitorTest {
         return lines.length < 2 ? "" : lines[lines.length - 2];
     }
 
+    /** The first sample with the loads of all nodes; a later one may lack a node that was slow. */
+    private static Optional<String> sampleOfAll(LivePlane reader) {
+        return all(reader.metricFeed())
+                .lines()
+                .filter(sample -> sample.split("\"load\"", -1).length == 4)
+                .findFirst();
+    }
+
     private static void await(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         while (!condition.getAsBoolean()) {
             assertThat(what, System.nanoTime() - deadline, lessThan(0L));
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
@@ -88,9 +98,9 @@ class ClusterMonitorTest {
         await(
                 "node 1 hears how large the partition of node 2 is",
                 () -> size(one).equals(Optional.of(1_024L)));
-        await("all answer", () -> newest(one.metricFeed()).split("\"load\"", -1).length == 4);
-        assertThat(newest(one.metricFeed()), containsString("\"underReplicated\":1"));
-        assertThat(newest(one.metricFeed()), containsString("\"clients\":15"));
+        await("all answer", () -> sampleOfAll(one).isPresent());
+        assertThat(sampleOfAll(one).orElseThrow(), containsString("\"underReplicated\":1"));
+        assertThat(sampleOfAll(one).orElseThrow(), containsString("\"clients\":15"));
 
         two.events().local().publish("topic.created", "every node finds this in the metadata", Map.of());
         two.events().publish("disk.full", "only node 2 knows this", Map.of("free", 7));
@@ -104,10 +114,12 @@ class ClusterMonitorTest {
             return all(one.flowFeed()).contains("\"kind\":\"replicate\",\"node\":2,\"peer\":3,\"topic\":\"orders\"");
         });
 
-        long downNanos = System.nanoTime();
         net.down(2);
-        await("node 1 misses node 2", () -> newest(one.metricFeed()).contains("\"node\":2,\"answers\":false"));
-        assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - downNanos), is(lessThan(2_000L)));
+        clock.stopAfter(Duration.ofMillis(1_900));
+        await(
+                "node 1 misses node 2 within two seconds",
+                () -> newest(one.metricFeed()).contains("\"node\":2,\"answers\":false"));
+
         assertThat(all(one.eventFeed()), containsString("Node 2 stopped responding"));
     }
 }

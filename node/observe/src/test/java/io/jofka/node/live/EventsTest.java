@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class EventsTest {
-    private static final LiveConfig SMALL = new LiveConfig(100, 64 << 10, 2, 200, 1_000);
+    private static final LiveConfig SMALL = new LiveConfig(100, 64 << 10, 2, 200, 600_000);
 
     private final AdvancingClock clock = new AdvancingClock();
     private final LivePlane live = new LivePlane(1, clock, SMALL);
@@ -107,7 +107,7 @@ class EventsTest {
             }
         }
         first.close();
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         String status = "";
         while (!status.startsWith("HTTP/1.1 200") && System.nanoTime() < deadline) {
             publish(1);
@@ -129,7 +129,7 @@ class EventsTest {
             assertThat(live.openStreams(), is(1));
             caller.cancel(1);
             clock.advance(Duration.ofMinutes(6));
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
             while (live.openStreams() > 0 && System.nanoTime() < deadline) {
                 TimeUnit.MILLISECONDS.sleep(10);
             }
@@ -147,6 +147,7 @@ class EventsTest {
                 for (int i = 0; i < 50; i++) {
                     live.events().publish("log", "x".repeat(1_000), Map.of());
                 }
+                clock.advance(Duration.ofSeconds(10));
                 ended = live.openStreams() == 0;
                 TimeUnit.MILLISECONDS.sleep(1);
             }
@@ -175,7 +176,7 @@ class EventsTest {
         Stream(String path, String header) throws IOException {
             socket.setReceiveBufferSize(8 << 10);
             socket.connect(new java.net.InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()));
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(60_000);
             String request =
                     "GET " + path + " HTTP/1.1\r\nHost: localhost\r\nAccept: text/event-stream\r\n" + header + "\r\n";
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));

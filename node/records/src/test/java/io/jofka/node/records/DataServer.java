@@ -7,6 +7,8 @@ import io.helidon.http.Status;
 import io.helidon.webserver.WebServer;
 import io.helidon.webserver.http.HttpRouting;
 import io.jofka.node.broker.PartitionServices;
+import io.jofka.node.common.Clock;
+import io.jofka.node.common.SystemClock;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.TestMetadata;
 import io.jofka.node.records.idempotency.IdempotencyConfig;
@@ -46,7 +48,7 @@ public class DataServer implements AutoCloseable {
     public final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     public final MeterRegistry metrics = parts.registry;
-    public final AdvancingClock clock = new AdvancingClock();
+    public final AdvancingClock clock;
     public final Platform platform;
     public final Extensions extensions;
     public final Records records;
@@ -61,13 +63,23 @@ public class DataServer implements AutoCloseable {
         this(limits, new MemoryImages(), new MemoryLog(), IdempotencyConfig.defaults());
     }
 
+    /** A node that has this clock instead of the system's. */
+    public DataServer(Clock clock) {
+        this(DataLimits.defaults(), new MemoryImages(), new MemoryLog(), IdempotencyConfig.defaults(), clock);
+    }
+
     /** Another node of the same cluster. */
     public DataServer(DataServer other) {
-        this(DataLimits.defaults(), other.images, other.log, IdempotencyConfig.defaults());
+        this(DataLimits.defaults(), other.images, other.log, IdempotencyConfig.defaults(), other.clock);
     }
 
     /** A node after a restart, or another one: it shares the log and the metadata, and nothing else. */
     DataServer(DataLimits limits, MemoryImages images, MemoryLog log, IdempotencyConfig keys) {
+        this(limits, images, log, keys, new SystemClock());
+    }
+
+    private DataServer(DataLimits limits, MemoryImages images, MemoryLog log, IdempotencyConfig keys, Clock source) {
+        this.clock = new AdvancingClock(source);
         this.images = images;
         this.log = log;
         parts.clock = clock;
@@ -109,7 +121,7 @@ public class DataServer implements AutoCloseable {
     public Socket connect(String... head) {
         try {
             Socket socket = new Socket(InetAddress.getLoopbackAddress(), port());
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(60_000);
             String text = String.join("\r\n", head) + "\r\nHost: x\r\n\r\n";
             socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
             return socket;

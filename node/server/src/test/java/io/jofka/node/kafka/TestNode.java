@@ -1,7 +1,6 @@
 package io.jofka.node.kafka;
 
 import io.jofka.node.broker.PartitionServices;
-import io.jofka.node.common.SystemClock;
 import io.jofka.node.controller.TestMetadata;
 import io.jofka.node.metadata.config.ConfigKey.ValueType;
 import io.jofka.node.security.AccessDenial;
@@ -12,6 +11,7 @@ import io.jofka.node.security.TestKeys;
 import io.jofka.node.server.Extensions;
 import io.jofka.node.server.Platform;
 import io.jofka.node.server.TestPlatform;
+import io.jofka.node.sim.AdvancingClock;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -26,6 +27,7 @@ import java.util.function.Consumer;
 @SuppressWarnings("NullAway.Init")
 public class TestNode implements AutoCloseable {
     private final TestPlatform parts = new TestPlatform(FakeCluster.NODE);
+    public final AdvancingClock clock = new AdvancingClock();
     public final FakeCluster cluster = new FakeCluster();
     public final FakeLog log;
     public final FakeAdmin admin = new FakeAdmin(cluster);
@@ -48,6 +50,7 @@ public class TestNode implements AutoCloseable {
     TestNode(KafkaLimits limits, List<BindAddress> binds, Enforcement enforcement, Attestations attestations)
             throws IOException {
         log = new FakeLog(Files.createTempDirectory("kafka-edge"));
+        parts.clock = clock;
         parts.enforcement = enforcement;
         parts.attestations = attestations;
         parts.kafka = KafkaConfig.defaults()
@@ -70,7 +73,7 @@ public class TestNode implements AutoCloseable {
         listener = new KafkaListener(
                 platform.kafka(),
                 apis,
-                new SystemClock(),
+                clock,
                 registry,
                 TestKeys.NODE::engine,
                 platform.security().control());
@@ -124,12 +127,13 @@ public class TestNode implements AutoCloseable {
             if (System.nanoTime() > deadline) {
                 throw new AssertionError("not in time: " + what);
             }
-            Thread.onSpinWait();
+            LockSupport.parkNanos(1_000_000);
         }
     }
 
     @Override
     public void close() throws IOException {
+        clock.resume();
         try {
             listener.stop(1000);
         } catch (InterruptedException e) {

@@ -1,7 +1,6 @@
 package io.jofka.node.security;
 
 import static org.hamcrest.MatcherAssert.assertThat;
-import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -40,17 +39,29 @@ final class AuthenticatorTest {
     }
 
     @Test
-    void aKnownPasswordIsNotComputedAgain() throws AuthenticationFailure {
+    void aKnownPasswordIsNotComputedAgainForTenMinutes() throws AuthenticationFailure {
         users.set("ann", "first");
-        long beganNanos = System.nanoTime();
+        assertThat(isComputed("ann", "first"), is(true));
         login("ann", "first", "a");
-        long computedNanos = System.nanoTime() - beganNanos;
-        int checked = 0;
-        while (System.nanoTime() - beganNanos < 20 * computedNanos) {
-            login("ann", "first", "a");
-            checked++;
+        clock.advanceMs(TimeUnit.MINUTES.toMillis(9));
+        assertThat(isComputed("ann", "first"), is(false));
+        assertThat(isComputed("ann", "other"), is(true));
+        clock.advanceMs(TimeUnit.MINUTES.toMillis(2));
+        assertThat(isComputed("ann", "first"), is(true));
+    }
+
+    /** Each computation waits for its turn, which an interrupted thread cannot do. */
+    private boolean isComputed(String user, String password) {
+        Thread.currentThread().interrupt();
+        try {
+            login(user, password, "a");
+            return false;
+        } catch (AuthenticationFailure failure) {
+            assertThat(failure.kind(), is(AuthenticationFailure.Kind.UNAVAILABLE));
+            return true;
+        } finally {
+            Thread.interrupted();
         }
-        assertThat(checked, is(greaterThan(100)));
     }
 
     @Test

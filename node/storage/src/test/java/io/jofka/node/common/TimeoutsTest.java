@@ -23,20 +23,28 @@ class TimeoutsTest {
     @Test
     void tasksRunInTheOrderOfTheirTimesAndNotEarlier() throws Exception {
         long began = System.nanoTime();
-        CompletableFuture<Long> later = new CompletableFuture<>();
         CompletableFuture<Boolean> sooner = new CompletableFuture<>();
-        var _ = Timeouts.after(2 * SHORT, () -> later.complete(System.nanoTime() - began));
+        CompletableFuture<Long> later = new CompletableFuture<>();
+        Future<?> last = Timeouts.after(ENDLESS, () -> {});
         var _ = Timeouts.after(SHORT, () -> sooner.complete(later.isDone()));
+        var _ = Timeouts.after(2 * SHORT, () -> later.complete(System.nanoTime() - began));
         assertThat(sooner.get(), is(false));
         assertThat(later.get(), greaterThanOrEqualTo(2 * SHORT));
+        assertThat("the task that was set first still waits", last.cancel(false), is(true));
     }
 
     @Test
     void aCancelledTaskDoesNotRun() throws Exception {
         CompletableFuture<Boolean> cancelled = new CompletableFuture<>();
         CompletableFuture<Boolean> next = new CompletableFuture<>();
-        Future<?> timeout = Timeouts.after(SHORT, () -> cancelled.complete(true));
-        timeout.cancel(false);
+        CompletableFuture<Boolean> release = new CompletableFuture<>();
+        // holds the timer's thread, so that the task cannot run before it is cancelled
+        var _ = Timeouts.after(0, release::join);
+        try {
+            Timeouts.after(SHORT, () -> cancelled.complete(true)).cancel(false);
+        } finally {
+            release.complete(true);
+        }
         var _ = Timeouts.after(2 * SHORT, () -> next.complete(cancelled.isDone()));
         assertThat(next.get(), is(false));
     }
@@ -79,6 +87,8 @@ class TimeoutsTest {
         CompletableFuture<Integer> never = new CompletableFuture<>();
         Timeouts.await(never, SHORT);
         assertThat(never.isDone(), is(false));
+        // the timer's thread removes the waiter, and has done so when it runs its next task
+        Timeouts.after(0, () -> {}).get();
         assertThat("no waiter is left behind", never.getNumberOfDependents(), is(0));
         Thread.currentThread().interrupt();
         assertThrows(InterruptedException.class, () -> Timeouts.await(never, ENDLESS));

@@ -83,11 +83,8 @@ class ClusterRowsTest {
     void aTaskThatHasNoRowSaysSo() throws Exception {
         try (TaskWatch watch = member.begin(0)) {
             turn(watch);
-            CompletableFuture<byte[]> found = find();
-            while (!found.isDone()) {
-                turn(watch);
-            }
-            assertThat(found.get(), nullValue());
+            watch.running(() -> turn(watch));
+            assertThat(find().get(), nullValue());
         }
     }
 
@@ -99,16 +96,16 @@ class ClusterRowsTest {
             CompletableFuture<Void> asked = new CompletableFuture<>();
             watch.running(() -> asked.complete(null));
             found = find();
-            asked.get(10, TimeUnit.SECONDS);
+            asked.get(60, TimeUnit.SECONDS);
         }
-        assertThat(found.get(10, TimeUnit.SECONDS), is(new byte[] {1}));
+        assertThat(found.get(60, TimeUnit.SECONDS), is(new byte[] {1}));
     }
 
     @Test
     void nobodyWaitsForATaskThatIsBusy() throws Exception {
         try (TaskWatch watch = member.begin(0)) {
             turn(watch);
-            assertThat(find().get(10, TimeUnit.SECONDS), is(new byte[] {1}));
+            assertThat(find().get(60, TimeUnit.SECONDS), is(new byte[] {1}));
         }
     }
 }

@@ -24,7 +24,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
@@ -77,7 +76,7 @@ class ReadyAnswersTest {
         }
     }
 
-    private static <K> List<StreamsRow> rows(Serde<K> keys, K key, String typed) throws Exception {
+    private static <K> List<StreamsRow> rows(Serde<K> keys, K key, String typed) {
         Topology topology = new Topology("app");
         topology.stream(Topic.of("clicks", keys, Serde.text())).count("count");
         Plan plan = topology.plan();
@@ -89,12 +88,11 @@ class ReadyAnswersTest {
         try (TaskWatch watch = member.begin(0)) {
             watch.turn(task, rows, Map::of);
             StreamsQuestion question = new StreamsQuestion(1, "count", typed, "text", -1, 1);
-            CompletableFuture<List<StreamsAnswer>> answers =
-                    CompletableFuture.supplyAsync(() -> new Answers(plan, member).answer(List.of(question)));
-            while (!answers.isDone()) {
-                watch.turn(task, rows, Map::of);
-            }
-            return answers.get().getFirst().rows();
+            watch.running(() -> watch.turn(task, rows, Map::of));
+            return new Answers(plan, member)
+                    .answer(List.of(question))
+                    .getFirst()
+                    .rows();
         }
     }
 

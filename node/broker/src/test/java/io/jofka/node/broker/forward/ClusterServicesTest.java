@@ -26,7 +26,6 @@ import io.jofka.node.broker.ReplicaDescriptions;
 import io.jofka.node.broker.ReplicaDescriptions.LogDirectory;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.common.SystemClock;
 import io.jofka.node.common.TopicPartition;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -58,7 +57,7 @@ final class ClusterServicesTest {
     private final ScriptedNode there = new ScriptedNode();
     private final Link link = new Link();
     private final PartitionServices node =
-            ClusterServices.of(1, images, new PartitionServices(here, here, here, here), link, new SystemClock());
+            ClusterServices.of(1, images, new PartitionServices(here, here, here, here), link, images.clock);
 
     /** Carries what node 1 asks to the answers of node 2, unless a failure is next. */
     private final class Link implements Network {
@@ -279,9 +278,9 @@ final class ClusterServicesTest {
         link.cutOff = true;
         CompletableFuture<ProduceOutcome> outcome =
                 node.produce().produce(LedByTwo.partition(0), batch(4711), new ProduceOptions(Acks.ALL, 60_000, true));
-        assertThat(link.asked.await(10, TimeUnit.SECONDS), is(true));
+        assertThat(link.asked.await(60, TimeUnit.SECONDS), is(true));
         images.leaders(1);
-        assertThat(outcome.get(10, TimeUnit.SECONDS), instanceOf(ProduceOutcome.Appended.class));
+        assertThat(outcome.get(60, TimeUnit.SECONDS), instanceOf(ProduceOutcome.Appended.class));
         assertThat(here.produced, hasSize(1));
     }
 

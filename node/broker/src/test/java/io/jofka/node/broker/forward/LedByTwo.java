@@ -6,6 +6,7 @@ import io.jofka.node.metadata.BareImage;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.sim.SimulatedClock;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -15,6 +16,9 @@ import java.util.UUID;
 /** Metadata with one topic whose leaders a test moves. Thread-safe. */
 final class LedByTwo implements MetadataImages {
     static final UUID TOPIC = new UUID(1, 2);
+
+    /** Moves only while somebody waits in vain for an image. */
+    final SimulatedClock clock = new SimulatedClock();
 
     private volatile Snapshot current = new Snapshot(0, List.of());
     /** Runs once, when somebody waits for the next image. */
@@ -47,7 +51,11 @@ final class LedByTwo implements MetadataImages {
         Runnable action = onWait;
         onWait = () -> {};
         action.run();
-        return current.index() >= index;
+        if (current.index() < index) {
+            clock.advanceMs(timeoutMs);
+            return false;
+        }
+        return true;
     }
 
     @Override

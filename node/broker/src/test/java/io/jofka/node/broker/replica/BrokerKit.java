@@ -15,6 +15,7 @@ import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.ProducerIdBlocks;
 import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.sim.AdvancingClock;
 import io.jofka.node.sim.SimulatedClock;
 import io.jofka.node.sim.SimulatedContext;
 import io.jofka.node.sim.SimulatedDisk;
@@ -39,6 +40,7 @@ public final class BrokerKit implements AutoCloseable {
 
     final SimulatedDisk disk;
     final SimulatedClock wall = new SimulatedClock();
+    final AdvancingClock timers = new AdvancingClock();
     final List<String> events = new CopyOnWriteArrayList<>();
     final List<Throwable> bugs = new CopyOnWriteArrayList<>();
     final SimpleMeterRegistry registry = new SimpleMeterRegistry();
@@ -128,7 +130,7 @@ public final class BrokerKit implements AutoCloseable {
 
             @Override
             public long nanos() {
-                return System.nanoTime();
+                return timers.nanos();
             }
         };
     }
@@ -184,6 +186,7 @@ public final class BrokerKit implements AutoCloseable {
     /** Stops as an administrator does. */
     @Override
     public void close() {
+        timers.resume();
         broker.close().orTimeout(20, TimeUnit.SECONDS).join();
         directory.close();
     }

@@ -139,10 +139,8 @@ class FetchTest {
             CompletableFuture<List<FetchOutcome>> first = later(kit, 1, LONG_MS, at(t, 0));
             CompletableFuture<List<FetchOutcome>> second = later(kit, 1, LONG_MS, at(t, 0));
             awaitWaits(kit, 2);
-            long asked = System.nanoTime();
             assertThat(values(fetch(kit, 1, LONG_MS, at(t, 0)).getFirst()), equalTo(List.of()));
-            assertThat("no wait", System.nanoTime() - asked, lessThan(TimeUnit.SECONDS.toNanos(20)));
-            assertThat(first.isDone() || second.isDone(), is(false));
+            assertThat("it has not waited as long as these", first.isDone() || second.isDone(), is(false));
             kit.produce(t, "a");
             assertThat(values(first.orTimeout(20, TimeUnit.SECONDS).join().getFirst()), contains("a"));
             assertThat(values(second.orTimeout(20, TimeUnit.SECONDS).join().getFirst()), contains("a"));

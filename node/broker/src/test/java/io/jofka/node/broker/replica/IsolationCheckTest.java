@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.is;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.ProduceOutcome;
 import io.jofka.node.broker.ProduceService.Acks;
+import io.jofka.node.broker.ProduceService.ProduceOptions;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.PartitionImage;
@@ -23,6 +24,8 @@ class IsolationCheckTest {
     private static final int SELF = BrokerKit.NODE;
     private static final int OTHER = SELF + 1;
 
+    private static final ProduceOptions ENDLESS = new ProduceOptions(Acks.ALL, 600_000, false);
+
     private final TestImages images = new TestImages();
 
     private TopicPartition topic(String name, List<Integer> replicas) {
@@ -35,15 +38,16 @@ class IsolationCheckTest {
         TopicPartition shared = topic("shared", List.of(SELF, OTHER));
         TopicPartition own = topic("own", List.of(SELF));
         try (BrokerKit kit = new BrokerKit(new SimulatedDisk(), images, BrokerConfig.defaults())) {
-            CompletableFuture<ProduceOutcome> waits = kit.send(shared, Batches.of(kit.now(), "a"), Acks.ALL);
+            CompletableFuture<ProduceOutcome> waits =
+                    kit.broker.produce().produce(shared, Batches.of(kit.now(), "a"), ENDLESS);
             images.contact = MetadataImages.ControllerContact.LOST;
-            assertThat(waits.get(5, TimeUnit.SECONDS), instanceOf(ProduceOutcome.Unknown.class));
+            assertThat(waits.get(60, TimeUnit.SECONDS), instanceOf(ProduceOutcome.Unknown.class));
             ProduceOutcome next =
-                    kit.send(shared, Batches.of(kit.now(), "b"), Acks.ALL).get(5, TimeUnit.SECONDS);
+                    kit.send(shared, Batches.of(kit.now(), "b"), Acks.ALL).get(60, TimeUnit.SECONDS);
             assertThat(((ProduceOutcome.Refused) next).fault(), is(Fault.LEADER_NOT_AVAILABLE));
             assertThat(kit.produce(own, "c"), instanceOf(ProduceOutcome.Appended.class));
             assertThat(
-                    kit.send(shared, Batches.of(kit.now(), "d"), Acks.LEADER).get(5, TimeUnit.SECONDS),
+                    kit.send(shared, Batches.of(kit.now(), "d"), Acks.LEADER).get(60, TimeUnit.SECONDS),
                     instanceOf(ProduceOutcome.Appended.class));
         }
     }

@@ -253,6 +253,8 @@ final class ReplicationTest {
         assign(1, 1, NODES);
         awaitLeads(1);
         produce(1, "kept");
+        // the producer's timeout must not pass, and neither the second for which its truncated records may come back
+        kit(1).timers.stop();
         net.isolate(1);
         CompletableFuture<ProduceOutcome> lost = kit(1).send(P, Batches.of(kit(1).now(), "lost 1", "lost 2"), Acks.ALL);
         assertThat(
@@ -267,6 +269,7 @@ final class ReplicationTest {
                 "it is truncated here, and no in-sync replica has it",
                 ((ProduceOutcome.Refused) lost.get(20, TimeUnit.SECONDS)).detail(),
                 is(OrphanedAppend.GONE));
+        kit(1).timers.resume();
         await("the former leader follows", () -> end(1) == 4);
         await("the leader proposes it", () -> proposed.contains(NODES));
         assign(1, 3, NODES);

@@ -10,7 +10,6 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.Outcome;
-import io.jofka.node.common.SystemClock;
 import io.jofka.node.consensus.MetadataLog;
 import io.jofka.node.consensus.MetadataLog.Committed;
 import io.jofka.node.controller.MetadataImages;
@@ -26,9 +25,11 @@ import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.UnreadableMetadata;
 import io.jofka.node.metadata.codec.RecordCodec;
 import io.jofka.node.metadata.decide.MetadataMachine;
+import io.jofka.node.sim.AdvancingClock;
 import io.jofka.node.storage.disk.NioDisk;
 import io.jofka.node.storage.snapshot.H2Images;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +56,7 @@ class ControllerLoopTest {
     private final ScriptedLog log = new ScriptedLog();
     private final LocalMetadataImages images = new LocalMetadataImages();
     private final LinkedBlockingQueue<Throwable> faults = new LinkedBlockingQueue<>();
-    private final SystemClock clock = new SystemClock();
+    private final AdvancingClock clock = new AdvancingClock();
     private final MetadataEvents events = new MetadataEvents((type, sentence, details) -> {});
     private SnapshotStore snapshots;
     private ControllerLoop loop;
@@ -93,13 +94,13 @@ class ControllerLoopTest {
     }
 
     private static Fault fault(CompletableFuture<ControllerReply<Outcome<Long>>> call) throws Exception {
-        ControllerReply<Outcome<Long>> reply = call.get(10, TimeUnit.SECONDS);
+        ControllerReply<Outcome<Long>> reply = call.get(60, TimeUnit.SECONDS);
         assertThat(reply, instanceOf(ControllerReply.Failed.class));
         return ((ControllerReply.Failed<Outcome<Long>>) reply).fault();
     }
 
     private static long first(CompletableFuture<ControllerReply<Outcome<Long>>> call) throws Exception {
-        ControllerReply<Outcome<Long>> reply = call.get(10, TimeUnit.SECONDS);
+        ControllerReply<Outcome<Long>> reply = call.get(60, TimeUnit.SECONDS);
         assertThat(reply, instanceOf(ControllerReply.Done.class));
         return ((Outcome.Ok<Long>) ((ControllerReply.Done<Outcome<Long>>) reply).answer()).value();
     }
@@ -110,14 +111,14 @@ class ControllerLoopTest {
         log.awaitAppend();
         assertThat(loop.firstLeader().isDone(), is(false));
         log.commit(1);
-        assertThat(loop.firstLeader().get(10, TimeUnit.SECONDS), is(SELF));
+        assertThat(loop.firstLeader().get(60, TimeUnit.SECONDS), is(SELF));
         assertThat(images.current().clusterId(), is("scripted"));
     }
 
     @Test
     void nothingIsAnsweredBeforeTheCommit() throws Exception {
         lead(1);
-        CompletableFuture<ControllerReply<Outcome<Long>>> call = take(10_000);
+        CompletableFuture<ControllerReply<Outcome<Long>>> call = take(60_000);
         log.awaitAppend();
         assertThat(call.isDone(), is(false));
         log.commit(1);
@@ -127,11 +128,11 @@ class ControllerLoopTest {
     @Test
     void appliedIndexCountsWhatWasCommittedBefore() throws Exception {
         lead(1);
-        long before = loop.appliedIndex().get(10, TimeUnit.SECONDS);
-        var _ = take(10_000);
+        long before = loop.appliedIndex().get(60, TimeUnit.SECONDS);
+        var _ = take(60_000);
         log.awaitAppend();
         log.commit(1);
-        assertThat(loop.appliedIndex().get(10, TimeUnit.SECONDS), greaterThan(before));
+        assertThat(loop.appliedIndex().get(60, TimeUnit.SECONDS), greaterThan(before));
     }
 
     @Test
@@ -141,7 +142,7 @@ class ControllerLoopTest {
 
     @Test
     void aCallWaitsForALeaderWithinItsDeadline() throws Exception {
-        CompletableFuture<ControllerReply<Outcome<Long>>> call = take(10_000);
+        CompletableFuture<ControllerReply<Outcome<Long>>> call = take(60_000);
         log.listener().leader(SELF, 1);
         log.awaitAppend();
         log.commit(1);
@@ -150,7 +151,7 @@ class ControllerLoopTest {
 
     @Test
     void anotherLeaderMeansNotController() throws Exception {
-        CompletableFuture<ControllerReply<Outcome<Long>>> call = take(10_000);
+        CompletableFuture<ControllerReply<Outcome<Long>>> call = take(60_000);
         log.listener().leader(2, 1);
         assertThat(fault(call), is(Fault.NOT_CONTROLLER));
     }
@@ -158,7 +159,7 @@ class ControllerLoopTest {
     @Test
     void whatWasAppendedBeforeLeadershipWasLostIsUnknown() throws Exception {
         lead(1);
-        CompletableFuture<ControllerReply<Outcome<Long>>> call = take(10_000);
+        CompletableFuture<ControllerReply<Outcome<Long>>> call = take(60_000);
         log.awaitAppend();
         log.listener().leader(2, 2);
         log.refuse(new io.jofka.node.consensus.MetadataLog.OutcomeUnknown("lost"));
@@ -168,7 +169,7 @@ class ControllerLoopTest {
     @Test
     void whatWasNeverAppendedIsCertainlyNotDone() throws Exception {
         lead(1);
-        CompletableFuture<ControllerReply<Outcome<Long>>> call = take(10_000);
+        CompletableFuture<ControllerReply<Outcome<Long>>> call = take(60_000);
         log.awaitAppend();
         log.refuse(new io.jofka.node.consensus.MetadataLog.NotLeader("no"));
         assertThat(fault(call), is(Fault.NOT_CONTROLLER));
@@ -177,11 +178,12 @@ class ControllerLoopTest {
     @Test
     void aLateCommitIsUnknownAtTheDeadlineAndStillApplied() throws Exception {
         lead(1);
-        CompletableFuture<ControllerReply<Outcome<Long>>> call = take(30);
+        CompletableFuture<ControllerReply<Outcome<Long>>> call = take(60_000);
         log.awaitAppend();
+        clock.advance(Duration.ofMinutes(1));
         assertThat(fault(call), is(Fault.OUTCOME_UNKNOWN));
         log.commit(1);
-        CompletableFuture<ControllerReply<Outcome<Long>>> next = take(10_000);
+        CompletableFuture<ControllerReply<Outcome<Long>>> next = take(60_000);
         log.awaitAppend();
         log.commit(1);
         assertThat(first(next), is(10L));
@@ -189,8 +191,10 @@ class ControllerLoopTest {
 
     @Test
     void moreThanMayWaitIsRefusedAtOnce() throws Exception {
-        List<CompletableFuture<ControllerReply<Outcome<Long>>>> waiting = List.of(take(500), take(500), take(500));
-        assertThat(fault(take(10_000)), is(Fault.OVERLOADED));
+        List<CompletableFuture<ControllerReply<Outcome<Long>>>> waiting =
+                List.of(take(60_000), take(60_000), take(60_000));
+        assertThat(fault(take(60_000)), is(Fault.OVERLOADED));
+        clock.advance(Duration.ofMinutes(1));
         for (CompletableFuture<ControllerReply<Outcome<Long>>> call : waiting) {
             assertThat(fault(call), is(Fault.NOT_CONTROLLER));
         }
@@ -200,10 +204,10 @@ class ControllerLoopTest {
     @Test
     void waitingCallsShareOneAppendAndSeeEachOther() throws Exception {
         lead(1);
-        CompletableFuture<ControllerReply<Outcome<Long>>> one = take(10_000);
+        CompletableFuture<ControllerReply<Outcome<Long>>> one = take(60_000);
         log.awaitAppend();
-        CompletableFuture<ControllerReply<Outcome<Long>>> two = take(10_000);
-        CompletableFuture<ControllerReply<Outcome<Long>>> three = take(10_000);
+        CompletableFuture<ControllerReply<Outcome<Long>>> two = take(60_000);
+        CompletableFuture<ControllerReply<Outcome<Long>>> three = take(60_000);
         log.commit(1);
         assertThat(first(one), is(0L));
         log.awaitAppend();
@@ -215,7 +219,7 @@ class ControllerLoopTest {
     @Test
     void theImageNeverGoesBackWhenTheEngineTellsItsHistoryAgain() throws Exception {
         lead(1);
-        CompletableFuture<ControllerReply<Outcome<Long>>> call = take(10_000);
+        CompletableFuture<ControllerReply<Outcome<Long>>> call = take(60_000);
         log.awaitAppend();
         log.commit(1);
         first(call);
@@ -228,7 +232,7 @@ class ControllerLoopTest {
         log.listener().loaded(-1, 0, Collections.emptyIterator());
         log.listener().committed(1, List.copyOf(log.history));
         log.listener().leader(SELF, 2);
-        CompletableFuture<ControllerReply<Outcome<Long>>> next = take(10_000);
+        CompletableFuture<ControllerReply<Outcome<Long>>> next = take(60_000);
         log.awaitAppend();
         assertThat(images.current().index(), is(index));
         assertThat(steps.get(), is(1));
@@ -241,14 +245,14 @@ class ControllerLoopTest {
     void aRecordThatCannotBeReadEndsTheNode() throws Exception {
         lead(1);
         log.listener().committed(1, List.of(new Committed(99, new byte[] {1, 2, 3})));
-        assertThat(faults.poll(10, TimeUnit.SECONDS), instanceOf(UnreadableMetadata.class));
-        assertThat(fault(take(10_000)), is(Fault.SHUTTING_DOWN));
+        assertThat(faults.poll(60, TimeUnit.SECONDS), instanceOf(UnreadableMetadata.class));
+        assertThat(fault(take(60_000)), is(Fault.SHUTTING_DOWN));
     }
 
     @Test
     void theEngineFailureIsPassedOn() throws Exception {
         log.listener().failed(new IllegalStateException("disk"));
-        assertThat(faults.poll(10, TimeUnit.SECONDS), instanceOf(IllegalStateException.class));
+        assertThat(faults.poll(60, TimeUnit.SECONDS), instanceOf(IllegalStateException.class));
         assertThat(loop.firstLeader().isCompletedExceptionally(), is(true));
         assertThat(faults, hasSize(0));
     }
@@ -278,7 +282,7 @@ class ControllerLoopTest {
         CommandSubmitter submitter = new CommandSubmitter(SELF, false, loop, images, net, clock, MetadataPlane::later);
         CompletableFuture<ControllerReply<Outcome<Long>>> reply =
                 submitter.submit(new TakeProducerIds(SELF, 10), false, 60_000);
-        assertThat(net.asked.await(10, TimeUnit.SECONDS), is(true));
+        assertThat(net.asked.await(60, TimeUnit.SECONDS), is(true));
         log.listener().leader(SELF, 3);
         log.awaitAppend();
         log.commit(3);
@@ -312,7 +316,7 @@ class ControllerLoopTest {
         assertThat(heartbeats.contact(), is(MetadataImages.ControllerContact.DOUBTFUL));
         byte[] record = RecordCodec.bytes(new MetadataRecord.ProducerIdBlock(2, 0, 10));
         log.listener().committed(2, List.of(new MetadataLog.Committed(next, record)));
-        assertThat(images.await(next, 10_000), is(true));
+        assertThat(images.await(next, 60_000), is(true));
         assertThat(heartbeats.contact(), is(MetadataImages.ControllerContact.CURRENT));
     }
 
@@ -346,7 +350,7 @@ class ControllerLoopTest {
         heartbeats.refused(2);
         net.gone = true;
         log.listener().leader(SELF, 3);
-        CompletableFuture<ControllerReply<Outcome<Long>>> served = take(10_000);
+        CompletableFuture<ControllerReply<Outcome<Long>>> served = take(60_000);
         log.awaitAppend();
         log.commit(3);
         assertThat(first(served), is(0L));
@@ -357,10 +361,10 @@ class ControllerLoopTest {
     private Heartbeats watching(TalkingController net) throws Exception {
         NodeImage node = new NodeImage(2, OTHER_LIFE, true, false, false, "", Map.of(), List.of());
         CompletableFuture<ControllerReply<Outcome<OptionalInt>>> registered =
-                loop.call(RegisterNode.of(images.image(), node), false, 10_000);
+                loop.call(RegisterNode.of(images.image(), node), false, 60_000);
         log.awaitAppend();
         log.commit(1);
-        assertThat(registered.get(10, TimeUnit.SECONDS), instanceOf(ControllerReply.Done.class));
+        assertThat(registered.get(60, TimeUnit.SECONDS), instanceOf(ControllerReply.Done.class));
         return new Heartbeats(
                 new Incarnation(SELF, new UUID(1, 1)),
                 loop,
@@ -375,7 +379,7 @@ class ControllerLoopTest {
         log.awaitAppend();
         long index = images.current().index();
         log.commit(loop.term());
-        assertThat(images.await(index + 1, 10_000), is(true));
+        assertThat(images.await(index + 1, 60_000), is(true));
         assertThat(images.current().node(2).orElseThrow().fenced(), is(true));
     }
 

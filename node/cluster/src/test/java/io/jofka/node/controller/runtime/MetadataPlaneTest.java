@@ -6,7 +6,6 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.instanceOf;
 import static org.hamcrest.Matchers.is;
-import static org.hamcrest.Matchers.lessThan;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.common.Outcome;
@@ -176,8 +175,8 @@ class MetadataPlaneTest {
             Answer<Deleted> gone = node.plane()
                     .topics()
                     .deleteTopics(
-                            List.of(new TopicRef(Optional.of("a"), Optional.empty(), Optional.empty())), false, 5_000)
-                    .get(5, TimeUnit.SECONDS);
+                            List.of(new TopicRef(Optional.of("a"), Optional.empty(), Optional.empty())), false, 60_000)
+                    .get(60, TimeUnit.SECONDS);
             assertThat(gone.outcomes().getFirst(), instanceOf(Outcome.Ok.class));
             assertThat(seen, contains("a", "gone"));
             assertThat(node.plane().images().await(gone.index(), 0), is(true));
@@ -200,15 +199,13 @@ class MetadataPlaneTest {
     }
 
     @Test
-    void oneCommitIsFast() throws Exception {
+    void aCommitWaitsForNoTimer() throws Exception {
         try (Plane node = Plane.start(directory)) {
-            long best = Long.MAX_VALUE;
+            node.clock().stop();
             for (int i = 0; i < 50; i++) {
-                long began = System.nanoTime();
                 node.create("t" + i, 1, Map.of());
-                best = Math.min(best, System.nanoTime() - began);
             }
-            assertThat(TimeUnit.NANOSECONDS.toMicros(best), is(lessThan(10_000L)));
+            assertThat(node.plane().images().current().topics().size(), is(50));
         }
     }
 
@@ -218,8 +215,8 @@ class MetadataPlaneTest {
             long index = node.plane().images().current().index();
             Answer<Created> answer = node.plane()
                     .topics()
-                    .createTopics(List.of(Plane.spec("a", 1, Map.of())), true, 5_000)
-                    .get(5, TimeUnit.SECONDS);
+                    .createTopics(List.of(Plane.spec("a", 1, Map.of())), true, 60_000)
+                    .get(60, TimeUnit.SECONDS);
             assertThat(answer.outcomes().getFirst(), instanceOf(Outcome.Ok.class));
             assertThat(node.plane().images().current().index(), is(index));
             assertThat(node.plane().images().current().topics().size(), is(0));
@@ -235,8 +232,8 @@ class MetadataPlaneTest {
                     .toList();
             List<Outcome<Integer>> outcomes = node.plane()
                     .cluster()
-                    .electLeaders(Election.PREFERRED, ballots, false, 5_000)
-                    .get(5, TimeUnit.SECONDS)
+                    .electLeaders(Election.PREFERRED, ballots, false, 60_000)
+                    .get(60, TimeUnit.SECONDS)
                     .outcomes();
             assertThat(outcomes, contains(absent("a", 1), absent("a", -1), absent("b", 0)));
         }
@@ -267,7 +264,7 @@ class MetadataPlaneTest {
         Answer<Created> answer = node.plane()
                 .topics()
                 .createTopics(List.of(Plane.spec("a", 1, Map.of())), false, 1_000)
-                .get(5, TimeUnit.SECONDS);
+                .get(60, TimeUnit.SECONDS);
         Outcome<Created> outcome = answer.outcomes().getFirst();
         assertThat(outcome, instanceOf(Outcome.Refused.class));
         assertThat(((Outcome.Refused<Created>) outcome).fault(), is(Fault.SHUTTING_DOWN));

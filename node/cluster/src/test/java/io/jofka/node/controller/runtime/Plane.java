@@ -5,12 +5,12 @@ import io.jofka.node.common.NoNetwork;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.SecureRandomSource;
-import io.jofka.node.common.SystemClock;
 import io.jofka.node.consensus.KafkaRaftMetadataLog;
 import io.jofka.node.controller.TopicAdmin.Answer;
 import io.jofka.node.controller.TopicAdmin.Created;
 import io.jofka.node.controller.TopicAdmin.TopicSpec;
 import io.jofka.node.metadata.NodeImage.Endpoint;
+import io.jofka.node.sim.AdvancingClock;
 import io.jofka.node.storage.disk.NioDisk;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
@@ -20,27 +20,29 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /** A node's metadata side on the real engine and disk, for tests. */
-record Plane(MetadataPlane plane, List<String> events, List<Throwable> faults) implements AutoCloseable {
+record Plane(MetadataPlane plane, List<String> events, List<Throwable> faults, AdvancingClock clock)
+        implements AutoCloseable {
     static Plane start(Path directory) throws Exception {
         return start(MetadataPlaneConfig.defaults(directory.resolve("metadata"), 1));
     }
 
     static Plane start(MetadataPlaneConfig config) throws Exception {
+        AdvancingClock clock = new AdvancingClock();
         List<String> events = new CopyOnWriteArrayList<>();
         List<Throwable> faults = new CopyOnWriteArrayList<>();
         SecureRandomSource seed = new SecureRandomSource();
         EventSink sink = (type, sentence, details) -> events.add(type);
         MetadataPlane plane = new MetadataPlane(
                 config,
-                new KafkaRaftMetadataLog(config.raft(), new io.jofka.node.common.NoNetwork(), new SystemClock(), seed),
+                new KafkaRaftMetadataLog(config.raft(), new io.jofka.node.common.NoNetwork(), clock, seed),
                 new NoNetwork(),
                 new NioDisk(),
-                new NodeContext(1, new SystemClock(), seed, sink, new SimpleMeterRegistry()),
+                new NodeContext(1, clock, seed, sink, new SimpleMeterRegistry()),
                 sink,
                 (what, cause) -> faults.add(cause));
         plane.start();
         plane.register(Map.of("kafka", new Endpoint("localhost", 9092))).get(20, TimeUnit.SECONDS);
-        return new Plane(plane, events, faults);
+        return new Plane(plane, events, faults, clock);
     }
 
     static MetadataPlaneConfig withSnapshotBytes(Path directory, long snapshotBytes) {
@@ -68,8 +70,8 @@ record Plane(MetadataPlane plane, List<String> events, List<Throwable> faults) i
 
     Created create(String name, int partitions, Map<String, String> configs) throws Exception {
         Answer<Created> answer = plane.topics()
-                .createTopics(List.of(spec(name, partitions, configs)), false, 10_000)
-                .get(10, TimeUnit.SECONDS);
+                .createTopics(List.of(spec(name, partitions, configs)), false, 60_000)
+                .get(60, TimeUnit.SECONDS);
         return switch (answer.outcomes().getFirst()) {
             case Outcome.Ok<Created>(Created made) -> made;
             case Outcome.Refused<Created> no -> throw new AssertionError(no.fault() + ": " + no.detail());
@@ -77,7 +79,7 @@ record Plane(MetadataPlane plane, List<String> events, List<Throwable> faults) i
     }
 
     long block() throws Exception {
-        return plane.producerIds().nextBlock().get(10, TimeUnit.SECONDS).firstId();
+        return plane.producerIds().nextBlock().get(60, TimeUnit.SECONDS).firstId();
     }
 
     int leaderEpoch(String topic, int partition) {
@@ -100,6 +102,7 @@ record Plane(MetadataPlane plane, List<String> events, List<Throwable> faults) i
 
     @Override
     public void close() {
+        clock.resume();
         plane.close();
     }
 }

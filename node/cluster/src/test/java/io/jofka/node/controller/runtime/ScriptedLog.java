@@ -48,7 +48,7 @@ final class ScriptedLog implements MetadataLog {
         synchronized (this) {
             next = append;
         }
-        if (!next.await(10, TimeUnit.SECONDS)) {
+        if (!next.await(60, TimeUnit.SECONDS)) {
             throw new AssertionError("nothing was appended");
         }
     }

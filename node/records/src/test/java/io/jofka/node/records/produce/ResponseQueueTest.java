@@ -5,11 +5,11 @@ import static org.hamcrest.Matchers.instanceOf;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.api.fault.Fault;
-import io.jofka.node.common.SystemClock;
 import io.jofka.node.rest.OpenAccess;
 import io.jofka.node.rest.data.exchange.AdmissionLimit;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.stream.StreamGuard;
+import io.jofka.node.sim.AdvancingClock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -30,7 +30,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class ResponseQueueTest {
     private final AdmissionLimit memory = new AdmissionLimit(1_000, Fault.OVERLOADED, "full");
     private final Reader reader = new Reader();
-    private final StreamGuard streams = new StreamGuard(new SystemClock(), Duration.ofMillis(50));
+    private final AdvancingClock clock = new AdvancingClock();
+    private final StreamGuard streams = new StreamGuard(clock, Duration.ofMillis(50));
 
     /** Takes nothing until it is told to. */
     private static final class Reader extends OutputStream {
@@ -78,6 +79,7 @@ class ResponseQueueTest {
 
     @Test
     void answersWaitForAReaderThatSendsFirst() {
+        clock.stop();
         try (ResponseQueue backlog = ResponseQueue.open(reader, streams, memory, 500)) {
             backlog.put(text("one "));
             backlog.put(text("two "));
@@ -122,6 +124,7 @@ class ResponseQueueTest {
 
     @Test
     void whatIsNotFinishedIsThrownAway() {
+        clock.stop();
         try (ResponseQueue backlog = ResponseQueue.open(reader, streams, memory, 500)) {
             backlog.put(text("never sent"));
         }

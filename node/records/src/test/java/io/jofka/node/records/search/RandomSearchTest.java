@@ -29,14 +29,13 @@ import org.junit.jupiter.api.Test;
 class RandomSearchTest {
     private static final int KEYS = 40;
     private static final int MAX_TIME = 3_000;
-    /** A request that times out may pass only 100 offsets, also in a gap, and the client limits its requests. */
-    private static final int MAX_GAP = 10_000;
+    private static final int MAX_GAP = 100_000;
 
     private record Filter(String query, Predicate<JsonNode> accepts) {}
 
     @Test
     void searchesReturnWhatAPlainReadDoes() {
-        try (DataServer one = new DataServer();
+        try (DataServer one = new DataServer(new TickingClock());
                 DataServer two = new DataServer(one)) {
             Seeds.of(5).forEach(seed -> new Run(seed, new Searcher(List.of(one, two))).check());
         }

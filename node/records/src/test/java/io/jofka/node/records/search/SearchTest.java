@@ -51,7 +51,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SearchTest {
     private static final String RECORDS = "/topics/t/records?";
 
-    private final DataServer server = new DataServer();
+    private final DataServer server = new DataServer(new TickingClock());
     private final Searcher client = new Searcher(List.of(server));
     private final Admission admission = server.platform.data().admission();
 

@@ -1,9 +1,13 @@
 package io.jofka.node.rest.pages;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.anyOf;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.not;
+import static org.hamcrest.Matchers.notNullValue;
+import static org.hamcrest.Matchers.startsWith;
 
 import io.jofka.node.rest.RestNode;
 import java.net.http.HttpResponse;
@@ -92,8 +96,16 @@ class ConsoleServiceTest {
 
     @Test
     void nothingOutsideOfTheFolderIsServed() {
-        for (String path : new String[] {"/console/%2e%2e/META-INF/openapi.yaml", "/console/..%2flogging.properties"}) {
-            assertThat(path, node.get(path).body().contains("openapi: 3"), is(false));
+        String outside = "beside-the-console.txt";
+        assertThat(getClass().getClassLoader().getResource(outside), notNullValue());
+        String page = "console of the test";
+        for (String parent : new String[] {"../", "%2e%2e/", "..%2f", "/"}) {
+            HttpResponse<String> screen = node.get("/console/" + parent + outside);
+            assertThat(parent, screen.body(), not(containsString("must not serve")));
+            assertThat(
+                    parent, screen.statusCode() + " " + screen.body(), anyOf(startsWith("404 "), containsString(page)));
+            assertThat(
+                    parent, node.get("/console/assets/../" + parent + outside).statusCode(), is(404));
         }
     }
 }

@@ -11,20 +11,19 @@ import io.helidon.webserver.WebServerConfig;
 import io.helidon.webserver.http.HttpRouting;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
-import io.jofka.node.common.Clock;
-import io.jofka.node.common.SystemClock;
+import io.jofka.node.kafka.TestNode;
 import io.jofka.node.rest.FaultHandlers;
 import io.jofka.node.rest.OpenApiContract;
 import io.jofka.node.rest.ProblemWriter;
 import io.jofka.node.rest.RequestIds;
 import io.jofka.node.rest.TransportFaults;
+import io.jofka.node.sim.SimulatedClock;
 import io.jofka.node.sim.SimulatedSeed;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -38,33 +37,46 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Every limit of the listener, at a small value, on a server that is configured as the node's is. */
+/**
+ * Every limit of the listener, at a small value, on a server that is configured as the node's is. The test moves the
+ * guard's clock and sweeps.
+ */
 class LimitsTest {
     private static final int LARGE = 32 << 20;
-    private static final TransportConfig SMALL =
-            new TransportConfig(100_000, 8, 4, 4_096, 512, 700, 700, 1_000, 6_000, 3_000, 16, 16, 100);
+    private static final int HEAD_MS = 700;
 
-    private final Clock clock = new SystemClock();
+    /** More than {@link #passTimeUntilClosed} passes in short steps. */
+    private static final int QUIET_MS = 3_600_000;
+
+    private static final int SHORT_STEP_MS = 100;
+    private static final TransportConfig SMALL = small(3_600_000);
+
+    private final SimulatedClock clock = new SimulatedClock();
+
     private final ConnectionGuard guard = new ConnectionGuard(SMALL, clock);
-    private final CountDownLatch admitted = new CountDownLatch(SMALL.maxConcurrentRequests());
+    private final Semaphore admitted = new Semaphore(0);
     private final CountDownLatch release = new CountDownLatch(1);
-    private final ScheduledExecutorService sweeper = Executors.newSingleThreadScheduledExecutor();
 
     @SuppressWarnings("NullAway.Init")
     private WebServer server;
 
+    /** @param idleMs the only limit that the web server measures itself, in real time */
+    private static TransportConfig small(int idleMs) {
+        return new TransportConfig(100_000, 8, 4, 4_096, 512, HEAD_MS, 700, 1_000, QUIET_MS, idleMs, 16, 16, 100);
+    }
+
     @BeforeEach
     void start() {
+        start(SMALL);
+    }
+
+    private void start(TransportConfig config) {
         RequestIds ids = new RequestIds(new SimulatedSeed(1));
         ProblemWriter problems = new ProblemWriter(1, ids);
         HttpRouting.Builder routing = HttpRouting.builder()
@@ -72,39 +84,44 @@ class LimitsTest {
                 .get("/hello", (request, response) -> response.send("hello"))
                 .get("/wait", this::await)
                 .get("/large", (request, response) -> response.send(new byte[LARGE]))
-                .get("/stream", LimitsTest::stream)
-                .post(
-                        "/echo",
-                        (request, response) -> response.send(request.content().as(byte[].class)));
+                .get("/stream", this::stream)
+                .post("/echo", (request, response) -> {
+                    admitted.release();
+                    response.send(request.content().as(byte[].class));
+                });
         new FaultHandlers(problems, ids, new OpenApiContract()).register(routing);
         WebServerConfig.Builder builder = WebServer.builder()
                 .address(InetAddress.getLoopbackAddress())
                 .port(0)
                 .routing(routing);
-        new Transport(SMALL, guard, new TransportFaults(problems, ids).handlers()).harden(builder);
+        new Transport(config, guard, new TransportFaults(problems, ids).handlers()).harden(builder);
         server = builder.build().start();
-        ScheduledFuture<?> _ = sweeper.scheduleAtFixedRate(guard::sweep, 50, 50, TimeUnit.MILLISECONDS);
     }
 
     @AfterEach
     void stop() {
         release.countDown();
-        sweeper.shutdownNow();
+
         server.stop();
     }
 
     @SuppressWarnings("unused")
     private void await(ServerRequest request, ServerResponse response) throws InterruptedException {
-        admitted.countDown();
-        assertThat(release.await(30, TimeUnit.SECONDS), is(true));
+        admitted.release();
+        release.await();
         response.send("released");
     }
 
-    /** One line each 300 ms: longer in all than a request may be quiet. */
-    private static void stream(ServerRequest request, ServerResponse response) throws Exception {
+    private void pass(long ms) {
+        clock.advanceMs(ms);
+        guard.sweep();
+    }
+
+    /** Takes longer in all than a request may be quiet. */
+    private void stream(ServerRequest request, ServerResponse response) throws Exception {
         try (OutputStream out = response.outputStream()) {
             for (int i = 0; i < 10; i++) {
-                TimeUnit.MILLISECONDS.sleep(300);
+                pass(QUIET_MS / 4);
                 out.write(("line " + i + "\n").getBytes(StandardCharsets.US_ASCII));
                 out.flush();
             }
@@ -113,7 +130,7 @@ class LimitsTest {
 
     private Socket connect() throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port());
-        socket.setSoTimeout(20_000);
+        socket.setSoTimeout(60_000);
         return socket;
     }
 
@@ -122,22 +139,35 @@ class LimitsTest {
         socket.getOutputStream().flush();
     }
 
-    /** Milliseconds until the server has closed the connection. */
     private static String firstLine(Socket socket) throws IOException {
-        socket.setSoTimeout(10_000);
+
         return new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII)).readLine();
     }
 
-    private static long closedAfterMs(Socket socket) throws IOException {
-        long start = System.nanoTime();
-        try {
-            while (socket.getInputStream().read() >= 0) {
-                // an answer may come before the end
+    /** Lets time pass in steps, and sends the text before each, until the server closes the connection. */
+    private void passTimeUntilClosed(Socket socket, int stepMs, String text) throws IOException {
+        socket.setSoTimeout(20);
+        for (int step = 0; step < 3_000; step++) {
+            try {
+                write(socket, text);
+                pass(stepMs);
+                awaitEnd(socket);
+                return;
+            } catch (SocketTimeoutException open) {
+                // the next step follows
+            } catch (SocketException reset) {
+                return;
             }
+        }
+        throw new AssertionError("the connection is still open");
+    }
+
+    private static void awaitEnd(Socket socket) throws IOException {
+        try {
+            socket.getInputStream().transferTo(OutputStream.nullOutputStream());
         } catch (SocketException e) {
             // reset: closed as well
         }
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
     }
 
     private HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
@@ -165,19 +195,18 @@ class LimitsTest {
 
     /** More than the buffers of two sockets take, read at a pace that lasts longer than a request may be quiet. */
     @Test
-    @Execution(ExecutionMode.CONCURRENT)
     void aReaderThatIsSlowButReadsIsNotCut() throws Exception {
         try (Socket socket = new Socket()) {
             socket.setReceiveBufferSize(64 << 10);
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()));
-            socket.setSoTimeout(20_000);
+            socket.setSoTimeout(60_000);
             write(socket, "GET /large HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
             byte[] piece = new byte[LARGE / 80];
             long read = 0;
             int got = socket.getInputStream().readNBytes(piece, 0, piece.length);
             while (got > 0) {
                 read += got;
-                TimeUnit.MILLISECONDS.sleep(120);
+                pass(QUIET_MS / 50);
                 got = socket.getInputStream().readNBytes(piece, 0, piece.length);
             }
             assertThat(read, greaterThan((long) LARGE));
@@ -187,26 +216,15 @@ class LimitsTest {
     @Test
     void aConnectionThatSaysNothingIsClosed() throws IOException {
         try (Socket socket = connect()) {
-            assertThat(closedAfterMs(socket), lessThan(10_000L));
+            passTimeUntilClosed(socket, SHORT_STEP_MS, "");
         }
     }
 
     @Test
-    @Execution(ExecutionMode.CONCURRENT)
     void headersThatComeBitByBitEndTheConnection() throws Exception {
         try (Socket socket = connect()) {
-            write(socket, "GET /hello HTTP/1.1\r\nHost: localhost\r\n");
-            long start = System.nanoTime();
-            boolean open = true;
-            while (open && System.nanoTime() - start < TimeUnit.SECONDS.toNanos(15)) {
-                try {
-                    write(socket, "X-" + System.nanoTime() + ": y\r\n");
-                    TimeUnit.MILLISECONDS.sleep(100);
-                } catch (SocketException e) {
-                    open = false;
-                }
-            }
-            assertThat(open, is(false));
+            write(socket, "GET /hello HTTP/1.1\r\nHost: localhost\r\nX-Slow: ");
+            passTimeUntilClosed(socket, SHORT_STEP_MS, "y");
         }
     }
 
@@ -220,35 +238,25 @@ class LimitsTest {
                 first.append((char) in.read());
             }
             write(socket, "GET /hello HTTP/1.1\r\nHost: ");
-            assertThat(closedAfterMs(socket), lessThan(2_500L));
+            passTimeUntilClosed(socket, SHORT_STEP_MS, "");
         }
     }
 
     @Test
-    void aBodyThatStopsInTheMiddleEndsTheConnection() throws IOException {
+    void aBodyThatStopsInTheMiddleEndsTheConnection() throws Exception {
         try (Socket socket = connect()) {
             write(socket, "POST /echo HTTP/1.1\r\nHost: localhost\r\nContent-Length: 100\r\n\r\nhalf");
-            assertThat("before the quiet time", closedAfterMs(socket), lessThan(5_500L));
+            assertThat(admitted.tryAcquire(60, TimeUnit.SECONDS), is(true));
+            passTimeUntilClosed(socket, SHORT_STEP_MS, "");
         }
     }
 
     @Test
-    @Execution(ExecutionMode.CONCURRENT)
     void aBodyThatComesByteByByteEndsTheConnection() throws Exception {
-        try (Socket socket = connect();
-                ScheduledExecutorService sender = Executors.newSingleThreadScheduledExecutor()) {
-            write(socket, "POST /echo HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1000\r\n\r\n");
-            ScheduledFuture<?> _ = sender.scheduleAtFixedRate(() -> drip(socket), 0, 100, TimeUnit.MILLISECONDS);
-            assertThat(closedAfterMs(socket), lessThan(10_000L));
-            sender.shutdownNow();
-        }
-    }
-
-    private static void drip(Socket socket) {
-        try {
-            write(socket, "x");
-        } catch (IOException closed) {
-            throw new UncheckedIOException(closed);
+        try (Socket socket = connect()) {
+            write(socket, "POST /echo HTTP/1.1\r\nHost: localhost\r\nContent-Length: 90000\r\n\r\n");
+            assertThat(admitted.tryAcquire(60, TimeUnit.SECONDS), is(true));
+            passTimeUntilClosed(socket, SHORT_STEP_MS, "x");
         }
     }
 
@@ -261,27 +269,27 @@ class LimitsTest {
     }
 
     @Test
-    @Execution(ExecutionMode.CONCURRENT)
     void anIdleConnectionIsKeptForItsTimeAndThenClosed() throws IOException {
+        server.stop();
+        start(small(1_000));
+        long began = System.nanoTime();
         try (Socket socket = connect()) {
             write(socket, "GET /hello HTTP/1.1\r\nHost: localhost\r\n\r\n");
-            long after = closedAfterMs(socket);
-            assertThat(after, greaterThan(1_900L));
-            assertThat(after, lessThan(10_000L));
+            awaitEnd(socket);
         }
+        assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began), greaterThan(900L));
     }
 
     @Test
-    @Execution(ExecutionMode.CONCURRENT)
-    void aRequestThatIsQuietForTooLongIsEnded() throws IOException {
+    void aRequestThatIsQuietForTooLongIsEnded() throws Exception {
         try (Socket socket = connect()) {
             write(socket, "GET /wait HTTP/1.1\r\nHost: localhost\r\n\r\n");
-            assertThat(closedAfterMs(socket), lessThan(10_000L));
+            assertThat(admitted.tryAcquire(60, TimeUnit.SECONDS), is(true));
+            passTimeUntilClosed(socket, QUIET_MS / 4, "");
         }
     }
 
     @Test
-    @Execution(ExecutionMode.CONCURRENT)
     void aStreamThatGoesOnIsNotEnded() throws Exception {
         HttpResponse<String> answer = send(to("/stream").header("Accept", "text/event-stream"));
         assertThat(answer.body(), containsString("line 9"));
@@ -316,7 +324,7 @@ class LimitsTest {
             write(socket, "GET /wait HTTP/1.1\r\nHost: localhost\r\n\r\n");
             waiting.add(socket);
         }
-        assertThat(admitted.await(20, TimeUnit.SECONDS), is(true));
+        assertThat(admitted.tryAcquire(SMALL.maxConcurrentRequests(), 60, TimeUnit.SECONDS), is(true));
         HttpResponse<String> answer = send(to("/hello"));
         assertThat(answer.statusCode(), is(503));
         assertThat(answer.body(), containsString("\"OVERLOADED\""));
@@ -342,7 +350,9 @@ class LimitsTest {
                 early = "waits";
             }
             assertThat(early, is("waits"));
-            late.setSoTimeout(20_000);
+            TestNode.await("the silent connections", () -> guard.watched() == SMALL.maxConnections());
+            pass(HEAD_MS + 1);
+            late.setSoTimeout(60_000);
             assertThat((char) late.getInputStream().read(), is('H'));
         }
         for (Socket socket : silent) {

@@ -163,20 +163,25 @@ final class StoreFaultsTest {
 
     @Test
     void aCallThatHangsFailsWithoutAnInterrupt(@TempDir Path folder) {
+        CompletableFuture<Boolean> begun = new CompletableFuture<>();
         CompletableFuture<Boolean> release = new CompletableFuture<>();
         CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
         ObjectStore store = new PooledStore(
                 () -> {
+                    begun.complete(true);
                     release.join();
                     interrupted.complete(Thread.interrupted());
                     return new FolderStore(folder);
                 },
                 Duration.ofMillis(10),
                 new SimpleMeterRegistry());
-        assertThat(
-                assertThrows(CompletionException.class, store.get("a", 0, 1)::join)
-                        .getMessage(),
-                containsString("within 10 ms"));
+        // on a busy machine, the limit may pass before the call begins, which drops it
+        do {
+            assertThat(
+                    assertThrows(CompletionException.class, store.get("a", 0, 1)::join)
+                            .getMessage(),
+                    containsString("within 10 ms"));
+        } while (!begun.isDone());
         release.complete(true);
         assertThat(interrupted.join(), is(false));
     }

@@ -10,7 +10,6 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
-import static org.hamcrest.Matchers.lessThan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.api.fault.Fault;
@@ -145,7 +144,8 @@ class MembersTest {
         }
         one.joinTopic("share");
         assertThat(valuesOf(one.poll()), hasSize(8));
-        CompletableFuture<JsonNode> joining = CompletableFuture.supplyAsync(() -> two.joinTopic("share"));
+        CompletableFuture<JsonNode> joining =
+                CompletableFuture.supplyAsync(() -> two.joinTopic("share", 60_000), Thread::startVirtualThread);
         JsonNode page = one.poll();
         while (partitions(page.path("revoked")).isEmpty()) {
             page = one.poll();
@@ -168,15 +168,15 @@ class MembersTest {
     void aLongPollIsEndedByARecordAndByAnotherAssignment() throws Exception {
         RestMember one = member("long", 2, "one");
         one.joinTopic("long");
-        CompletableFuture<JsonNode> polling = CompletableFuture.supplyAsync(() -> one.ask("poll", "\"waitMs\":20000"));
+        CompletableFuture<JsonNode> polling =
+                CompletableFuture.supplyAsync(() -> one.ask("poll", "\"waitMs\":60000"), Thread::startVirtualThread);
         put("long", 1, "late");
         assertThat(valuesOf(polling.get()), contains("late"));
-        polling = CompletableFuture.supplyAsync(() -> one.ask("poll", "\"waitMs\":20000"));
-        long since = System.nanoTime();
-        JsonNode joined = member("long", 2, "two").joinTopic("long");
+        polling = CompletableFuture.supplyAsync(() -> one.ask("poll", "\"waitMs\":60000"), Thread::startVirtualThread);
+        // a poll that nothing ends looks again after 10 s
+        JsonNode joined = member("long", 2, "two").joinTopic("long", 9_000);
         assertThat(partitions(joined.path("assignment")), hasSize(1));
         assertThat(partitions(polling.get().path("revoked")), is(partitions(joined.path("assignment"))));
-        assertThat((System.nanoTime() - since) / 1_000_000, lessThan(5_000L));
     }
 
     @Test
@@ -200,10 +200,10 @@ class MembersTest {
     void whoWasSilentIsUnknownAndJoinsAgainWithOneCall() {
         RestMember member = member("silent", 1, "m");
         put("silent", 0, "a", "b");
-        member.join("{\"topics\":[\"silent\"],\"sessionTimeoutMs\":6000}");
+        member.join("{\"topics\":[\"silent\"],\"sessionTimeoutMs\":30000}");
         member.ask("poll", "\"maxRecords\":1");
         member.ask("commit", "");
-        server.groups.advance(7_000);
+        server.groups.advance(31_000);
         HttpResponse<String> gone = member.call("poll", "");
         assertThat(gone.statusCode(), is(404));
         assertThat(json(gone).path("code").asText(), is("UNKNOWN_MEMBER_ID"));

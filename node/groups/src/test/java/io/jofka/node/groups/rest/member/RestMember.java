@@ -55,7 +55,12 @@ final class RestMember {
 
     /** Without waiting for partitions that others have. */
     JsonNode joinTopicNow(String topic) {
-        return keep(server.put(address + "?waitMs=0", "{\"topics\":[\"" + topic + "\"]}"));
+        return joinTopic(topic, 0);
+    }
+
+    /** @param waitMs how long to wait for partitions that others have */
+    JsonNode joinTopic(String topic, int waitMs) {
+        return keep(server.put(address + "?waitMs=" + waitMs, "{\"topics\":[\"" + topic + "\"]}"));
     }
 
     HttpResponse<String> call(String verb, String more) {

@@ -121,10 +121,12 @@ class DataLimitsTest {
 
     @Test
     void aSecondLongPollIsToldToComeLater() throws Exception {
-        String path = "/topics/silent/partitions/0/records?waitMs=";
-        Thread first = Thread.ofVirtual().start(() -> server.get(path + "3000"));
+        server.topic("late", 1);
+        String path = "/topics/late/partitions/0/records?waitMs=";
+        Thread first = Thread.ofVirtual().start(() -> server.get(path + "60000"));
         awaitLongPolls(1);
         assertThat(server.get(path + "1").statusCode(), is(429));
+        server.post("/topics/late/records", "{\"records\":[{\"value\":1}]}");
         first.join();
         awaitLongPolls(0);
         assertThat(server.get(path + "1").statusCode(), is(200));
@@ -136,7 +138,7 @@ class DataLimitsTest {
                 .get("jofka.rest.data.taken")
                 .tag("limit", "longPolls")
                 .gauge();
-        long deadline = System.nanoTime() + Duration.ofSeconds(10).toNanos();
+        long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
         while ((int) taken.value() != wanted && System.nanoTime() < deadline) {
             Thread.onSpinWait();
         }
@@ -161,7 +163,7 @@ class DataLimitsTest {
             }
         }
         // a reader that went away gives its place back when the next heartbeat fails
-        long deadline = System.nanoTime() + Duration.ofSeconds(8).toNanos();
+        long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
         String status = " 429 ";
         while (status.contains(" 429 ") && System.nanoTime() < deadline) {
             try (Socket next = server.connect(get, "Accept: text/event-stream")) {
