@@ -199,7 +199,15 @@ final class AvroCompatibility {
                 }
                 source = source < 0 ? other : source;
             }
-            if (source >= 0) {
+            if (source >= 0 && needsIgnoredAlias(reader, writer, field)) {
+                report(
+                        place,
+                        "READER_FIELD_MISSING_DEFAULT_VALUE",
+                        "its alias has no effect, since the namespace of its record differs",
+                        readerIsNewer
+                                ? "Add " + AvroText.shorten(writer.name()) + " to the \"aliases\" of the record."
+                                : "Keep the namespace.");
+            } else if (source >= 0) {
                 add(reader.children[field.pos()], writer.children[source], place);
             } else if (reader.defaults[field.pos()] == null) {
                 report(
@@ -211,6 +219,14 @@ final class AvroCompatibility {
                                 : "Keep it, or give it a default in a version before you remove it.");
             }
         }
+    }
+
+    /** Avro's reader applies the aliases of fields only to a record whose full name or alias matches. */
+    private boolean needsIgnoredAlias(AvroType reader, AvroType writer, Schema.Field field) {
+        return writer.indexOf(field.name()) < 0
+                && reader.defaults[field.pos()] == null
+                && !reader.name().equals(writer.name())
+                && !hasAlias(reader, writer);
     }
 
     private void symbols(AvroType reader, AvroType writer, Place place) {

@@ -183,7 +183,7 @@ class AvroOracleTest {
 
     @Test
     void noValueRefutesCompatibleAndAvroAgrees() {
-        Seeds.of(1000, 498, 1615).forEach(AvroOracleTest::checkChange);
+        Seeds.of(1000, 498, 1615, 508_273_642_753L).forEach(AvroOracleTest::checkChange);
     }
 
     @Test
@@ -208,9 +208,11 @@ class AvroOracleTest {
         if (reasons.isEmpty()) {
             assertThat(pair, avroAccepts, is(true));
             IntStream.range(0, 20).forEach(_ -> readOne.run());
-        } else if (avroAccepts) { // its reader fails on these, unless all other branches stay the same
-            reasons.forEach(reason ->
-                    assertThat(pair, reason, matchesPattern(".*cannot read (enum|fixed) .*MISSING_UNION_BRANCH.*")));
+        } else if (avroAccepts) { // its reader fails on these; on unions, unless all other branches stay the same
+            reasons.forEach(reason -> assertThat(
+                    pair,
+                    reason,
+                    matchesPattern(".*(cannot read (enum|fixed) .*MISSING_UNION_BRANCH|its alias has no effect).*")));
         }
         return reasons.isEmpty() && !reader.equals(writer);
     }
