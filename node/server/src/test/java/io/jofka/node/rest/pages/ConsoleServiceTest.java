@@ -98,6 +98,8 @@ class ConsoleServiceTest {
     void nothingOutsideOfTheFolderIsServed() {
         String outside = "beside-the-console.txt";
         assertThat(getClass().getClassLoader().getResource(outside), notNullValue());
+        // routing rejects such a path before, so that no request shows this check
+        assertThat(new ConsoleFiles().find("../" + outside).isPresent(), is(false));
         String page = "console of the test";
         for (String parent : new String[] {"../", "%2e%2e/", "..%2f", "/"}) {
             HttpResponse<String> screen = node.get("/console/" + parent + outside);
