@@ -8,10 +8,11 @@
   <name>Jofka black-box tests</name>
   <description>Real processes, real clients, faults and benchmarks. Not published.</description>
   <dependencies>
-    <!-- the record-batch codec, for its benches; the node is only started as a process and never on this class path -->
+    <!-- the record-batch codec, for its benches; the node runs as a process or in a class loader of its own, and is never on this class path -->
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-api</artifactId></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-sdk</artifactId></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-streams</artifactId></dependency>
+    <dependency><groupId>io.jofka</groupId><artifactId>jofka-test</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>org.eclipse</groupId><artifactId>yasson</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>

@@ -1,6 +1,6 @@
 import { defineConfig } from '@playwright/test';
 
-// ConsoleIT runs `build`. The full suite takes several minutes: --project=all.
+// ConsoleIT runs `newcomer` and `screens`. The full suite takes several minutes: --project=all.
 export default defineConfig({
   testDir: 'e2e',
   outputDir: 'target/e2e/results',
@@ -16,7 +16,7 @@ export default defineConfig({
   },
   projects: [
     { name: 'newcomer', testMatch: 'newcomer.spec.ts' },
-    { name: 'build', testMatch: /(newcomer|balance|damage|flows|moves|queues|schemas|security)\.spec\.ts$/ },
+    { name: 'screens', testMatch: /(balance|damage|flows|moves|queues|schemas|security)\.spec\.ts$/ },
     { name: 'all', testMatch: /(?<!memory|pictures)\.spec\.ts$/ },
     { name: 'pictures', testMatch: 'pictures.spec.ts' },
     { name: 'memory', testMatch: 'memory.spec.ts', timeout: 900_000 },

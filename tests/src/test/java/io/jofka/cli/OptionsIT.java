@@ -6,7 +6,7 @@ import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.tests.harness.NodeOptions;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,7 +26,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,12 +36,11 @@ import picocli.CommandLine;
  * Every option of every command, and every pair of them, changes what the command does, or the command fails. What it
  * does is what it prints, sends and stores.
  */
-@Tag("slow")
 class OptionsIT {
     private static final String JSON = "--output=json";
 
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     @SuppressWarnings("NullAway.Init")
     private static RecordingProxy proxy;
@@ -59,7 +57,7 @@ class OptionsIT {
 
     @BeforeAll
     static void start() throws IOException {
-        node = NodeProcess.start(NodeOptions.fresh("options").withProperty("jofka.groups.partitions", "1"));
+        node = TestNode.start(NodeOptions.fresh("options").withProperty("jofka.groups.partitions", "1"));
         proxy = new RecordingProxy(node.api());
         Files.writeString(folder.resolve("password"), "a password");
         Files.writeString(folder.resolve("schema"), "\"string\"");

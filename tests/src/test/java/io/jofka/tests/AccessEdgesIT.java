@@ -7,8 +7,8 @@ import static org.hamcrest.Matchers.is;
 
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeOptions;
-import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
@@ -34,13 +34,13 @@ class AccessEdgesIT {
     private static final Map<String, String> ADMIN = basic("admin");
 
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
         Path users = Files.writeString(
                 folder.resolve("users"), "admin:admin-secret\nann:ann-secret\nbob:bob-secret\neve:eve-secret\n");
-        node = NodeProcess.start(NodeOptions.fresh("access-edges")
+        node = TestNode.start(NodeOptions.fresh("access-edges")
                 .withProperty("jofka.security.mode", "enforce")
                 .withProperty("jofka.security.super-users", "User:admin")
                 .withProperty("jofka.security.bootstrap-file", users.toString())

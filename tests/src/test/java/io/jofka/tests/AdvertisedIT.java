@@ -6,9 +6,9 @@ import static org.hamcrest.Matchers.hasItem;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.NodeOptions;
-import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Ports;
 import io.jofka.tests.harness.TestCluster;
+import io.jofka.tests.harness.TestNode;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -42,7 +42,7 @@ class AdvertisedIT {
         int outside = Ports.free();
         NodeOptions options =
                 NodeOptions.fresh("listeners").withProperty("jofka.kafka.outside", "localhost:" + outside);
-        try (NodeProcess node = NodeProcess.start(options);
+        try (TestNode node = TestNode.start(options);
                 Admin inside = Admin.create(Map.of("bootstrap.servers", node.kafka()));
                 Admin mapped = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + outside))) {
             assertThat(address(inside), equalTo(node.kafka()));

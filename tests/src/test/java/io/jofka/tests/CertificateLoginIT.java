@@ -12,6 +12,7 @@ import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,11 +25,9 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node without passwords: certificates say who its clients are. */
-@Tag("slow")
 class CertificateLoginIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
@@ -52,14 +51,14 @@ class CertificateLoginIT {
                 .orFail();
     }
 
-    private String curl(NodeProcess node, String path, String... options) {
+    private String curl(TestNode node, String path, String... options) {
         List<String> command = new ArrayList<>(
                 List.of("curl", "-sS", "--cacert", keys.resolve("ca.crt").toString(), node.rest() + path));
         command.addAll(List.of(options));
         return Commands.run(DEADLINE, command).orFail();
     }
 
-    private KafkaProducer<String, String> producer(NodeProcess node, String user) {
+    private KafkaProducer<String, String> producer(TestNode node, String user) {
         Map<String, Object> settings = new HashMap<>(Map.of(
                 "bootstrap.servers",
                 node.kafka(),
@@ -80,7 +79,7 @@ class CertificateLoginIT {
     void curlAndKafkaClientsAreTheUsersOfTheirCertificates() throws Exception {
         createCertificates();
         NodeOptions options = NodeOptions.fresh("login");
-        try (NodeProcess node = NodeProcess.start(
+        try (TestNode node = TestNode.start(
                 options.withProperty("jofka.tls.dir", keys.resolve("node-1").toString())
                         .withProperty("jofka.tls.principal", "RULE:^CN=([^,]+).*$/$1/")
                         .withProperty("jofka.listeners", "kafka=SSL://127.0.0.1:" + options.kafkaPort())

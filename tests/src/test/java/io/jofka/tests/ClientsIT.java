@@ -52,11 +52,13 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Unchanged clients: kafka-clients, kcat and kafkajs against a real node. */
+@Tag("quick")
 class ClientsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
     private static final int RECORDS = 1_000;

@@ -31,6 +31,17 @@ class ConsoleIT {
 
     @Test
     void theConsoleShowsWhatANewcomerWantsToSee(@TempDir Path scratch) {
+        run("newcomer", scratch);
+    }
+
+    @Test
+    @Tag("rotating")
+    void everyScreenDoesItsJob(@TempDir Path scratch) {
+        run(System.getProperty("console.tests", "screens"), scratch);
+    }
+
+    /** Runs a project of playwright.config.ts. */
+    private static void run(String project, Path scratch) {
         assumeTrue(
                 Files.isDirectory(CONSOLE.resolve("node_modules"))
                         && Commands.find("npm").isPresent(),
@@ -51,10 +62,9 @@ class ConsoleIT {
             environment.put("E2E_LAUNCHER", checkout.launcher().toString());
             environment.put(
                     "JOFKA_URL", "http://localhost:" + cluster.node(1).rest().getPort());
-            String tests = System.getProperty("console.tests", "build");
             String told = Commands.run(
                             DEADLINE,
-                            List.of("npm", "run", "e2e", "--", "--project=" + tests),
+                            List.of("npm", "run", "e2e", "--", "--project=" + project),
                             new byte[0],
                             environment,
                             CONSOLE)

@@ -27,13 +27,11 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Large records over REST on a node with a small heap. */
-@Tag("slow")
 class LargeRecordsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final byte[] EMPTY = {};

@@ -10,6 +10,7 @@ import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.TestNode;
 import java.io.InputStream;
 import java.net.http.HttpClient;
 import java.net.http.HttpClient.Version;
@@ -37,7 +38,7 @@ class LiveIT {
 
     @Test
     void aDemoLoadMovesRecordsThatMetricsFlowAndEventsShow() {
-        try (NodeProcess node = NodeProcess.start(NodeOptions.fresh("live"))) {
+        try (TestNode node = TestNode.start(NodeOptions.fresh("live"))) {
             Rest api = node.api();
             assertThat(api.get("/groups/never").status(), is(404));
             assertThat(
@@ -109,7 +110,7 @@ class LiveIT {
                         .build();
                 streams.add(client.send(request, BodyHandlers.ofInputStream()));
             }
-            assertThat(node.stop(), is(143));
+            assertThat(node.terminate(), is(143));
             for (HttpResponse<InputStream> stream : streams) {
                 try (InputStream body = stream.body()) {
                     // throws if the connection was closed before the last chunk

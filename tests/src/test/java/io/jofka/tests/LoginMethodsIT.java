@@ -10,6 +10,7 @@ import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,12 +35,10 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Unchanged clients log in with every mechanism that they have, as a user with ACLs. */
-@Tag("slow")
 class LoginMethodsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final String TOPIC = "logins";
@@ -49,7 +48,7 @@ class LoginMethodsIT {
     private static Path keys;
 
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     @BeforeAll
     static void start() throws IOException, ExecutionException, InterruptedException {
@@ -66,7 +65,7 @@ class LoginMethodsIT {
                                 "1"))
                 .orFail();
         Path users = Files.writeString(keys.resolve("users"), "admin:" + PASSWORD + "\nann:" + PASSWORD + "\n");
-        node = NodeProcess.start(NodeOptions.fresh("logins")
+        node = TestNode.start(NodeOptions.fresh("logins")
                 .withProperty("jofka.tls.dir", keys.resolve("node-1").toString())
                 .withProperty("jofka.security.mode", "enforce")
                 .withProperty("jofka.security.super-users", "User:admin")

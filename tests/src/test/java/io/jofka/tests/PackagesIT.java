@@ -36,7 +36,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -45,7 +44,6 @@ import org.junit.jupiter.api.TestMethodOrder;
  * read back by REST, kcat and a Java consumer, looked up by time, compacted to one a key.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("slow")
 class PackagesIT {
     private static final int PARTITIONS = 6;
     private static final Duration DEADLINE = Duration.ofMinutes(2);

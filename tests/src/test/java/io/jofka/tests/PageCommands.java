@@ -7,7 +7,7 @@ import static org.hamcrest.Matchers.matchesPattern;
 import io.jofka.tests.cli.Shell;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,8 +35,7 @@ public final class PageCommands {
     record Block(String commands, String output) {}
 
     /** All blocks in their order, in one folder; how many there were. */
-    public static int run(String page, NodeProcess node, Path folder, Map<String, String> environment)
-            throws IOException {
+    public static int run(String page, TestNode node, Path folder, Map<String, String> environment) throws IOException {
         return run(page, node, folder, environment, new ArrayList<>());
     }
 
@@ -45,7 +44,7 @@ public final class PageCommands {
      * java}. They are started and added to {@code programs}, which the caller ends.
      */
     public static int run(
-            String page, NodeProcess node, Path folder, Map<String, String> environment, List<Process> programs)
+            String page, TestNode node, Path folder, Map<String, String> environment, List<Process> programs)
             throws IOException {
         List<Block> blocks = blocks(Files.readAllLines(Folders.root().resolve(page)));
         for (Block block : blocks) {
@@ -86,7 +85,7 @@ public final class PageCommands {
         return program.start();
     }
 
-    private static String here(NodeProcess node, String commands) {
+    private static String here(TestNode node, String commands) {
         return commands.replace("localhost:8080", node.rest().getAuthority())
                 .replace("localhost:9092", node.kafka())
                 .replace("./jofka ", "JOFKA_SERVER=" + node.rest() + " " + String.join(" ", Shell.command()) + " ");

@@ -28,7 +28,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code up} returns when its node is ready, as if it ran in another terminal. The next {@code up} stops that node.
  */
 @Tag("cluster")
-@Tag("paired")
 class PagesIT {
     /** By {@code ReadmeIT}, {@code SdkPagesIT} and {@code StreamsPageIT}, which also compare the output. */
     private static final Set<String> RUN_ELSEWHERE = Set.of(

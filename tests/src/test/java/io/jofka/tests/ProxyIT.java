@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
-import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Ports;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -21,12 +21,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node behind a real nginx: without any setting, and below a path as docs/operate/proxies.md has it. */
-@Tag("slow")
 class ProxyIT {
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -75,7 +73,7 @@ class ProxyIT {
         assumeTrue(nginx.isPresent(), "nginx is not installed: a node behind it is not tried");
         int plain = Ports.free();
         int below = Ports.free();
-        try (NodeProcess node = NodeProcess.start("proxied")) {
+        try (TestNode node = TestNode.start("proxied")) {
             String servers = """
                 server { listen 127.0.0.1:%1$d; location / { proxy_pass %3$s; } }
                 server {

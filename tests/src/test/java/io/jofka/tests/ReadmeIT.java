@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands of the first steps and of the REST guides do what the page says, in the order of the page. */
+@Tag("quick")
 class ReadmeIT {
     @SuppressWarnings("NullAway.Init")
     private static NodeProcess node;

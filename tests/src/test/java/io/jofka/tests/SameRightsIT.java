@@ -11,6 +11,7 @@ import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Ports;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -53,11 +54,9 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a caller may do over REST, the same caller may do with the Kafka protocol, and nothing else. */
-@Tag("slow")
 class SameRightsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final String PASSWORD = "secret of all";
@@ -75,7 +74,7 @@ class SameRightsIT {
     private static Path keys;
 
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     private static int certificatePort;
 
@@ -231,7 +230,7 @@ class SameRightsIT {
         Path file = Files.write(
                 keys.resolve("users"),
                 users.stream().map(user -> user + ":" + PASSWORD).toList());
-        node = NodeProcess.start(NodeOptions.fresh("same-rights")
+        node = TestNode.start(NodeOptions.fresh("same-rights")
                 .withProperty("jofka.tls.dir", keys.resolve("node-1").toString())
                 .withProperty("jofka.tls.principal", "RULE:^CN=([^,]+).*$/$1/")
                 .withProperty("jofka.listeners", "kafka-certificates=SSL://127.0.0.1:" + certificatePort)

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A partition of many small segments is read from its start to its end. */
-@Tag("slow")
 class SegmentsIT {
     @Test
     void fiveMebibytesAreReadFromManySegments() throws Exception {

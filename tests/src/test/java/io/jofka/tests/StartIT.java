@@ -22,12 +22,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that cannot serve says why and ends. */
-@Tag("slow")
 class StartIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
@@ -128,7 +126,7 @@ class StartIT {
             assertThat(node.logTail(), containsString("node 2 at 127.0.0.1:" + closed + " refused the connection"));
             assertThat(node.logTail(), not(containsString("\tat ")));
             assertThat(node.logTail().lines().count(), lessThan(20L));
-            assertThat(node.stop(), is(143));
+            assertThat(node.terminate(), is(143));
         }
     }
 

@@ -100,10 +100,15 @@ final class Build {
 
     /** What compilers and npm have said, without Maven's progress. */
     private static String errors(Path log) {
-        return TextFiles.read(log)
-                .lines()
-                .takeWhile(line -> !line.contains("To see the full stack trace"))
-                .filter(line -> !line.isBlank() && (!NOISE.matcher(line).matches() || line.contains("[exec]")))
+        String output = TextFiles.read(log);
+        // Maven repeats the compiler's errors at its end
+        String end = output.contains("COMPILATION ERROR") ? "Failed to execute goal" : "To see the full stack trace";
+        boolean hasNpmFailed = output.contains("exec returned");
+        return output.lines()
+                .takeWhile(line -> !line.contains(end))
+                .filter(line -> line.contains("[exec]")
+                        ? hasNpmFailed
+                        : !line.isBlank() && !NOISE.matcher(line).matches())
                 .limit(200)
                 .collect(Collectors.joining("\n"));
     }

@@ -57,7 +57,7 @@ final class JofkaCluster implements Cluster {
     }
 
     NodeProcess process(int node) {
-        return cluster.node(node);
+        return cluster.process(node);
     }
 
     @Override

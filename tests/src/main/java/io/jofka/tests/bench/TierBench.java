@@ -94,7 +94,7 @@ public final class TierBench {
     }
 
     private Rest api() {
-        return cluster.node(1).api();
+        return cluster.process(1).api();
     }
 
     private void timed(String metric, String config, Runnable work) {
@@ -107,7 +107,7 @@ public final class TierBench {
         cluster.createTopicOn(
                 "history", List.of(1), Map.of("remote.storage.enable", "true", "local.retention.bytes", "200000000"));
         timed("produce_and_upload", "GB=" + records / RECORDS_PER_GB, () -> {
-            TypedLoad.produce(cluster.node(1), records, _ -> new ProducerRecord<>("history", value));
+            TypedLoad.produce(cluster.process(1), records, _ -> new ProducerRecord<>("history", value));
             Await.until(
                     PATIENCE,
                     "the upload",
@@ -197,7 +197,7 @@ public final class TierBench {
                     .run(
                             new BenchTarget(
                                     tiered ? "tiered" : "local",
-                                    cluster.node(1),
+                                    cluster.process(1),
                                     Optional.empty(),
                                     3,
                                     Map.of(),
@@ -213,7 +213,7 @@ public final class TierBench {
     private void manyPartitions() {
         cluster.createTopic("many", MANY, 3, Map.of());
         cluster.awaitInSync("many", 3);
-        TypedLoad.produce(cluster.node(1), MANY, i -> new ProducerRecord<>("many", i, null, value));
+        TypedLoad.produce(cluster.process(1), MANY, i -> new ProducerRecord<>("many", i, null, value));
         repeat("partitions", () -> restart("1,000 local partitions"));
         api().patch(
                         "/topics/many/configs",
@@ -251,15 +251,19 @@ public final class TierBench {
     }
 
     private void restart(String config) {
-        cluster.node(3).stop();
+        cluster.process(3).stop();
         cluster.start(3);
         figures.add(
-                "jofka", "start_to_ready", config, cluster.node(3).readyAfter().toNanos() / 1e9, "s");
+                "jofka",
+                "start_to_ready",
+                config,
+                cluster.process(3).readyAfter().toNanos() / 1e9,
+                "s");
         figures.add(
                 "jofka",
                 "start_cpu",
                 config,
-                ProcessFigures.of(cluster.node(3).pid()).cpuSeconds(),
+                ProcessFigures.of(cluster.process(3).pid()).cpuSeconds(),
                 "s");
         cluster.awaitInSync("many", 3);
     }

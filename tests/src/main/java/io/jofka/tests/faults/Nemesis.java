@@ -177,7 +177,7 @@ final class Nemesis {
 
     private void kill(int node) {
         if (down.add(node)) {
-            cluster.node(node).kill();
+            cluster.process(node).kill();
         }
     }
 
@@ -185,14 +185,14 @@ final class Nemesis {
     private void powerOff(List<Integer> nodes) {
         nodes.parallelStream()
                 .filter(cluster::runs)
-                .forEach(node -> cluster.node(node).kill());
+                .forEach(node -> cluster.process(node).kill());
         down.addAll(nodes);
         dark.addAll(nodes);
     }
 
     private void pause(int node) {
         if (!down.contains(node) && paused.add(node)) {
-            cluster.node(node).pause();
+            cluster.process(node).pause();
         }
     }
 
@@ -204,7 +204,9 @@ final class Nemesis {
 
     /** Heals all faults. The cluster is healthy when this returns. */
     private void end(Episode episode, SplittableRandom random) {
-        paused.stream().filter(cluster::runs).forEach(node -> cluster.node(node).resume());
+        paused.stream()
+                .filter(cluster::runs)
+                .forEach(node -> cluster.process(node).resume());
         paused.clear();
         if (episode.freshConnections()) {
             cluster.links().healWithNewConnections();

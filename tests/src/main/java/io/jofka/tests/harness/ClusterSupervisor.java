@@ -77,7 +77,7 @@ public final class ClusterSupervisor implements AutoCloseable {
     private void obey(String verb, int node) {
         TestCluster nodes = Objects.requireNonNull(cluster);
         switch (verb) {
-            case "resume" -> nodes.node(node).resume();
+            case "resume" -> nodes.process(node).resume();
             case "restart" -> {
                 if (nodes.runs(node)) {
                     nodes.node(node).stop();

@@ -1,5 +1,6 @@
 package io.jofka.tests.harness;
 
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Options for starting a node process.
+ * Options for starting a node.
  *
  * @param name used in the name of the log file
  * @param data data folder
@@ -32,6 +33,8 @@ public record NodeOptions(
         Map<String, String> environment,
         Duration startWithin,
         boolean quick) {
+    private static final int USUAL_HEAP_MIB = 256;
+
     public NodeOptions {
         jvm = List.copyOf(jvm);
         properties = Map.copyOf(properties);
@@ -45,7 +48,7 @@ public record NodeOptions(
                 Folders.temporary(name),
                 Ports.free(),
                 Ports.free(),
-                256,
+                USUAL_HEAP_MIB,
                 List.of(),
                 Map.of(),
                 Map.of(),
@@ -85,6 +88,41 @@ public record NodeOptions(
     public NodeOptions withEnvironment(Map<String, String> variables) {
         return new NodeOptions(
                 name, data, restPort, kafkaPort, heapMiB, jvm, properties, variables, startWithin, quick);
+    }
+
+    /**
+     * Lets the nodes of a cluster wait longer for each other, so that a busy machine does not change leaders. A killed node is
+     * still noticed at once, since its port refuses connections.
+     */
+    public NodeOptions withLongSessions() {
+        return withProperty("jofka.controller.session", "8s").withProperty("jofka.controller.fetch", "4s");
+    }
+
+    /** Whether an option applies only to a JVM of its own. */
+    boolean needsProcess() {
+        return heapMiB != USUAL_HEAP_MIB || !jvm.isEmpty() || !environment.isEmpty() || !quick;
+    }
+
+    /** All settings that these options name. */
+    Map<String, String> settings() {
+        Map<String, String> settings = new LinkedHashMap<>();
+        settings.put("jofka.data-dir", data.toString());
+        settings.put("server.port", Integer.toString(restPort));
+        settings.put("jofka.kafka.port", Integer.toString(kafkaPort));
+        settings.putAll(properties);
+        return settings;
+    }
+
+    /** Defaults that earlier builds do not know: replicas stay where a test finds them, unless it sets the mode. */
+    Map<String, String> testDefaults() {
+        return properties.containsKey("server.cluster.peers") ? Map.of("jofka.balance.mode", "propose") : Map.of();
+    }
+
+    /** In the mode {@code observe}, a node serves clients without TLS on the same port. */
+    URI restForClients(URI announced) {
+        return "observe".equals(properties.get("jofka.security.mode"))
+                ? URI.create(announced.toString().replace("https:", "http:"))
+                : announced;
     }
 
     public NodeOptions within(Duration deadline) {

@@ -1,7 +1,5 @@
 package io.jofka.tests.harness;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +15,7 @@ import java.util.regex.Pattern;
  * A node of this project as a real process. Its log is in {@code tests/target/nodes}. {@link #close} kills it and
  * deletes its data folder. It never outlives this JVM.
  */
-public final class NodeProcess implements Server {
+public final class NodeProcess implements Server, TestNode {
     private static final Pattern READY = Pattern.compile("\\bready rest=(\\S+) kafka=([^\\s/]+)");
 
     /** JVM options that every node needs. */
@@ -69,10 +67,7 @@ public final class NodeProcess implements Server {
         if (!match.find()) {
             throw new IllegalStateException(line);
         }
-        // in this mode, the node serves clients without TLS on the same port
-        boolean both = "observe".equals(options.properties().get("jofka.security.mode"));
-        String rest = both ? match.group(1).replace("https:", "http:") : match.group(1);
-        return new NodeProcess(options, server, URI.create(rest), match.group(2));
+        return new NodeProcess(options, server, options.restForClients(URI.create(match.group(1))), match.group(2));
     }
 
     /** Starts a node that cannot become ready, and returns without waiting for it. */
@@ -97,6 +92,8 @@ public final class NodeProcess implements Server {
     }
 
     private static ServerProcess launch(NodeOptions options, Path jar) {
+        // the test runner counts these lines
+        System.out.println("Starting the node process " + options.name());
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-Xmx" + options.heapMiB() + "m");
@@ -105,9 +102,8 @@ public final class NodeProcess implements Server {
         if (options.quick() && jar.equals(jar())) {
             command.addAll(StartCache.options(jar));
         }
-        // replicas stay where a test finds them, unless it sets the mode; earlier builds do not know the setting
-        if (jar.equals(jar()) && options.properties().containsKey("server.cluster.peers")) {
-            command.add("-Djofka.balance.mode=propose");
+        if (jar.equals(jar())) {
+            options.testDefaults().forEach((key, value) -> command.add("-D" + key + "=" + value));
         }
         command.addAll(options.jvm());
         settings(options).forEach(setting -> command.add("-D" + setting));
@@ -121,12 +117,9 @@ public final class NodeProcess implements Server {
     }
 
     private static List<String> settings(NodeOptions options) {
-        List<String> settings = new ArrayList<>();
-        settings.add("jofka.data-dir=" + options.data());
-        settings.add("server.port=" + options.restPort());
-        settings.add("jofka.kafka.port=" + options.kafkaPort());
-        options.properties().forEach((key, value) -> settings.add(key + "=" + value));
-        return settings;
+        return options.settings().entrySet().stream()
+                .map(setting -> setting.getKey() + "=" + setting.getValue())
+                .toList();
     }
 
     /** JVM options that start the build under test quickly, for nodes that a launcher starts. */
@@ -149,11 +142,12 @@ public final class NodeProcess implements Server {
         return options.name();
     }
 
+    @Override
     public URI rest() {
         return rest;
     }
 
-    /** A client for the REST API of the node, which keeps its connections. */
+    @Override
     public Rest api() {
         return api;
     }
@@ -168,10 +162,12 @@ public final class NodeProcess implements Server {
         return server.pid();
     }
 
+    @Override
     public NodeOptions options() {
         return options;
     }
 
+    @Override
     public boolean alive() {
         return server.alive();
     }
@@ -185,30 +181,9 @@ public final class NodeProcess implements Server {
         return ProcessFigures.of(pid());
     }
 
-    /** The last lines of the log. */
-    public String logTail() {
-        return server.tail();
-    }
-
+    @Override
     public Path logFile() {
         return server.log();
-    }
-
-    /** Returns the log once it has this text. A thread copies the node's output to the file, so the file may lag. */
-    public String awaitLog(String text) {
-        Await.until(
-                Duration.ofSeconds(20),
-                () -> text + " in " + logTail(),
-                () -> logText().contains(text));
-        return logText();
-    }
-
-    private String logText() {
-        try {
-            return Files.readString(logFile());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** Sends SIGKILL. */
@@ -217,8 +192,13 @@ public final class NodeProcess implements Server {
     }
 
     /** Sends SIGTERM and returns the exit code. */
-    public int stop() {
-        return server.terminate(Duration.ofSeconds(30));
+    public int terminate() {
+        return server.terminate(Duration.ofSeconds(60));
+    }
+
+    @Override
+    public void stop() {
+        terminate();
     }
 
     /** Sends SIGSTOP, which suspends the process with its sockets open. */
@@ -236,7 +216,7 @@ public final class NodeProcess implements Server {
         server.signal("CONT");
     }
 
-    /** Starts the node again after it has ended, with the same data and ports. */
+    @Override
     public NodeProcess again() {
         return start(options);
     }

@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
  * below the range for outgoing connections (from 32768 on Linux), so that a port stays free while its node is down.
  */
 public final class Ports {
-    private static final int SHARES = 4;
-    private static final int SHARE = 5_000;
+    private static final int SHARES = 8;
+    private static final int SHARE = 2_500;
     /** Tests run in several JVMs in parallel. The one that listens on such a port owns the share with its number. */
     private static final int FIRST_OWNER = 11_990;
 

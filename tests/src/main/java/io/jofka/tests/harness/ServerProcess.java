@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 /**
@@ -21,8 +20,6 @@ import java.util.function.Predicate;
  * process can be killed, stopped and paused. It never outlives this JVM.
  */
 final class ServerProcess {
-    private static final AtomicInteger COUNT = new AtomicInteger();
-
     private final Process process;
     private final Path log;
     private final Thread hook;
@@ -40,14 +37,12 @@ final class ServerProcess {
     static ServerProcess start(
             String name, List<String> command, Map<String, String> environment, Predicate<String> isReady) {
         try {
-            Path logs = Files.createDirectories(Folders.target().resolve("nodes"));
-            Path log =
-                    logs.resolve(name + "-" + ProcessHandle.current().pid() + "-" + COUNT.incrementAndGet() + ".log");
+            Path log = NodeLogs.next(name);
             ProcessBuilder builder = new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     // not the folder of this module: its logging.properties is meant for clients and would silence the
                     // node
-                    .directory(logs.toFile());
+                    .directory(log.resolveSibling("").toFile());
             builder.environment().putAll(environment);
             ServerProcess server = new ServerProcess(builder.start(), log);
             Thread.ofPlatform().daemon().name("log of " + name).start(() -> server.copyLog(isReady));
@@ -106,12 +101,7 @@ final class ServerProcess {
     }
 
     String tail() {
-        try {
-            List<String> lines = Files.exists(log) ? Files.readAllLines(log) : List.of();
-            return log + ":\n" + String.join("\n", lines.subList(Math.max(0, lines.size() - 60), lines.size()));
-        } catch (IOException e) {
-            return log + ": " + e.getMessage();
-        }
+        return NodeLogs.tail(log);
     }
 
     /** Sends SIGKILL and waits until the process has ended. */

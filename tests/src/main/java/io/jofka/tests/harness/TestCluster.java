@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster of this project's nodes as real processes. Ids start at 1, and every node is both controller and broker.
+ * A cluster of this project's nodes, as real processes or embedded in this JVM. Ids start at 1, and every node is both controller and broker.
  * Thread-safe for calls about different nodes.
  */
 public final class TestCluster implements AutoCloseable {
@@ -30,9 +30,11 @@ public final class TestCluster implements AutoCloseable {
     private static final Duration ANSWERED = Duration.ofSeconds(60);
 
     private final Map<Integer, NodeOptions> options = new TreeMap<>();
-    private final Map<Integer, NodeProcess> nodes = new ConcurrentHashMap<>();
+    private final Map<Integer, TestNode> nodes = new ConcurrentHashMap<>();
     /** Nodes that run another build than the one under test. */
     private final Map<Integer, Path> builds = new ConcurrentHashMap<>();
+
+    private boolean isEmbedded;
 
     private final @Nullable Links links;
     /** Ports at which clients reach nodes that are behind relays. */
@@ -109,6 +111,26 @@ public final class TestCluster implements AutoCloseable {
         return start(cluster);
     }
 
+    /** Starts embedded nodes {@linkplain NodeOptions#withLongSessions with long sessions}, and waits until all are ready. */
+    public static TestCluster embedded(String name, int size) {
+        return embedded(name, size, UnaryOperator.identity());
+    }
+
+    /** The same, with extra options for each node. */
+    public static TestCluster embedded(String name, int size, UnaryOperator<NodeOptions> more) {
+        return embed(new TestCluster(name, size, false, options -> more.apply(options.withLongSessions())));
+    }
+
+    /** Starts embedded nodes with relays. They have the usual sessions, within which they notice a cut. */
+    public static TestCluster embeddedRelayed(String name, int size, UnaryOperator<NodeOptions> more) {
+        return embed(new TestCluster(name, size, true, more));
+    }
+
+    private static TestCluster embed(TestCluster cluster) {
+        cluster.isEmbedded = true;
+        return start(cluster);
+    }
+
     private static TestCluster start(TestCluster cluster) {
         try {
             cluster.startAll();
@@ -131,7 +153,11 @@ public final class TestCluster implements AutoCloseable {
     }
 
     public void start(int id) {
-        nodes.put(id, NodeProcess.start(options(id), builds.getOrDefault(id, NodeProcess.jar())));
+        nodes.put(
+                id,
+                isEmbedded
+                        ? TestNode.start(options(id))
+                        : NodeProcess.start(options(id), builds.getOrDefault(id, NodeProcess.jar())));
         Front front = fronts.get(id);
         if (front != null) {
             Await.until(HEALED, "the relays listen", () -> Listeners.has(front.rest()) && Listeners.has(front.kafka()));
@@ -145,8 +171,16 @@ public final class TestCluster implements AutoCloseable {
         start(id);
     }
 
-    public NodeProcess node(int id) {
+    public TestNode node(int id) {
         return java.util.Objects.requireNonNull(nodes.get(id));
+    }
+
+    /** A node of a cluster of processes. */
+    public NodeProcess process(int id) {
+        if (node(id) instanceof NodeProcess process) {
+            return process;
+        }
+        throw new IllegalStateException("node " + id + " is embedded; start the cluster with TestCluster.start");
     }
 
     public NodeOptions options(int id) {
@@ -163,7 +197,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     public boolean runs(int id) {
-        NodeProcess node = nodes.get(id);
+        TestNode node = nodes.get(id);
         return node != null && node.alive();
     }
 
@@ -184,7 +218,7 @@ public final class TestCluster implements AutoCloseable {
                     .map(front -> "127.0.0.1:" + front.kafka())
                     .collect(Collectors.joining(","));
         }
-        return nodes.values().stream().map(NodeProcess::kafka).sorted().collect(Collectors.joining(","));
+        return nodes.values().stream().map(TestNode::kafka).sorted().collect(Collectors.joining(","));
     }
 
     /** REST addresses for clients, in the order of the node ids. */
@@ -194,7 +228,7 @@ public final class TestCluster implements AutoCloseable {
                     .map(front -> URI.create("http://127.0.0.1:" + front.rest()))
                     .toList();
         }
-        return new TreeMap<>(nodes).values().stream().map(NodeProcess::rest).toList();
+        return new TreeMap<>(nodes).values().stream().map(TestNode::rest).toList();
     }
 
     /** Creates a topic as soon as the cluster can place all its replicas. Fails if it exists. */
@@ -250,7 +284,7 @@ public final class TestCluster implements AutoCloseable {
 
     /** Sends SIGKILL to all nodes at the same time. */
     public void killAll() {
-        Background.forEach(ids(), id -> node(id).kill());
+        Background.forEach(ids(), id -> process(id).kill());
     }
 
     /** Waits until a partition has a leader, and returns it. */
@@ -272,7 +306,7 @@ public final class TestCluster implements AutoCloseable {
             groups.forEach(group -> found.add(coordinator("/groups/" + group)));
             return Set.copyOf(found).size() == 1;
         });
-        node(found.getFirst()).kill();
+        process(found.getFirst()).kill();
         return found.getFirst();
     }
 
@@ -383,9 +417,11 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    /** Makes every running node write a thread dump to its log, without virtual threads. */
+    /** Makes every running process write a thread dump to its log, without virtual threads. */
     public void dumpThreads() {
-        nodes.values().stream().filter(NodeProcess::alive).forEach(NodeProcess::dumpThreads);
+        ids().stream()
+                .filter(id -> !isEmbedded && runs(id))
+                .forEach(id -> process(id).dumpThreads());
     }
 
     /** The last lines of the logs of all nodes. */
@@ -398,7 +434,7 @@ public final class TestCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        nodes.values().forEach(NodeProcess::close);
+        Background.forEach(List.copyOf(nodes.values()), TestNode::close);
         options.values().forEach(given -> Folders.delete(given.data()));
         if (links != null) {
             links.close();

@@ -1,6 +1,6 @@
 /**
  * Starts servers as child processes and puts faults on the connections between them. Start with {@link
- * io.jofka.tests.harness.TestCluster}, or {@link io.jofka.tests.harness.NodeProcess} for a single node.
+ * io.jofka.tests.harness.TestCluster}, or {@link io.jofka.tests.harness.TestNode} for a single node.
  */
 @NullMarked
 package io.jofka.tests.harness;

@@ -15,7 +15,7 @@ import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeOptions;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.ByteBuffer;
@@ -41,11 +41,9 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A backup of one node, restored into another. */
-@Tag("slow")
 class BackupIT {
     private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
     private static final Duration DEADLINE = Duration.ofSeconds(60);
@@ -54,10 +52,10 @@ class BackupIT {
     private static final int ATTRIBUTES = 22;
 
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess source;
+    private static TestNode source;
 
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess target;
+    private static TestNode target;
 
     @SuppressWarnings("NullAway.Init")
     private static Path scratch;
@@ -65,9 +63,9 @@ class BackupIT {
     @BeforeAll
     static void backUp() throws Exception {
         scratch = Folders.temporary("backup");
-        source = NodeProcess.start(
+        source = TestNode.start(
                 NodeOptions.fresh("backup-source").withProperty("jofka.log.compaction-interval", "100ms"));
-        target = NodeProcess.start("backup-target");
+        target = TestNode.start("backup-target");
         source.api().createTopic("codecs", CODECS.size(), Map.of("retention.ms", "-1", "max.message.bytes", "2000000"));
         for (int partition = 0; partition < CODECS.size(); partition++) {
             produce(CODECS.get(partition), small(partition));
@@ -194,7 +192,7 @@ class BackupIT {
         return bytes == null ? "null" : bytes.length + ":" + Arrays.hashCode(bytes);
     }
 
-    private static List<String> records(NodeProcess node, String topic, int partitions) {
+    private static List<String> records(TestNode node, String topic, int partitions) {
         List<TopicPartition> all = IntStream.range(0, partitions)
                 .mapToObj(i -> new TopicPartition(topic, i))
                 .toList();
@@ -212,7 +210,7 @@ class BackupIT {
         return read.stream().sorted().toList();
     }
 
-    private static Map<String, String> offsets(NodeProcess node, String group) {
+    private static Map<String, String> offsets(TestNode node, String group) {
         Map<String, String> offsets = new HashMap<>();
         for (JsonNode one :
                 node.api().get("/groups/" + group + "/offsets").orFail().json().path("items")) {
@@ -223,7 +221,7 @@ class BackupIT {
         return offsets;
     }
 
-    private static JsonNode configs(NodeProcess node, String topic) {
+    private static JsonNode configs(TestNode node, String topic) {
         return node.api().get("/topics/" + topic).orFail().json().path("configs");
     }
 
@@ -314,8 +312,8 @@ class BackupIT {
     @Test
     void aBackupIsCompleteOrFails() throws IOException {
         Path folder = Files.createDirectory(scratch.resolve("complete"));
-        try (NodeProcess old = NodeProcess.start("backup-complete");
-                NodeProcess fresh = NodeProcess.start("backup-fresh")) {
+        try (TestNode old = TestNode.start("backup-complete");
+                TestNode fresh = TestNode.start("backup-fresh")) {
             Shell shell = new Shell(old, folder);
             shell.run("jofka config set --all-nodes log.retention.ms=-1 message.max.bytes=5000000")
                     .orFail();
@@ -377,7 +375,7 @@ class BackupIT {
                 .withProperty("jofka.security.mode", "enforce")
                 .withProperty("jofka.security.super-users", "User:admin")
                 .withProperty("jofka.security.bootstrap-file", users.toString());
-        try (NodeProcess node = NodeProcess.start(options)) {
+        try (TestNode node = TestNode.start(options)) {
             Shell shell = new Shell(node, folder);
             for (String command :
                     List.of("topic create shop", "topic create payroll", "acl allow saver all topic shop")) {

@@ -22,12 +22,10 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka's broker settings reach a node from all sources. The comparison with Kafka covers their effect on its port. */
-@Tag("slow")
 class BrokerSettingsIT {
     @Test
     void settingsApplyOrAreNamedInAWarning(@TempDir Path folder) throws IOException {

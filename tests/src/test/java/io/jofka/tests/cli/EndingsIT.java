@@ -6,7 +6,7 @@ import static org.hamcrest.Matchers.is;
 
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,15 +15,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** However a command ends, it says so in one line or not at all, and by its exit code. */
-@Tag("slow")
 class EndingsIT {
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     @SuppressWarnings("NullAway.Init")
     private static Path scratch;
@@ -34,7 +32,7 @@ class EndingsIT {
     @BeforeAll
     static void start() {
         scratch = Folders.temporary("endings");
-        node = NodeProcess.start("endings");
+        node = TestNode.start("endings");
         shell = new Shell(node, scratch);
         // more than a pipe holds, so that the command is still writing when its reader leaves
         shell.run("jofka topic create box; seq 1 30000 | jofka produce box").orFail();

@@ -6,18 +6,16 @@ import static org.hamcrest.Matchers.is;
 
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What goes in by the command line is what comes out of it. */
-@Tag("slow")
 class InputIT {
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     @SuppressWarnings("NullAway.Init")
     private static Path scratch;
@@ -28,7 +26,7 @@ class InputIT {
     @BeforeAll
     static void start() {
         scratch = Folders.temporary("input");
-        node = NodeProcess.start("input");
+        node = TestNode.start("input");
         shell = new Shell(node, scratch);
     }
 

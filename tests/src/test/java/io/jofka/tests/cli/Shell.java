@@ -3,7 +3,7 @@ package io.jofka.tests.cli;
 import io.jofka.tests.harness.AotCache;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Runs lines in which {@code jofka} is the command line of this build, talking to a node. */
-public record Shell(NodeProcess node, Path folder) {
+public record Shell(TestNode node, Path folder) {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final String NATIVE_ACCESS = "--enable-native-access=ALL-UNNAMED";
 

@@ -16,20 +16,18 @@ import io.jofka.streams.Topic;
 import io.jofka.streams.Topology;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Folders;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 class StreamsCommandsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
     @Test
     void anApplicationIsListedDescribedAndAskedForRows() {
         Path scratch = Folders.temporary("streams-commands");
-        try (NodeProcess node = NodeProcess.start("streams-commands");
+        try (TestNode node = TestNode.start("streams-commands");
                 JofkaClient client = JofkaClient.connect(node.rest().toString());
                 Producer<String, String> producer = client.producer(Serde.text(), Serde.text())) {
             Shell shell = new Shell(node, scratch);

@@ -16,16 +16,14 @@ import io.jofka.streams.Topology;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 class StreamsResendIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
@@ -50,7 +48,7 @@ class StreamsResendIT {
                     return value;
                 })
                 .count("count");
-        try (NodeProcess node = NodeProcess.start("resend");
+        try (TestNode node = TestNode.start("resend");
                 JofkaClient client = JofkaClient.connect(node.rest().toString());
                 Producer<String, String> producer = client.producer(Serde.text(), Serde.text())) {
             Shell shell = new Shell(node, scratch);

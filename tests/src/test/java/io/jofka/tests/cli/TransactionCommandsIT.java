@@ -7,19 +7,17 @@ import static org.hamcrest.Matchers.matchesPattern;
 import static org.hamcrest.Matchers.not;
 
 import io.jofka.tests.harness.Folders;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 class TransactionCommandsIT {
     @Test
     void aTransactionIsFoundShownAndAborted() {
         Path scratch = Folders.temporary("transactions");
-        try (NodeProcess node = NodeProcess.start("transaction-commands")) {
+        try (TestNode node = TestNode.start("transaction-commands")) {
             Shell shell = new Shell(node, scratch);
             node.api().createTopic("invoices", 1, Map.of());
             String cursor = node.api()

@@ -6,20 +6,18 @@ import static org.hamcrest.Matchers.is;
 
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The sessions in docs/use/cli.md ({@code console} blocks) are what the command line prints: every line behind {@code $} is run.
  * {@code -Dgolden=update} records them anew. Times, ids and rates may differ.
  */
-@Tag("slow")
 class TranscriptIT {
     private static final Path PAGE = Folders.root().resolve("docs/use/cli.md");
     private static final String PROMPT = "$ ";
@@ -29,7 +27,7 @@ class TranscriptIT {
         List<String> recorded = new ArrayList<>();
         int commands = 0;
         Path scratch = Folders.temporary("transcript");
-        try (NodeProcess node = NodeProcess.start("transcript")) {
+        try (TestNode node = TestNode.start("transcript")) {
             Shell shell = new Shell(node, scratch);
             boolean inside = false;
             for (String line : Files.readAllLines(PAGE)) {
@@ -63,7 +61,7 @@ class TranscriptIT {
     }
 
     /** The node's ports as the page has them, in the same width. */
-    private static String documented(NodeProcess node, String line) {
+    private static String documented(TestNode node, String line) {
         String rest = node.rest().getAuthority();
         return line.replace(rest, padded("127.0.0.1:8080", rest))
                 .replace(node.kafka(), padded("127.0.0.1:9092", node.kafka()))

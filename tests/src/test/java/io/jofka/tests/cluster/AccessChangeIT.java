@@ -14,13 +14,11 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a change takes away is refused on every node as soon as the change is answered. */
-@Tag("cluster")
 class AccessChangeIT {
     /** After ten failed logins, a node lets an address wait. */
     private static final int PASSWORDS = 8;
@@ -33,7 +31,7 @@ class AccessChangeIT {
     static Path folder;
 
     @RegisterExtension
-    static final SharedCluster SHARED = SharedCluster.ofClass(() -> TestCluster.start(
+    static final SharedCluster SHARED = SharedCluster.ofClass(() -> TestCluster.embedded(
             "access",
             3,
             options -> options.withProperty("jofka.security.mode", "enforce")

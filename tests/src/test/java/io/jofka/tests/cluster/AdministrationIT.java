@@ -42,7 +42,8 @@ class AdministrationIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
     @RegisterExtension
-    static final SharedCluster SHARED = SharedCluster.ofClass(() -> TestCluster.start("admin", 3));
+    static final SharedCluster SHARED =
+            SharedCluster.ofClass(() -> TestCluster.start("admin", 3, NodeOptions::withLongSessions));
 
     private final TestCluster cluster = SHARED.get();
 
@@ -243,13 +244,13 @@ class AdministrationIT {
         int only = other(stays, behind);
         create("lossy", only, behind);
         produce(stays, "lossy", 5);
-        cluster.node(behind).kill();
+        cluster.process(behind).kill();
         Await.until(
                 DEADLINE,
                 "it left the in-sync set",
                 () -> partition(stays, "lossy").path("isr").size() == 1);
         produce(stays, "lossy", 7);
-        cluster.node(only).kill();
+        cluster.process(only).kill();
         cluster.start(behind);
         String elect = "/topics/lossy/partitions/0/elect-leader";
         Await.until(DEADLINE, "nobody leads, and the replica that lives tells where it ends", () -> {

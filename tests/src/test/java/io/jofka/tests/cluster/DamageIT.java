@@ -30,11 +30,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Damage to the files of running nodes, as docs/operate/damage.md describes it. */
-@Tag("cluster")
 class DamageIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final int BATCHES = 35;
@@ -46,7 +44,7 @@ class DamageIT {
 
     @BeforeAll
     static void start() {
-        cluster = TestCluster.start("damage", 3);
+        cluster = TestCluster.embedded("damage", 3);
     }
 
     @AfterAll

@@ -41,7 +41,9 @@ class ExampleFeatureIT {
         try (TestCluster cluster = TestCluster.start(
                 "example",
                 3,
-                options -> options.withProperty("jofka.counters.max", "30").withJvm("-XX:TieredStopAtLevel=1"),
+                options -> options.withLongSessions()
+                        .withProperty("jofka.counters.max", "30")
+                        .withJvm("-XX:TieredStopAtLevel=1"),
                 build(folder))) {
             cluster.awaitOnline();
             assertThat(

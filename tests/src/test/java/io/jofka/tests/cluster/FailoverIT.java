@@ -22,7 +22,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * the nodes come back into every in-sync set by themselves.
  */
 @Tag("cluster")
-@Tag("paired")
 class FailoverIT {
     private static final Map<String, String> TWO_IN_SYNC = Map.of("min.insync.replicas", "2");
 
@@ -32,11 +31,11 @@ class FailoverIT {
     private final TestCluster cluster = SHARED.get();
 
     @Test
-    @Tag("smoke")
+    @Tag("quick")
     void leaderKilled() {
         UnderLoad.run(cluster, "killed", clients -> {
             int leader = cluster.leader("killed", 0);
-            cluster.node(leader).kill();
+            cluster.process(leader).kill();
             cluster.awaitDeposed(cluster.others(leader).getFirst(), leader);
             clients.awaitAllServed();
             cluster.start(leader);
@@ -47,7 +46,7 @@ class FailoverIT {
     void controllerLeaderKilled() {
         UnderLoad.run(cluster, "controller-killed", _ -> {
             int controller = cluster.controller();
-            cluster.node(controller).kill();
+            cluster.process(controller).kill();
             cluster.controller(cluster.others(controller), cluster.others(controller));
             cluster.start(controller);
         });
@@ -64,7 +63,7 @@ class FailoverIT {
     @Test
     void nodeWiped() {
         UnderLoad.run(cluster, "wiped", _ -> {
-            cluster.node(3).kill();
+            cluster.process(3).kill();
             cluster.wipe(3);
             cluster.start(3);
         });
@@ -87,9 +86,9 @@ class FailoverIT {
     void leaderPaused() {
         UnderLoad.run(cluster, "paused", _ -> {
             int leader = cluster.leader("paused", 0);
-            cluster.node(leader).pause();
+            cluster.process(leader).pause();
             cluster.awaitDeposed(cluster.others(leader).getFirst(), leader);
-            cluster.node(leader).resume();
+            cluster.process(leader).resume();
         });
     }
 
@@ -103,7 +102,7 @@ class FailoverIT {
                     new ArrayList<>(NumberedRecords.send(producer, "burst", 500, 8_000, "b"));
             burst.getFirst().get();
             burst.addAll(NumberedRecords.send(producer, "burst", 8_000, 10_000, "b"));
-            cluster.node(leader).kill();
+            cluster.process(leader).kill();
             burst.addAll(NumberedRecords.send(producer, "burst", 10_000, 10_500, "b"));
             NumberedRecords.await(burst);
         }
@@ -118,7 +117,7 @@ class FailoverIT {
         int leader = cluster.leader("acknowledged", 0);
         try (var producer = NumberedRecords.producer(cluster.bootstrap(), "all")) {
             NumberedRecords.await(NumberedRecords.send(producer, "acknowledged", 0, 6_000, "a"));
-            cluster.node(leader).kill();
+            cluster.process(leader).kill();
         }
         assertThat(NumberedRecords.read(cluster.bootstrap(), "acknowledged", 1), is(NumberedRecords.numbers(6_000)));
         cluster.start(leader);
@@ -131,7 +130,7 @@ class FailoverIT {
         int killed = cluster.others(cluster.controller()).getFirst();
         try (var producer = NumberedRecords.producer(cluster.bootstrap(), "all")) {
             NumberedRecords.await(NumberedRecords.send(producer, "broker", 0, 100, "a"));
-            cluster.node(killed).kill();
+            cluster.process(killed).kill();
             NumberedRecords.await(NumberedRecords.send(producer, "broker", 100, 1_100, "b"));
         }
         cluster.start(killed);
@@ -163,7 +162,7 @@ class FailoverIT {
         for (int i = 0; i < 3; i++) {
             int controller = cluster.controller();
             List<Integer> left = cluster.others(controller);
-            cluster.node(controller).kill();
+            cluster.process(controller).kill();
             cluster.controller(left, left);
             String topic = "after-" + i;
             cluster.node(left.contains(asked) ? asked : left.getFirst())

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 
 /** The fault bench: random faults of processes, the network, disks, files and the power. */
 @Tag("cluster")
-@Tag("paired")
 class FaultBenchIT {
     private static final int SECONDS = 40;
 

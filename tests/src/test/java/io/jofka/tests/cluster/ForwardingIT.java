@@ -8,15 +8,13 @@ import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Clients may use any node, whether it leads their partition or not. */
-@Tag("cluster")
 class ForwardingIT {
     @RegisterExtension
-    static final SharedCluster SHARED = SharedCluster.common();
+    static final SharedCluster SHARED = SharedCluster.ofClass(() -> TestCluster.embedded("forwarding", 3));
 
     private final TestCluster cluster = SHARED.get();
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The failure lab of the REST API on three nodes under load, every verb; and what an isolated leader still does. */
-@Tag("cluster")
+@Tag("alone")
 class LabIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final int ISOLATED_S = 10;

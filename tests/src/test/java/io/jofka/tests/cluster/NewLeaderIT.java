@@ -14,19 +14,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What REST readers see while a new leader does not know the high watermark yet. */
-@Tag("cluster")
 class NewLeaderIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final int PARTITIONS = 6;
     private static final int PAGES = 100;
 
     @RegisterExtension
-    static final SharedCluster SHARED = SharedCluster.common();
+    static final SharedCluster SHARED = SharedCluster.ofClass(() -> TestCluster.embedded("new-leader", 3));
 
     private static Rest.Answer post(Rest rest, String topicAndQuery, int partition) {
         return rest.post("/topics/" + topicAndQuery, "{\"records\":[{\"partition\":" + partition + ",\"value\":1}]}");
@@ -73,7 +71,7 @@ class NewLeaderIT {
     @Test
     void aLeaderWithoutEnoughReplicasServesOlderRecordsAndReportsNoEnd() {
         // leadership must not return to the preferred leader by itself
-        try (TestCluster cluster = TestCluster.start(
+        try (TestCluster cluster = TestCluster.embedded(
                 "new-leader", 3, options -> options.withProperty("jofka.controller.balance-interval", "1h"))) {
             int leader = 1;
             int next = 2;

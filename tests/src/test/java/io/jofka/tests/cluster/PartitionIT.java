@@ -23,8 +23,8 @@ class PartitionIT {
 
     /** Followers leave the in-sync replicas sooner than by default, so that short cuts have this effect too. */
     @RegisterExtension
-    static final SharedCluster SHARED = SharedCluster.ofClass(() ->
-            TestCluster.startRelayed("partition", 3, options -> options.withProperty("jofka.replica.lag-max", "3s")));
+    static final SharedCluster SHARED = SharedCluster.ofClass(() -> TestCluster.embeddedRelayed(
+            "partition", 3, options -> options.withProperty("jofka.replica.lag-max", "3s")));
 
     private final TestCluster cluster = SHARED.get();
 

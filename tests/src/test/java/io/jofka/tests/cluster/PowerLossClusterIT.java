@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
  * times from {@code -Dseed=} on.
  */
 @Tag("cluster")
-@Tag("paired")
 class PowerLossClusterIT {
     @Test
     void nothingAcknowledgedIsLostWhenThePowerOfAllNodesFails() {
@@ -25,7 +24,8 @@ class PowerLossClusterIT {
         assumeTrue(shim.isPresent(), "no C compiler: the power-loss test is skipped");
         Rounds rounds = Rounds.asked();
         try (WatchedDisks disks = new WatchedDisks(shim.orElseThrow());
-                TestCluster cluster = TestCluster.start("powerloss", 3, options -> disks.watched(options))) {
+                TestCluster cluster =
+                        TestCluster.start("powerloss", 3, options -> disks.watched(options.withLongSessions()))) {
             for (int round = 0; round < rounds.count(); round++) {
                 SplittableRandom random = rounds.random(round);
                 UnderLoad.run(cluster, "power-" + rounds.seed(round), _ -> {

@@ -35,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Reads from followers, on three nodes in the racks r1 to r3. */
 @Tag("cluster")
-@Tag("paired")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RackIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
@@ -47,7 +46,7 @@ class RackIT {
 
     @BeforeAll
     static void start(@TempDir Path store) {
-        cluster = TestCluster.startRelayed(
+        cluster = TestCluster.embeddedRelayed(
                 "racks",
                 3,
                 options -> options.withProperty(

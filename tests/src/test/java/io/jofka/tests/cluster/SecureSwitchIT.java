@@ -34,12 +34,9 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A cluster changes to TLS, users and ACLs, node by node and under load, and then gets another authority. */
-@Tag("cluster")
-@Tag("paired")
 class SecureSwitchIT {
     private static final String CLUSTER = "switch";
     private static final Duration DEADLINE = Duration.ofSeconds(60);
@@ -50,7 +47,7 @@ class SecureSwitchIT {
     @Test
     void everyClientIsServedUntilAllHaveChanged() {
         createCertificates();
-        try (TestCluster cluster = TestCluster.start(CLUSTER, 3)) {
+        try (TestCluster cluster = TestCluster.embedded(CLUSTER, 3)) {
             prepare(cluster.node(1).api());
             // clients without TLS and login are served by every node while it changes
             UnderLoad.run(

@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 
 import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestCluster;
@@ -15,22 +16,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/**
- * A cluster of an earlier version is upgraded node by node under load. {@code -Djofka.earlier.jar=} names the earlier
- * {@code jofka-node.jar}, with its libraries beside it.
- */
+/** A cluster of {@linkplain EarlierBuild the last release} is upgraded node by node under load. */
 @Tag("cluster")
-@EnabledIfSystemProperty(named = "jofka.earlier.jar", matches = ".+", disabledReason = "needs an earlier build")
 class UpgradeIT {
+    private final Path earlier = EarlierBuild.jar();
+
     @Test
     void nodesAreUpgradedOneByOneAndOneGoesBack() {
-        Path earlier = Path.of(Objects.requireNonNull(System.getProperty("jofka.earlier.jar")));
-        try (TestCluster cluster = TestCluster.start("upgrade", 3, earlier)) {
+        try (TestCluster cluster = TestCluster.start("upgrade", 3, NodeOptions::withLongSessions, earlier)) {
             UnderLoad.run(cluster, "upgraded", clients -> {
                 replace(cluster, 1, NodeProcess.jar());
                 clients.burst();
@@ -47,8 +43,7 @@ class UpgradeIT {
 
     @Test
     void idempotencyKeysHoldAtEveryNodeOfAMixedCluster() {
-        Path earlier = Path.of(Objects.requireNonNull(System.getProperty("jofka.earlier.jar")));
-        try (TestCluster cluster = TestCluster.start("upgrade-keys", 3, earlier)) {
+        try (TestCluster cluster = TestCluster.start("upgrade-keys", 3, NodeOptions::withLongSessions, earlier)) {
             cluster.createTopic("upgraded", 1, 3, Map.of());
             List<String> keys = new ArrayList<>();
             sendEverywhere(cluster, keys);
@@ -61,7 +56,6 @@ class UpgradeIT {
 
     @Test
     void aKilledNodeGoesBackAfterOneCleanStop() {
-        Path earlier = Path.of(Objects.requireNonNull(System.getProperty("jofka.earlier.jar")));
         try (TestCluster cluster = TestCluster.start("upgrade-killed", 1, earlier)) {
             cluster.createTopic("upgraded", 1, 1, Map.of());
             Path journal = cluster.options(1).data().resolve("log/journal.0");
@@ -70,7 +64,7 @@ class UpgradeIT {
             boolean earlierHasJournal = Files.exists(journal);
             cluster.replace(1, NodeProcess.jar());
             keys.subList(3, 6).forEach(key -> offsetOf(cluster, 1, key));
-            cluster.node(1).kill();
+            cluster.process(1).kill();
             assertThat(Files.exists(journal), is(true));
             if (!earlierHasJournal) {
                 assertThat(
@@ -87,8 +81,7 @@ class UpgradeIT {
 
     @Test
     void schemasWaitForTheLastNode() {
-        Path earlier = Path.of(Objects.requireNonNull(System.getProperty("jofka.earlier.jar")));
-        try (TestCluster cluster = TestCluster.start("upgrade-schemas", 3, earlier)) {
+        try (TestCluster cluster = TestCluster.start("upgrade-schemas", 3, NodeOptions::withLongSessions, earlier)) {
             cluster.createTopic("upgraded", 1, 3, Map.of());
             boolean earlierHasRegistry = cluster.node(1).api().get("//subjects").status() == 200;
             for (int node : cluster.ids()) {

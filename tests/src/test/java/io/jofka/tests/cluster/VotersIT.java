@@ -48,7 +48,8 @@ class VotersIT {
 
     @Test
     void aFourthControllerTakesThePlaceOfOneOfThree() {
-        try (TestCluster cluster = TestCluster.start("voters", 3, options -> options.withProperty(GATE, "true"))) {
+        try (TestCluster cluster = TestCluster.start(
+                "voters", 3, options -> options.withLongSessions().withProperty(GATE, "true"))) {
             cluster.createTopic("before", 3, 3, Map.of());
             int port = Ports.pair();
             String peers =
@@ -78,10 +79,10 @@ class VotersIT {
                 Set<Integer> after = new TreeSet<>(Set.of(1, 2, 3, 4));
                 after.remove(leaves);
                 assertThat(voters(fourth.api()), is(after));
-                cluster.node(leaves).kill();
+                cluster.process(leaves).kill();
                 // of the three that are left one more may go: the vote of the new one counts
                 int next = after.iterator().next();
-                cluster.node(next).kill();
+                cluster.process(next).kill();
                 fourth.api()
                         .post("/topics", "{\"name\":\"after\",\"partitions\":1,\"replicationFactor\":1}")
                         .orFail();

@@ -4,20 +4,18 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 
-import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.TestCluster;
+import io.jofka.tests.harness.TestNode;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Whatever is asked, right or wrong by the OpenAPI document, is answered as the document says: no 5xx without a reason, no
  * hang, no success for what is wrong. {@code -Dseed=} chooses other requests.
  */
-@Tag("slow")
 class ContractFuzzIT {
     private static final int REQUESTS = Integer.getInteger("fuzz.requests", 2_000);
 
@@ -27,18 +25,16 @@ class ContractFuzzIT {
     @Test
     void oneNodeAnswersAsTheDocumentSays() throws InterruptedException {
         long given = Long.getLong("seed", 0);
-        try (NodeProcess node = NodeProcess.start("fuzz")) {
+        try (TestNode node = TestNode.start("fuzz")) {
             node.api().createTopic("box", 3, Map.of());
             fuzz(given == 0 ? 1 : given, List.of(node.rest()));
         }
     }
 
     @Test
-    @Tag("cluster")
-    @Tag("paired")
     void aClusterAnswersAsTheDocumentSays() throws InterruptedException {
         long given = Long.getLong("seed", 0);
-        try (TestCluster cluster = TestCluster.start("fuzz", 3)) {
+        try (TestCluster cluster = TestCluster.embedded("fuzz", 3)) {
             cluster.createTopic("box", 3, 3, Map.of());
             fuzz(given == 0 ? 2 : given, cluster.rest());
         }

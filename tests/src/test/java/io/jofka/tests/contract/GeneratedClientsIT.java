@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.jofka.tests.NodeModules;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,14 +20,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Clients are generated with the settings of {@code openapi/generators}, compiled, and do what the examples there show:
  * the same in every language.
  */
-@Tag("slow")
 class GeneratedClientsIT {
     /** On a fresh machine, Go compiles its standard library first, beside the other tests. */
     private static final Duration LONG = Duration.ofMinutes(10);
@@ -43,7 +41,7 @@ class GeneratedClientsIT {
             """;
 
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     @BeforeAll
     static void generateAndStart() throws IOException {
@@ -60,7 +58,7 @@ class GeneratedClientsIT {
                 Folders.root().resolve("tests").toString()));
         command.addAll(files(SETTINGS, ".yaml"));
         run(command, Map.of(), Folders.root());
-        node = NodeProcess.start("clients");
+        node = TestNode.start("clients");
     }
 
     @AfterAll

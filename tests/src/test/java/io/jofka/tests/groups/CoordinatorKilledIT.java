@@ -34,7 +34,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * comes back, twice.
  */
 @Tag("cluster")
-@Tag("paired")
 class CoordinatorKilledIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final int PARTITIONS = 12;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,7 +36,7 @@ class MixedGroupIT {
         assumeTrue(Commands.find("kcat").isPresent(), "kcat is not installed: its test is skipped");
         Progress progress = new Progress();
         Queue<String> seen = Member.nothingSeen();
-        try (NodeProcess node = NodeProcess.start("mixed-group")) {
+        try (TestNode node = TestNode.start("mixed-group")) {
             node.api().createTopic("work", PARTITIONS, Map.of());
             try (RestConsumer rest = new RestConsumer(List.of(node.api()), "trio", "rest", "work", progress)) {
                 await(node, "all to be with REST", Map.of("rest", PARTITIONS));
@@ -70,14 +70,14 @@ class MixedGroupIT {
         System.out.println("REST, kcat and Java in one group: " + progress);
     }
 
-    private static Map<String, Object> config(NodeProcess node) {
+    private static Map<String, Object> config(TestNode node) {
         Map<String, Object> config = Member.config(node.kafka(), "trio", "consumer");
         config.put("client.id", "java");
         return config;
     }
 
     /** Until the group has these members, by the beginning of their ids, with so many partitions each. */
-    private void await(NodeProcess node, String what, Map<String, Integer> wanted) {
+    private void await(TestNode node, String what, Map<String, Integer> wanted) {
         Map<String, Integer> now = new HashMap<>();
         Await.until(DEADLINE, () -> what + ": " + now, () -> {
             now.clear();
@@ -87,7 +87,7 @@ class MixedGroupIT {
     }
 
     /** How many partitions each kind of member may have now; none may have two owners, and no commit may go back. */
-    private Map<String, Integer> owned(NodeProcess node) {
+    private Map<String, Integer> owned(TestNode node) {
         Map<String, Integer> counts = new HashMap<>();
         Set<Integer> all = new HashSet<>();
         for (JsonNode member : node.api().get("/groups/trio/members").json().path("items")) {
@@ -114,7 +114,7 @@ class MixedGroupIT {
         return client.isEmpty() || client.equals("rest") ? member.path("member").asText() : client;
     }
 
-    private static int fill(NodeProcess node, int before) {
+    private static int fill(TestNode node, int before) {
         Map<String, Object> config = Map.of("bootstrap.servers", node.kafka());
         try (var producer = new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer())) {
             for (int i = 0; i < RECORDS; i++) {
@@ -124,7 +124,7 @@ class MixedGroupIT {
         return before + RECORDS;
     }
 
-    private void awaitAll(NodeProcess node, int sent, Progress progress, Queue<String> seen, KcatMember kcat) {
+    private void awaitAll(TestNode node, int sent, Progress progress, Queue<String> seen, KcatMember kcat) {
         Set<String> all = new HashSet<>();
         Await.until(DEADLINE, () -> sent + " records to be read, not " + all.size(), () -> {
             all.addAll(progress.seen());

@@ -22,10 +22,8 @@ public final class SharedCluster implements AfterEachCallback, AfterAllCallback 
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(SharedCluster.class);
 
-    private static final SharedCluster COMMON = new SharedCluster(
-            () -> TestCluster.start(
-                    "common", 3, options -> options.withProperty("jofka.groups.partitions", "" + COORDINATORS)),
-            true);
+    private static final SharedCluster COMMON =
+            new SharedCluster(() -> TestCluster.start("common", 3, SharedCluster::commonOptions), true);
 
     private final Supplier<TestCluster> start;
     private final boolean isCommon;
@@ -38,11 +36,15 @@ public final class SharedCluster implements AfterEachCallback, AfterAllCallback 
     }
 
     /**
-     * Three nodes for all classes that need no settings of their own and change none. Each test finds them without
+     * Three node processes for all classes that need no settings of their own and change none. Each test finds them without
      * topics, and so without groups and transactions.
      */
     public static SharedCluster common() {
         return COMMON;
+    }
+
+    private static NodeOptions commonOptions(NodeOptions options) {
+        return options.withLongSessions().withProperty("jofka.groups.partitions", "" + COORDINATORS);
     }
 
     /** A cluster for the tests of one class. It keeps what they create. */
@@ -76,7 +78,8 @@ public final class SharedCluster implements AfterEachCallback, AfterAllCallback 
             return;
         }
         isTaken = false;
-        context.getRoot().getStore(NAMESPACE).put(this, (AutoCloseable) this::discard);
+        context.getStore(ExtensionContext.StoreScope.LAUNCHER_SESSION, NAMESPACE)
+                .put(this, (AutoCloseable) this::discard);
         boolean isWhole = false;
         try {
             if (context.getExecutionException().isEmpty()) {

@@ -42,7 +42,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -51,7 +50,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each row of the two hostile tables is answered clearly or cut off, and the node is well after it. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("slow")
 class HostileIT {
     private static final Duration SLOW = Duration.ofSeconds(25);
     private static final long HEAP_GROWTH_KIB = 40_000;

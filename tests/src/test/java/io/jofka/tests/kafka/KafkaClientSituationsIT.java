@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,14 +16,12 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Clients differ in the versions that they send and in the errors that they retry; all of them survive these. */
-@Tag("slow")
 class KafkaClientSituationsIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final Path PROGRAMS = Folders.root().resolve("tests/data");
@@ -33,7 +31,7 @@ class KafkaClientSituationsIT {
     private static Path classes;
 
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     enum Client {
         LIBRDKAFKA("2.14"),
@@ -49,7 +47,7 @@ class KafkaClientSituationsIT {
 
     @BeforeAll
     static void start() {
-        node = NodeProcess.start("situations");
+        node = TestNode.start("situations");
     }
 
     @AfterAll

@@ -8,7 +8,7 @@ import static org.hamcrest.Matchers.oneOf;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.KafkaNode;
 import io.jofka.tests.harness.NodeOptions;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -72,7 +72,7 @@ final class KafkaComparisonIT {
                             .replace("$FOLDER", ScenarioFile.FOLDER.toString())
                             .replace("$PORT", Integer.toString(options.kafkaPort())));
         }
-        try (NodeProcess node = NodeProcess.start(options)) {
+        try (TestNode node = TestNode.start(options)) {
             var answers = ScenarioPlayer.play(
                     files.stream().flatMap(file -> file.scenarios().stream()).toList(), node.kafka());
             for (ScenarioFile file : files) {

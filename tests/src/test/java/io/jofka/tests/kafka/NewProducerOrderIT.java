@@ -8,15 +8,13 @@ import io.jofka.tests.harness.TestCluster;
 import java.util.Map;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A producer continues on a topic that was created again with another leader, and its batches keep their order. */
-@Tag("cluster")
 class NewProducerOrderIT {
     @RegisterExtension
-    static final SharedCluster SHARED = SharedCluster.common();
+    static final SharedCluster SHARED = SharedCluster.ofClass(() -> TestCluster.embedded("new-producer-order", 3));
 
     private final TestCluster cluster = SHARED.get();
 

@@ -6,7 +6,7 @@ import static org.hamcrest.Matchers.hasSize;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.Folders;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ final class ScenarioCoverageIT {
     }
 
     private static JsonNode announced() {
-        try (NodeProcess node = NodeProcess.start("coverage");
+        try (TestNode node = TestNode.start("coverage");
                 RawConnection connection = new RawConnection(node.kafka())) {
             return connection
                     .call(ApiKeys.API_VERSIONS, "{clientSoftwareName: \"test\", clientSoftwareVersion: \"1\"}")

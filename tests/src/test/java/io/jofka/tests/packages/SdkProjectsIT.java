@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +59,7 @@ class SdkProjectsIT {
     private static String version;
 
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     @BeforeAll
     static void start() throws IOException {
@@ -67,7 +67,7 @@ class SdkProjectsIT {
         run(scratch, "tar -xzf " + Release.folder() + "/jofka-maven-*.tar.gz");
         repository = run(scratch, "echo $PWD/jofka-maven-*").strip();
         version = repository.replaceAll(".*/jofka-maven-", "");
-        node = NodeProcess.start("sdk-projects");
+        node = TestNode.start("sdk-projects");
     }
 
     @AfterAll

@@ -12,8 +12,8 @@ import io.jofka.tests.NodeModules;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.NodeOptions;
-import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -26,24 +26,21 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Webhooks, at receivers on loopback. */
-@Tag("slow")
 class PushIT {
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     private final List<Receiver.Post> posts = new CopyOnWriteArrayList<>();
     private final AtomicInteger status = new AtomicInteger(200);
 
     @BeforeAll
     static void start() {
-        node = NodeProcess.start(
-                Receiver.allowed(NodeOptions.fresh("push").withProperty("jofka.groups.partitions", "1")));
+        node = TestNode.start(Receiver.allowed(NodeOptions.fresh("push").withProperty("jofka.groups.partitions", "1")));
     }
 
     @AfterAll
@@ -218,7 +215,7 @@ class PushIT {
 
     @Test
     void aNodeThatStopsFinishesItsRequests() throws IOException {
-        try (NodeProcess first = NodeProcess.start(Receiver.allowed(NodeOptions.fresh("push-stop")));
+        try (TestNode first = TestNode.start(Receiver.allowed(NodeOptions.fresh("push-stop")));
                 Receiver receiver = new Receiver(post ->
                         posts.add(post) && Await.within(Duration.ofSeconds(2), () -> !first.alive()) ? 500 : 200)) {
             TestQueue queue = TestQueue.create(first.api(), "stopped", 1, "");
@@ -226,7 +223,7 @@ class PushIT {
             queue.produce(1);
             assertThat(awaitPost(0).body(), is("0"));
             first.stop();
-            try (NodeProcess second = first.again()) {
+            try (TestNode second = first.again()) {
                 assertThat(
                         new TestQueue(second.api(), "stopped")
                                 .describe()

@@ -10,25 +10,23 @@ import static org.hamcrest.Matchers.stringContainsInOrder;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.cli.Shell;
 import io.jofka.tests.harness.NodeOptions;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code jofka queue}, and queues in backups. */
-@Tag("slow")
 class QueueCommandsIT {
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     @BeforeAll
     static void start() {
-        node = NodeProcess.start(NodeOptions.fresh("queue-commands").withProperty("jofka.groups.partitions", "1"));
+        node = TestNode.start(NodeOptions.fresh("queue-commands").withProperty("jofka.groups.partitions", "1"));
     }
 
     @AfterAll

@@ -58,7 +58,7 @@ class QueueFailoverIT {
         return TestCluster.start(
                 "queues",
                 3,
-                options -> Receiver.allowed(options)
+                options -> Receiver.allowed(options.withLongSessions())
                         .withProperty("jofka.groups.partitions", "3")
                         .withProperty("jofka.queues.partitions", "3"));
     }
@@ -86,7 +86,7 @@ class QueueFailoverIT {
             List<JsonNode> running = queue.receive(4);
             queue.acknowledge(running.subList(0, 1), "").orFail();
             if (killed) {
-                cluster.node(coordinator).kill();
+                cluster.process(coordinator).kill();
             } else {
                 cluster.node(coordinator).stop();
             }
@@ -150,7 +150,7 @@ class QueueFailoverIT {
             for (; kills < 3 || System.nanoTime() - endNanos < 0; kills++) {
                 int victim = 1 + kills % 3;
                 awaitProgress(work);
-                cluster.node(victim).kill();
+                cluster.process(victim).kill();
                 awaitProgress(work);
                 cluster.start(victim);
                 cluster.awaitInSync(NAME, 3);

@@ -11,8 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeOptions;
-import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
@@ -33,14 +33,12 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A right to a queue gives no access to records that the user may not read. */
-@Tag("slow")
 class QueueRightsIT {
-    private static Rest.Answer send(NodeProcess node, String user, String method, String path, String body) {
+    private static Rest.Answer send(TestNode node, String user, String method, String path, String body) {
         String login =
                 Base64.getEncoder().encodeToString((user + ":" + user + "-secret").getBytes(StandardCharsets.UTF_8));
         return node.api()
@@ -51,7 +49,7 @@ class QueueRightsIT {
                         Map.of("Authorization", "Basic " + login, "Content-Type", "application/json"));
     }
 
-    private static void acl(NodeProcess node, String user, String permission, String operation, String type) {
+    private static void acl(TestNode node, String user, String permission, String operation, String type) {
         send(
                         node,
                         "admin",
@@ -62,9 +60,9 @@ class QueueRightsIT {
                 .orFail();
     }
 
-    private static NodeProcess start(Path folder) throws IOException {
+    private static TestNode start(Path folder) throws IOException {
         Path users = Files.writeString(folder.resolve("users"), "admin:admin-secret\nann:ann-secret\n");
-        return NodeProcess.start(Receiver.allowed(NodeOptions.fresh("queue-rights"))
+        return TestNode.start(Receiver.allowed(NodeOptions.fresh("queue-rights"))
                 .withProperty("jofka.groups.partitions", "1")
                 .withProperty("jofka.security.mode", "enforce")
                 .withProperty("jofka.security.super-users", "User:admin")
@@ -75,7 +73,7 @@ class QueueRightsIT {
     void aReadQuotaPacesWorkersAndPushesButNoAcknowledgements(@TempDir Path folder) throws IOException {
         List<Receiver.Post> posts = new CopyOnWriteArrayList<>();
         try (Receiver receiver = new Receiver(post -> posts.add(post) ? 200 : 500);
-                NodeProcess node = start(folder)) {
+                TestNode node = start(folder)) {
             send(node, "admin", "POST", "/topics", "{'name':'jobs','partitions':1}")
                     .orFail();
             send(node, "admin", "PUT", "/queues/jobs", "{'topics':['jobs']}").orFail();
@@ -114,7 +112,7 @@ class QueueRightsIT {
     void workersAndPushesNeedTheRightToTheTopics(@TempDir Path folder) throws IOException {
         List<Receiver.Post> posts = new CopyOnWriteArrayList<>();
         try (Receiver receiver = new Receiver(post -> posts.add(post) ? 200 : 500);
-                NodeProcess node = start(folder)) {
+                TestNode node = start(folder)) {
             send(node, "admin", "POST", "/topics", "{'name':'jobs'}").orFail();
             send(node, "admin", "PUT", "/queues/jobs", "{'topics':['jobs']}").orFail();
             acl(node, "ann", "allow", "all", "group");
@@ -156,7 +154,7 @@ class QueueRightsIT {
         }
     }
 
-    private static @Nullable Throwable alterOverKafka(NodeProcess node) {
+    private static @Nullable Throwable alterOverKafka(TestNode node) {
         try (Admin admin = Admin.create(asAnn(node))) {
             AlterConfigOp pause = new AlterConfigOp(new ConfigEntry("queue.paused", "true"), AlterConfigOp.OpType.SET);
             return assertThrows(
@@ -170,7 +168,7 @@ class QueueRightsIT {
     }
 
     /** The consumer may describe the other topic, but not read it. */
-    private static String topicsAfterSubscribing(NodeProcess node) {
+    private static String topicsAfterSubscribing(TestNode node) {
         send(
                         node,
                         "admin",
@@ -190,7 +188,7 @@ class QueueRightsIT {
                 .toString();
     }
 
-    private static Map<String, Object> asAnn(NodeProcess node) {
+    private static Map<String, Object> asAnn(TestNode node) {
         return Map.of(
                 "bootstrap.servers",
                 node.kafka(),

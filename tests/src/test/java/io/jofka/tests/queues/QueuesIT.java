@@ -16,6 +16,7 @@ import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -41,11 +42,11 @@ class QueuesIT {
     private static final int MAX_OPEN = 12_000;
 
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     @BeforeAll
     static void start() {
-        node = NodeProcess.start(NodeOptions.fresh("queues")
+        node = TestNode.start(NodeOptions.fresh("queues")
                 .withProperty("jofka.groups.partitions", "1")
                 .withProperty("jofka.queues.max-open-records", Integer.toString(MAX_OPEN)));
     }
@@ -268,7 +269,7 @@ class QueuesIT {
             List<JsonNode> odd = byParity.getOrDefault(false, List.of());
             queue.acknowledge(byParity.getOrDefault(true, List.of()), "").orFail();
             first.kill();
-            try (NodeProcess second = first.again()) {
+            try (TestNode second = first.again()) {
                 TestQueue again = new TestQueue(second.api(), "holes");
                 assertThat("locks last", again.receive(1_000, 0), empty());
                 assertThat(again.acknowledge(odd, RELEASE).status(), is(200));
@@ -417,7 +418,7 @@ class QueuesIT {
             try (FileChannel file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
                 file.truncate(size);
             }
-            try (NodeProcess second = first.again()) {
+            try (TestNode second = first.again()) {
                 TestQueue again = new TestQueue(second.api(), "cut");
                 again.produce(5);
                 assertThat(valuesOf(again.receive(10)), contains("0", "1", "2", "3", "4"));

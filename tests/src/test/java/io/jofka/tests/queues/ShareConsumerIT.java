@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import io.jofka.tests.kafka.RawConnection;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,11 +34,11 @@ class ShareConsumerIT {
     static final int MAX_POLL_RECORDS = 10;
 
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     @BeforeAll
     static void start() {
-        node = NodeProcess.start(NodeOptions.fresh("share").withProperty("jofka.groups.partitions", "1"));
+        node = TestNode.start(NodeOptions.fresh("share").withProperty("jofka.groups.partitions", "1"));
     }
 
     @AfterAll
@@ -171,7 +172,7 @@ class ShareConsumerIT {
             try (KafkaShareConsumer<String, String> consumer = consumer(first.kafka(), "held")) {
                 ConsumerRecord<String, String> running = poll(consumer).getFirst();
                 first.kill();
-                try (NodeProcess _ = first.again()) {
+                try (TestNode _ = first.again()) {
                     consumer.acknowledge(running, AcknowledgeType.ACCEPT);
                     assertThat(poll(consumer).getFirst().deliveryCount(), is(Optional.of((short) 1)));
                     consumer.close(Duration.ofSeconds(1));

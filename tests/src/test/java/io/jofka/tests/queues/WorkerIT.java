@@ -16,7 +16,7 @@ import io.jofka.sdk.Worker;
 import io.jofka.sdk.error.ProblemException;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeOptions;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,13 +34,13 @@ import org.junit.jupiter.api.Test;
 /** The worker of the SDK. */
 class WorkerIT {
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     private final JofkaClient client = JofkaClient.connect(node.rest().toString());
 
     @BeforeAll
     static void start() {
-        node = NodeProcess.start(NodeOptions.fresh("worker").withProperty("jofka.groups.partitions", "1"));
+        node = TestNode.start(NodeOptions.fresh("worker").withProperty("jofka.groups.partitions", "1"));
     }
 
     @AfterAll

@@ -13,8 +13,8 @@ import static org.hamcrest.Matchers.not;
 import io.jofka.cli.EmbeddedCli;
 import io.jofka.sdk.JofkaClient;
 import io.jofka.tests.harness.NodeOptions;
-import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,12 +25,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backup, restore and import keep what every id means. */
-@Tag("slow")
 class MovingSchemasIT {
     private static final String MONEY = "{'type':'enum','name':'Money','symbols':['EUR']}".replace('\'', '"');
     private static final String ORDER =
@@ -38,7 +36,7 @@ class MovingSchemasIT {
     private static final String VALUE = "{\"in\":\"EUR\"}\n";
 
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess source;
+    private static TestNode source;
 
     @SuppressWarnings("NullAway.Init")
     private static EmbeddedCli old;
@@ -47,7 +45,7 @@ class MovingSchemasIT {
 
     @BeforeAll
     static void start(@TempDir Path folder) {
-        source = NodeProcess.start("moving-from");
+        source = TestNode.start("moving-from");
         old = new EmbeddedCli(source.rest(), folder);
         old.run("topic create orders -p 1").ok();
         old.feed("untyped\n", "produce orders").ok();
@@ -98,7 +96,7 @@ class MovingSchemasIT {
         source.close();
     }
 
-    private static List<String> registry(NodeProcess node) {
+    private static List<String> registry(TestNode node) {
         return Stream.of(
                         "schemas?deleted=true",
                         "schemas/max-id",
@@ -119,7 +117,7 @@ class MovingSchemasIT {
 
     @Test
     void aTypedTopicIsRestoredWholeAndIsTypedAfterwards() {
-        try (NodeProcess target = NodeProcess.start("moving-restore")) {
+        try (TestNode target = TestNode.start("moving-restore")) {
             EmbeddedCli cli = new EmbeddedCli(target.rest(), old.folder());
             cli.run("topic create orders -p 1 -c schema.value=id").ok();
             assertThat(cli.run("restore DIR/all").failed(5), containsString("schema.value=id"));
@@ -163,14 +161,14 @@ class MovingSchemasIT {
         assertThat(cli.run(restore + " --no-schemas").failed(5), containsString(reason));
     }
 
-    private static Rest.Answer importOther(NodeProcess node, String members) {
+    private static Rest.Answer importOther(TestNode node, String members) {
         return node.api()
                 .post("//subjects/other/versions?import=true", "{\"schema\":\"\\\"boolean\\\"\"," + members + "}");
     }
 
     @Test
     void theIdAndGuidOfADeletedSchemaGetNoOtherMeaning() {
-        try (NodeProcess target = NodeProcess.start("moving-deleted")) {
+        try (TestNode target = TestNode.start("moving-deleted")) {
             EmbeddedCli cli = new EmbeddedCli(target.rest(), old.folder());
             for (String members : List.of("\"id\":77,\"guid\":\"" + goneGuid + "\"", "\"id\":5")) {
                 importOther(target, members).orFail();
@@ -188,7 +186,7 @@ class MovingSchemasIT {
     @Test
     void anImportContinuesAfterAnInterruptionAtEveryChange() throws IOException {
         AtomicInteger changes = new AtomicInteger();
-        try (NodeProcess target = NodeProcess.start("moving-import");
+        try (TestNode target = TestNode.start("moving-import");
                 ScriptedServer proxy = new ScriptedServer(request -> {
                     Rest.Answer real = request.forward(target);
                     if (request.method().equals("GET") || request.target().contains("dryRun=true")) {
@@ -238,7 +236,7 @@ class MovingSchemasIT {
     void anotherRegistryIsImportedWithItsOwnLoginAndConflictsChangeNothing() throws IOException {
         Files.writeString(old.folder().resolve("secret"), "secret\r\n");
         Set<String> sentToJofka = ConcurrentHashMap.newKeySet();
-        try (NodeProcess target = NodeProcess.start("moving-foreign");
+        try (TestNode target = TestNode.start("moving-foreign");
                 ScriptedServer other = new ScriptedServer(MovingSchemasIT::foreign);
                 ScriptedServer proxy = new ScriptedServer(request -> {
                     sentToJofka.add(request.authorization());
@@ -290,7 +288,7 @@ class MovingSchemasIT {
         Path users = Files.writeString(old.folder().resolve("users"), "admin:a-long-password\nann:a-long-password\n");
         Files.writeString(old.folder().resolve("password"), "a-long-password");
         String ann = " --user ann --password-file DIR/password";
-        try (NodeProcess node = NodeProcess.start(NodeOptions.fresh("moving-rights")
+        try (TestNode node = TestNode.start(NodeOptions.fresh("moving-rights")
                 .withProperty("jofka.security.mode", "enforce")
                 .withProperty("jofka.security.super-users", "User:admin")
                 .withProperty("jofka.security.bootstrap-file", users.toString()))) {

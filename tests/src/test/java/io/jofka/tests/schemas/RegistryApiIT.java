@@ -12,7 +12,7 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.TestInstance;
 /** The registry's API on one node: results, error codes and the messages that clients match. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RegistryApiIT {
-    private final NodeProcess node = NodeProcess.start("registry-api");
+    private final TestNode node = TestNode.start("registry-api");
     private final RegistryCalls registry = new RegistryCalls(node);
 
     @AfterAll

@@ -3,8 +3,8 @@ package io.jofka.tests.schemas;
 import static org.hamcrest.MatcherAssert.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.TestNode;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 record RegistryCalls(Rest rest, Map<String, String> headers) {
     static final String MEDIA_TYPE = "application/vnd.schemaregistry.v1+json";
 
-    RegistryCalls(NodeProcess node) {
+    RegistryCalls(TestNode node) {
         this(node.api(), Map.of("Content-Type", MEDIA_TYPE));
     }
 

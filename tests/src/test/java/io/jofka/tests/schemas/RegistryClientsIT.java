@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.nullValue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.jofka.tests.harness.Background;
+import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestCluster;
 import io.jofka.tests.schemas.RegistryClient.Kind;
@@ -33,7 +34,7 @@ class RegistryClientsIT {
     @Test
     void clientsAndRestReadEachOthersRecordsWhileTheControllerIsKilled() {
         RegistryClient.prepare();
-        try (TestCluster cluster = TestCluster.start("registry-clients", 3);
+        try (TestCluster cluster = TestCluster.start("registry-clients", 3, NodeOptions::withLongSessions);
                 KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
                         Map.of("bootstrap.servers", cluster.bootstrap()),
                         new ByteArraySerializer(),
@@ -60,7 +61,7 @@ class RegistryClientsIT {
                 });
             }
             awaitRounds(clients, 2);
-            cluster.node(controller).kill();
+            cluster.process(controller).kill();
             awaitRounds(clients, 3);
             clients.finish();
 

@@ -10,7 +10,7 @@ import static org.hamcrest.Matchers.is;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.NodeOptions;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class RegistryRightsIT {
     @Test
     void aProducerReachesItsOwnSchemasAndWhatTheyReference() {
-        try (NodeProcess node = NodeProcess.start(
+        try (TestNode node = TestNode.start(
                 NodeOptions.fresh("registry-rights").withProperty("jofka.security.super-users", "User:root"))) {
             RegistryCalls anonymous = new RegistryCalls(node);
             RegistryCalls root = anonymous.as("root");

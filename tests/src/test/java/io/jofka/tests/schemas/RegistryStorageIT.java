@@ -71,7 +71,7 @@ class RegistryStorageIT {
 
     @Test
     void allNodesAgreeAndNoneDeniesASchemaWithoutAController() {
-        try (TestCluster cluster = TestCluster.start("registry", 3);
+        try (TestCluster cluster = TestCluster.start("registry", 3, NodeOptions::withLongSessions);
                 ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
             List<RegistryCalls> nodes = cluster.ids().stream()
                     .map(id -> new RegistryCalls(cluster.node(id)))
@@ -105,7 +105,7 @@ class RegistryStorageIT {
                     node -> assertThat(node.ok("GET /subjects/all/versions").size(), is(24)));
 
             int survivor = cluster.others(cluster.controller()).getFirst();
-            cluster.others(survivor).forEach(id -> cluster.node(id).kill());
+            cluster.others(survivor).forEach(id -> cluster.process(id).kill());
             RegistryCalls alone = new RegistryCalls(cluster.node(survivor));
             List<CompletableFuture<String>> unknown = Stream.of(
                             "GET /schemas/ids/99",

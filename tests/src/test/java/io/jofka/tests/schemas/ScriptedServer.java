@@ -1,8 +1,8 @@
 package io.jofka.tests.schemas;
 
 import com.sun.net.httpserver.HttpServer;
-import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -19,7 +19,7 @@ final class ScriptedServer implements AutoCloseable {
 
     /** @param target path and query */
     record Request(String method, String target, String authorization, byte[] body) {
-        Rest.Answer forward(NodeProcess node) {
+        Rest.Answer forward(TestNode node) {
             return node.api()
                     .send(
                             method,

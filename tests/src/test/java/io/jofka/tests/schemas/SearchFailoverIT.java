@@ -68,7 +68,9 @@ class SearchFailoverIT {
     void searchesContinueAtAnotherNodeWhenALeaderIsKilled() {
         System.out.println("-Dseed=" + SEED);
         try (TestCluster cluster = TestCluster.start(
-                "search", 3, options -> options.withProperty("jofka.log.compaction-interval", "100ms"))) {
+                "search",
+                3,
+                options -> options.withLongSessions().withProperty("jofka.log.compaction-interval", "100ms"))) {
             cluster.createTopic(
                     "accounts",
                     3,
@@ -84,7 +86,7 @@ class SearchFailoverIT {
                     .toList();
             searches.forEach(search -> assertThat(search.next(first), is(false)));
             cluster.awaitInSync("accounts", 3);
-            cluster.node(leader).kill();
+            cluster.process(leader).kill();
             List<JsonNode> expected = all.stream()
                     .filter(record -> record.at("/value/n").asInt(50) < 50)
                     .toList();

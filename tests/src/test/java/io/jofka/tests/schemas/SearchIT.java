@@ -10,8 +10,8 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.TestNode;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -27,12 +27,12 @@ import org.junit.jupiter.api.Test;
 
 /** Searches and key lookups with a real registry. */
 class SearchIT {
-    private static NodeProcess node;
+    private static TestNode node;
     private static Rest api;
 
     @BeforeAll
     static void start() {
-        node = NodeProcess.start("search");
+        node = TestNode.start("search");
         api = node.api();
     }
 

@@ -34,7 +34,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TypedClusterIT {
     @RegisterExtension
-    static final SharedCluster SHARED = SharedCluster.ofClass(() -> TestCluster.startRelayed("typed", 3));
+    static final SharedCluster SHARED =
+            SharedCluster.ofClass(() -> TestCluster.embeddedRelayed("typed", 3, options -> options));
 
     private final TestCluster cluster = SHARED.get();
     private final int controller = cluster.controller();

@@ -22,7 +22,7 @@ import io.jofka.sdk.Tail;
 import io.jofka.sdk.TailConfig;
 import io.jofka.sdk.admin.SchemaAdmin;
 import io.jofka.tests.harness.NodeOptions;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PipedInputStream;
@@ -42,18 +42,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Schemas, typed topics and search in the command line and the SDK. */
-@Tag("slow")
 class TypedCommandsIT {
     private static final String ORDER = json(
             "{'type':'record','name':'Order','fields':[{'name':'id','type':'string'},{'name':'total','type':'long'}]}");
 
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     @SuppressWarnings("NullAway.Init")
     private static EmbeddedCli cli;
@@ -63,7 +61,7 @@ class TypedCommandsIT {
 
     @BeforeAll
     static void start(@TempDir Path folder) {
-        node = NodeProcess.start(NodeOptions.fresh("typed-commands").withProperty("jofka.groups.partitions", "1"));
+        node = TestNode.start(NodeOptions.fresh("typed-commands").withProperty("jofka.groups.partitions", "1"));
         cli = new EmbeddedCli(node.rest(), folder);
         client = JofkaClient.connect(node.rest().toString());
     }

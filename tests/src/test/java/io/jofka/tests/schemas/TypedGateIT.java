@@ -19,8 +19,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.api.batch.BatchBuilder;
 import io.jofka.api.batch.Compression;
 import io.jofka.tests.harness.Await;
-import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.TestNode;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -34,21 +34,19 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the leader of a typed topic accepts from clients that build their own batches. */
-@Tag("slow")
 class TypedGateIT {
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     @BeforeAll
     static void start() {
-        node = NodeProcess.start("typed-gate");
+        node = TestNode.start("typed-gate");
     }
 
     @AfterAll

@@ -14,7 +14,7 @@ import static org.hamcrest.Matchers.not;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeOptions;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import io.jofka.tests.queues.Receiver;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -30,7 +30,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,15 +37,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Groups, queues, webhooks and live tails on typed topics, and the rights to their schemas. */
-@Tag("slow")
 class TypedReadersIT {
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
         Path users = Files.writeString(folder.resolve("users"), "admin:admin-secret\nann:ann-secret\n");
-        node = NodeProcess.start(Receiver.allowed(NodeOptions.fresh("typed-readers"))
+        node = TestNode.start(Receiver.allowed(NodeOptions.fresh("typed-readers"))
                 .withProperty("jofka.groups.partitions", "1")
                 .withProperty("jofka.security.mode", "enforce")
                 .withProperty("jofka.security.super-users", "User:admin")

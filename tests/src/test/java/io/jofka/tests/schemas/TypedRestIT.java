@@ -19,8 +19,8 @@ import static org.hamcrest.Matchers.startsWith;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.Await;
-import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.TestNode;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -34,20 +34,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plain JSON on every path of REST that produces. */
-@Tag("slow")
 class TypedRestIT {
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     @BeforeAll
     static void start() {
-        node = NodeProcess.start("typed-rest");
+        node = TestNode.start("typed-rest");
     }
 
     @AfterAll

@@ -73,7 +73,6 @@ class SdkFaultsIT {
 
     @Test
     @Tag("cluster")
-    @Tag("paired")
     void noRecordIsLostOrRepeatedOverARollingRestartAndAKilledLeader() {
         int records = Integer.getInteger("records", 200_000);
         Ledger ledger = new Ledger(Math.max(records, MAX_RECORDS), KEYS);
@@ -98,7 +97,7 @@ class SdkFaultsIT {
                             "node " + node + " restarted; " + (ledger.seen() - before) + " records read meanwhile");
                 }
                 int leader = cluster.leader(TOPIC, 0);
-                cluster.node(leader).kill();
+                cluster.process(leader).kill();
                 int killed = ledger.seen();
                 Await.until(DEADLINE, "reading goes on without " + leader, () -> ledger.seen() > killed + 20_000);
                 start(cluster, leader, load);

@@ -10,7 +10,7 @@ import io.jofka.tests.PageCommands;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,16 +19,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The first steps of docs/use/sdk.md as a newcomer takes them, and the examples. */
-@Tag("slow")
 class SdkPagesIT {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
 
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     @SuppressWarnings("NullAway.Init")
     private static Path scratch;
@@ -36,7 +34,7 @@ class SdkPagesIT {
     @BeforeAll
     static void start() {
         scratch = Folders.temporary("sdk-pages");
-        node = NodeProcess.start("sdk-pages");
+        node = TestNode.start("sdk-pages");
     }
 
     @AfterAll

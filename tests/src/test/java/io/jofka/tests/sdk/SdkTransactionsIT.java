@@ -25,10 +25,10 @@ import io.jofka.sdk.error.ProblemException;
 import io.jofka.tests.PageCode;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Background;
-import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.ReplayingProxy;
 import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URI;
@@ -78,7 +78,7 @@ class SdkTransactionsIT {
 
     @Test
     void aTransactionIsVisibleAsAWholeOrNotAtAll() {
-        try (NodeProcess node = NodeProcess.start("sdk-transactions");
+        try (TestNode node = TestNode.start("sdk-transactions");
                 JofkaClient client = JofkaClient.connect(node.rest().toString());
                 Transactions<String, String> transactions = client.transactions("billing")) {
             client.admin().topics().create("a", 2);
@@ -116,7 +116,7 @@ class SdkTransactionsIT {
 
     @Test
     void afterAFailureTheConsumerReturnsTheSameRecords() {
-        try (NodeProcess node = NodeProcess.start("sdk-rewind");
+        try (TestNode node = TestNode.start("sdk-rewind");
                 JofkaClient client = JofkaClient.connect(node.rest().toString());
                 Transactions<String, String> transactions = client.transactions("copy");
                 Consumer<String, String> consumer = reader(client, "copiers")) {
@@ -192,7 +192,6 @@ class SdkTransactionsIT {
 
     @Test
     @Tag("cluster")
-    @Tag("paired")
     void thePrintedLoopCopiesEachRecordOnceWhateverFails(@TempDir Path folder) throws Exception {
         TestCluster cluster = SHARED.get();
         List<Class<?>> loops = new ArrayList<>();
@@ -224,7 +223,7 @@ class SdkTransactionsIT {
                     copiers.await(DEADLINE, () -> "the work has failed", () -> failures.get() > 0);
                     client.admin().topics().updateConfigs("copy", Map.of(TOO_OLD, Long.MAX_VALUE));
                     copiers.await(DEADLINE, () -> "copying continues", () -> copied.getAsInt() > before);
-                    cluster.node(node).kill();
+                    cluster.process(node).kill();
                     producer.flush();
                     int during = sent;
                     copiers.await(
@@ -266,7 +265,7 @@ class SdkTransactionsIT {
 
     @Test
     void noOrderOfCallsLosesOrRepeatsRecords() {
-        try (NodeProcess node = NodeProcess.start("sdk-orders");
+        try (TestNode node = TestNode.start("sdk-orders");
                 JofkaClient client = JofkaClient.connect(node.rest().toString());
                 Transactions<String, String> transactions = client.transactions("copy")) {
             client.admin().topics().create("out", 1);
@@ -308,7 +307,7 @@ class SdkTransactionsIT {
 
     @Test
     void consumersThatStartWaitForPendingOffsets() {
-        try (NodeProcess node = NodeProcess.start("sdk-pending");
+        try (TestNode node = TestNode.start("sdk-pending");
                 JofkaClient client = JofkaClient.connect(node.rest().toString())) {
             withTwoRecords(client, "in").close();
             String cursor = "{\"cursor\":\""

@@ -1,7 +1,7 @@
 package io.jofka.tests.streams;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,7 +10,7 @@ final class Committed {
     private Committed() {}
 
     /** A member of each record, such as {@code value}, or the whole record for an empty name; in the order of partitions and offsets. */
-    static List<String> all(NodeProcess node, String topic, String member) {
+    static List<String> all(TestNode node, String topic, String member) {
         List<String> values = new ArrayList<>();
         int partitions = node.api()
                 .get("/topics/" + topic)
@@ -43,7 +43,7 @@ final class Committed {
         return values;
     }
 
-    static List<String> values(NodeProcess node, String topic) {
+    static List<String> values(TestNode node, String topic) {
         return all(node, topic, "value");
     }
 }

@@ -21,7 +21,7 @@ import io.jofka.streams.Topology;
 import io.jofka.streams.Window;
 import io.jofka.tests.cli.Shell;
 import io.jofka.tests.harness.Await;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +37,7 @@ class DisturbedInputIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     @SuppressWarnings("NullAway.Init")
     private static JofkaClient client;
@@ -48,7 +48,7 @@ class DisturbedInputIT {
 
     @BeforeAll
     static void start() {
-        node = NodeProcess.start("disturbed-input");
+        node = TestNode.start("disturbed-input");
         client = JofkaClient.connect(node.rest().toString());
     }
 

@@ -11,7 +11,7 @@ import io.jofka.sdk.Serde;
 import io.jofka.sdk.TopicPartition;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Folders;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,10 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 class ExactlyOnceIT {
     private static final int KEYS = 20;
     private static final int ROUNDS = 3;
@@ -33,7 +31,7 @@ class ExactlyOnceIT {
     void everyResultIsThereOnceWhenMembersAreKilled() throws InterruptedException {
         Path scratch = Folders.temporary("exactly-once");
         List<ExampleProcess> members = new ArrayList<>();
-        try (NodeProcess node = NodeProcess.start("exactly-once");
+        try (TestNode node = TestNode.start("exactly-once");
                 JofkaClient client = JofkaClient.connect(node.rest().toString());
                 Producer<String, String> producer = client.producer(Serde.text(), Serde.text());
                 Consumer<String, Long> reader = client.consumer("readers", Serde.text(), Serde.int64())) {
@@ -70,7 +68,7 @@ class ExactlyOnceIT {
         }
     }
 
-    private static ExampleProcess start(NodeProcess node, Path scratch, int number) {
+    private static ExampleProcess start(TestNode node, Path scratch, int number) {
         return new ExampleProcess(RunningNumbers.class.getName(), node, scratch.resolve("member" + number));
     }
 

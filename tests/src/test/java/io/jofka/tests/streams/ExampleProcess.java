@@ -1,6 +1,6 @@
 package io.jofka.tests.streams;
 
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,7 +15,7 @@ final class ExampleProcess implements AutoCloseable {
     private final Process process;
 
     /** Starts it in this folder. */
-    ExampleProcess(String name, NodeProcess node, Path folder) {
+    ExampleProcess(String name, TestNode node, Path folder) {
         this(name, folder, List.of(node.rest().toString()));
     }
 

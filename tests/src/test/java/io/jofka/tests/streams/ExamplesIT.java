@@ -13,18 +13,16 @@ import io.jofka.sdk.Serde;
 import io.jofka.streams.Topic;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Folders;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The examples with time, as programs. Their records are from the past, so that no test waits for a window to end. */
-@Tag("slow")
 class ExamplesIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
@@ -32,7 +30,7 @@ class ExamplesIT {
     void theExamplesDoWhatTheySay() throws InterruptedException {
         Path scratch = Folders.temporary("stream-examples");
         Instant begin = Instant.now().truncatedTo(ChronoUnit.HOURS).minus(Duration.ofHours(3));
-        try (NodeProcess node = NodeProcess.start("stream-examples");
+        try (TestNode node = TestNode.start("stream-examples");
                 JofkaClient client = JofkaClient.connect(node.rest().toString());
                 Producer<String, String> producer = client.producer(Serde.text(), Serde.text())) {
             for (String topic :

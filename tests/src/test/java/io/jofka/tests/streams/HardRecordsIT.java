@@ -14,7 +14,7 @@ import io.jofka.streams.Topic;
 import io.jofka.streams.Topology;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Folders;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,14 +32,14 @@ class HardRecordsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final long SLOW_NANOS = Duration.ofMillis(20).toNanos();
     private static final int RECORDS = 10;
-    private static NodeProcess node;
+    private static TestNode node;
     private static JofkaClient client;
     private static Path scratch;
 
     @BeforeAll
     static void start() {
         scratch = Folders.temporary("hard");
-        node = NodeProcess.start("hard");
+        node = TestNode.start("hard");
         client = JofkaClient.connect(node.rest().toString());
     }
 

@@ -22,7 +22,7 @@ import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Background;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeOptions;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,12 +37,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups with stream processing in them, restored into a new node. */
-@Tag("slow")
 class LiveBackupIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final int KEYS = 20;
@@ -67,14 +65,14 @@ class LiveBackupIT {
         return topology;
     }
 
-    private static List<String> records(NodeProcess node, String topic) {
+    private static List<String> records(TestNode node, String topic) {
         return Committed.all(node, topic, "");
     }
 
     @Test
     void aBackupUnderLoadHasEveryEarlierRecordAndTheWordCountEndsExact() throws Exception {
         Map<String, List<String>> before = new HashMap<>();
-        try (NodeProcess node = NodeProcess.start(
+        try (TestNode node = TestNode.start(
                         NodeOptions.fresh("live-source").withProperty("jofka.log.compaction-interval", "100ms"));
                 JofkaClient client = JofkaClient.connect(node.rest().toString());
                 Background load = new Background()) {
@@ -102,7 +100,7 @@ class LiveBackupIT {
                 load.finish();
             }
         }
-        try (NodeProcess node = NodeProcess.start("live-target");
+        try (TestNode node = TestNode.start("live-target");
                 JofkaClient client = JofkaClient.connect(node.rest().toString())) {
             new Shell(node, folder).run("jofka restore saved").orFail();
             before.forEach((topic, records) ->
@@ -149,7 +147,7 @@ class LiveBackupIT {
     }
 
     /** Results are written once: the counts of each key rise strictly. */
-    private void countToTheEnd(NodeProcess node, JofkaClient client, Topology topology, Stream<String> keys) {
+    private void countToTheEnd(TestNode node, JofkaClient client, Topology topology, Stream<String> keys) {
         Map<String, String> expected = keys.collect(Collectors.groupingBy(
                 key -> key, Collectors.collectingAndThen(Collectors.counting(), String::valueOf)));
         try (Streams _ = Streams.start(client, topology, new StreamsConfig().dir(folder.resolve("second")));
@@ -190,7 +188,7 @@ class LiveBackupIT {
                 .count("matches")
                 .map(String::valueOf)
                 .to(Topic.of("matches", Serde.text(), Serde.text()));
-        try (NodeProcess node = NodeProcess.start("earlier-application");
+        try (TestNode node = TestNode.start("earlier-application");
                 JofkaClient client = JofkaClient.connect(node.rest().toString())) {
             new Shell(node, folder).run("jofka restore saved").orFail();
             node.api()

@@ -13,18 +13,16 @@ import io.jofka.streams.Topic;
 import io.jofka.streams.Topology;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Folders;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How long a task gives no results when members come and go as planned. */
-@Tag("slow")
 class MoveIT {
     private static final int TASKS = 4;
     private static final int ROWS = 20_000;
@@ -54,7 +52,7 @@ class MoveIT {
     @ValueSource(booleans = {false, true})
     void membersThatComeAndGoHoldUpResultsOnlyBriefly(boolean exactlyOnce) throws InterruptedException {
         AtomicBoolean isDone = new AtomicBoolean();
-        try (NodeProcess node = NodeProcess.start("move");
+        try (TestNode node = TestNode.start("move");
                 JofkaClient client = JofkaClient.connect(node.rest().toString());
                 Producer<String, String> producer = client.producer(Serde.text(), Serde.text())) {
             client.admin().topics().create("events", TASKS);

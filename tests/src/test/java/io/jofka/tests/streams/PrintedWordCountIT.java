@@ -9,10 +9,10 @@ import io.jofka.sdk.Serde;
 import io.jofka.streams.Topic;
 import io.jofka.tests.PageCode;
 import io.jofka.tests.harness.Await;
-import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.ReplayingProxy;
 import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -32,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The word count of docs/use/streams.md as it is printed, while requests are repeated and members and nodes are killed. */
 @Tag("cluster")
-@Tag("paired")
 class PrintedWordCountIT {
     private static final Duration DEADLINE = Duration.ofMinutes(3);
     private static final Topic<String, String> COUNTS = Topic.of("counts", Serde.text(), Serde.text());
@@ -92,7 +91,7 @@ class PrintedWordCountIT {
             startMember(folder, proxy.address());
             send(producer);
             int killed = cluster.leader("word-count.state", 0);
-            cluster.node(killed).kill();
+            cluster.process(killed).kill();
             send(producer);
             awaitCounts(counts);
 
@@ -103,7 +102,7 @@ class PrintedWordCountIT {
             awaitCounts(counts);
             assertThat(proxy.replayed(), greaterThan(0));
         }
-        NodeProcess node = cluster.node(1);
+        TestNode node = cluster.node(1);
         Map<String, Long> last = new HashMap<>();
         Iterator<String> values = Committed.values(node, "counts").iterator();
         for (String word : Committed.all(node, "counts", "key")) {

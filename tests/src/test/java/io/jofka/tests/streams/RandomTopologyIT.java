@@ -11,7 +11,7 @@ import io.jofka.sdk.Serde;
 import io.jofka.streams.Streams;
 import io.jofka.streams.StreamsConfig;
 import io.jofka.tests.harness.Await;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +32,7 @@ class RandomTopologyIT {
 
     @Test
     void resultsAreThoseOfPlainLoops(@TempDir Path folder) {
-        try (NodeProcess node = NodeProcess.start("random-topologies");
+        try (TestNode node = TestNode.start("random-topologies");
                 JofkaClient client = JofkaClient.connect(node.rest().toString());
                 Producer<String, Long> producer = client.producer(Serde.text(), Serde.int64())) {
             for (int first = 1; first <= Integer.getInteger("seeds", 12); first += AT_ONCE) {

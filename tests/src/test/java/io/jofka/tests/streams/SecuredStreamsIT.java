@@ -20,7 +20,7 @@ import io.jofka.streams.Topology;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeOptions;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,13 +29,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application on a node that denies everything that no ACL allows: the rights are those of docs/use/streams.md. */
-@Tag("slow")
 class SecuredStreamsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final Topic<String, String> EVENTS = Topic.of("events", Serde.text(), Serde.text());
@@ -46,7 +44,7 @@ class SecuredStreamsIT {
     private static Path scratch;
 
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     @SuppressWarnings("NullAway.Init")
     private static JofkaClient admin;
@@ -55,7 +53,7 @@ class SecuredStreamsIT {
     static void start() throws IOException {
         scratch = Folders.temporary("secured-streams");
         Path users = Files.writeString(scratch.resolve("users"), "admin:password of admin\nann:password of ann\n");
-        node = NodeProcess.start(NodeOptions.fresh("secured-streams")
+        node = TestNode.start(NodeOptions.fresh("secured-streams")
                 .withProperty("jofka.security.mode", "enforce")
                 .withProperty("jofka.security.super-users", "User:admin")
                 .withProperty("jofka.security.bootstrap-file", users.toString()));

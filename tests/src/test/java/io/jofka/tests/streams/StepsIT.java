@@ -14,7 +14,7 @@ import io.jofka.streams.Topic;
 import io.jofka.streams.Topology;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Folders;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -46,7 +46,7 @@ class StepsIT {
     @Test
     void callsGlobalTablesAndJoinsOfStreams() {
         Path scratch = Folders.temporary("steps");
-        try (NodeProcess node = NodeProcess.start("steps");
+        try (TestNode node = TestNode.start("steps");
                 JofkaClient client = JofkaClient.connect(node.rest().toString());
                 Producer<String, String> producer = client.producer(Serde.text(), Serde.text())) {
             Topic<String, String> orders = topic(client, "orders", 2);
@@ -102,7 +102,7 @@ class StepsIT {
     @Test
     void rowsFindThoseThatTheyName() {
         Path scratch = Folders.temporary("foreign");
-        try (NodeProcess node = NodeProcess.start("foreign");
+        try (TestNode node = TestNode.start("foreign");
                 JofkaClient client = JofkaClient.connect(node.rest().toString());
                 Producer<String, String> producer = client.producer(Serde.text(), Serde.text())) {
             Topic<String, String> orders = topic(client, "orders", 3);

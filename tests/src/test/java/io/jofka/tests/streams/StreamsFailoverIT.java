@@ -16,7 +16,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * stopped and added by turns. It goes on for {@code -Dsoak.seconds=}.
  */
 @Tag("cluster")
-@Tag("paired")
 class StreamsFailoverIT {
     @RegisterExtension
     static final SharedCluster SHARED = SharedCluster.common();
@@ -46,7 +45,7 @@ class StreamsFailoverIT {
             run.addMember();
             run.awaitMore("a member was killed and replaced");
         });
-        cluster.node(node).kill();
+        cluster.process(node).kill();
         Background.forEach(runs, run -> {
             run.awaitMore("a node was killed");
             run.addMember();

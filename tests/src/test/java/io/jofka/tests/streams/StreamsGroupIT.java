@@ -5,9 +5,9 @@ import static org.hamcrest.Matchers.is;
 
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Folders;
-import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
+import io.jofka.tests.harness.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,7 +40,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Kafka Streams with {@code group.protocol=streams}: the coordinator assigns the tasks (KIP-1071). */
-@Tag("slow")
 class StreamsGroupIT {
     private static final Duration DEADLINE = Duration.ofMinutes(3);
     private static final int PARTITIONS = 4;
@@ -56,7 +55,7 @@ class StreamsGroupIT {
 
     @Test
     void wordCountIsExactWhenAnInstanceJoinsAndAnotherIsKilled() throws Exception {
-        try (NodeProcess node = NodeProcess.start("streams-group");
+        try (TestNode node = TestNode.start("streams-group");
                 Admin admin = Admin.create(Map.of("bootstrap.servers", node.kafka()))) {
             count(node.kafka(), admin, 1, () -> {});
             instances.getLast().stop();
@@ -73,7 +72,6 @@ class StreamsGroupIT {
     }
 
     @Tag("cluster")
-    @Tag("paired")
     @Test
     void wordCountIsExactWhenItsCoordinatorIsKilled() throws Exception {
         TestCluster cluster = SHARED.get();
@@ -81,7 +79,7 @@ class StreamsGroupIT {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
             count(cluster.bootstrap(), admin, 3, () -> {
                 int coordinator = description(admin).coordinator().id();
-                cluster.node(coordinator).kill();
+                cluster.process(coordinator).kill();
                 cluster.start(coordinator);
             });
         } finally {

@@ -31,7 +31,7 @@ import io.jofka.streams.Topic;
 import io.jofka.streams.Topology;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Folders;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ class StreamsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
 
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     @SuppressWarnings("NullAway.Init")
     private static JofkaClient client;
@@ -65,7 +65,7 @@ class StreamsIT {
     @BeforeAll
     static void start() {
         scratch = Folders.temporary("streams");
-        node = NodeProcess.start("streams");
+        node = TestNode.start("streams");
         client = JofkaClient.connect(node.rest().toString());
         producer = client.producer(Serde.text(), Serde.text());
     }

@@ -12,7 +12,7 @@ import io.jofka.tests.PageCommands;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,11 +20,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The first steps of docs/use/streams.md as a newcomer takes them. */
-@Tag("slow")
 class StreamsPageIT {
     private static final Topic<String, String> COUNTS = Topic.of("counts", Serde.text(), Serde.text());
 
@@ -33,7 +31,7 @@ class StreamsPageIT {
         assumeTrue(Commands.find("mvn").isPresent(), "Maven is not on the PATH: the first steps are not taken");
         Path scratch = Folders.temporary("streams-page");
         List<Process> programs = new ArrayList<>();
-        try (NodeProcess node = NodeProcess.start("streams-page");
+        try (TestNode node = TestNode.start("streams-page");
                 JofkaClient client = JofkaClient.connect(node.rest().toString())) {
             // the page's program creates the topics; here the line may be written before it does
             client.admin().topics().create("lines", 3);

@@ -39,11 +39,9 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A word count with members at two of three nodes, seen and asked from both of them. */
-@Tag("cluster")
 class StreamsViewIT {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
     private static final int TASKS = 4;
@@ -64,7 +62,7 @@ class StreamsViewIT {
     @BeforeAll
     static void start() {
         scratch = Folders.temporary("streams-view");
-        cluster = TestCluster.start("streams-view", 3);
+        cluster = TestCluster.embedded("streams-view", 3);
         cluster.rest().subList(0, 2).forEach(node -> CLIENTS.add(JofkaClient.connect(node.toString())));
         CLIENTS.getFirst().admin().topics().create("lines", TASKS);
         CLIENTS.getFirst().admin().topics().create("counts", 1);

@@ -9,16 +9,14 @@ import io.jofka.sdk.Producer;
 import io.jofka.sdk.Serde;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Folders;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
 class WordCountIT {
     private static final int LINES = 30_000;
     private static final int VOCABULARY = 500;
@@ -27,7 +25,7 @@ class WordCountIT {
     @Test
     void countsAreExactWhenMembersAreKilled() throws InterruptedException {
         Path scratch = Folders.temporary("word-count");
-        try (NodeProcess node = NodeProcess.start("word-count");
+        try (TestNode node = TestNode.start("word-count");
                 JofkaClient client = JofkaClient.connect(node.rest().toString());
                 Producer<String, String> producer = client.producer(Serde.text(), Serde.text());
                 Latest<String, Long> counts = new Latest<>(client, WordCount.COUNTS, "counts")) {

@@ -16,9 +16,9 @@ import io.jofka.tests.cli.Shell;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.NodeOptions;
-import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestCluster;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -43,7 +43,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One history: a rehearsal, the loss of all data folders, a restore, a second loss, and the adoption. */
 @Tag("cluster")
-@Tag("paired")
 class LostClusterIT {
     private static final Duration DEADLINE = Duration.ofSeconds(90);
     private static final TopicPartition PLAIN = new TopicPartition("orders", 0);
@@ -66,7 +65,7 @@ class LostClusterIT {
             exchange.close();
         });
         webhook.start();
-        try (TestCluster cluster = TestCluster.start("lost", 3, this::withStore)) {
+        try (TestCluster cluster = TestCluster.start("lost", 3, options -> withStore(options.withLongSessions()))) {
             String first = generation(cluster.node(1));
             writeRecords(cluster);
             writeTheRest(cluster.node(1), webhook.getAddress().getPort());
@@ -88,7 +87,7 @@ class LostClusterIT {
             String second = generation(cluster.node(1));
 
             cluster.killAll();
-            try (NodeProcess node = NodeProcess.start(withStore(NodeOptions.fresh("lost-again")))) {
+            try (TestNode node = TestNode.start(withStore(NodeOptions.fresh("lost-again")))) {
                 restore(node, "--generation " + second).orFail();
                 assertThat(metadata(node.api()), is(metadata));
                 assertRecords(node);
@@ -113,7 +112,7 @@ class LostClusterIT {
 
     /** The uploads end inside an aborted and a committed transaction, because a third one is still open. */
     private static void writeRecords(TestCluster cluster) throws Exception {
-        NodeProcess node = cluster.node(1);
+        TestNode node = cluster.node(1);
         cluster.createTopic("orders", 2, 3, Map.of("remote.storage.enable", "true", "min.insync.replicas", "2"));
         cluster.createTopic("mails", 1, 3, Map.of("retention.ms", "86400000"));
         Stream.of("a", "b", "c", "d").forEach(value -> produce(node, "orders", value));
@@ -134,7 +133,7 @@ class LostClusterIT {
         produce(node, "mails", "lost");
     }
 
-    private void writeTheRest(NodeProcess node, int webhookPort) throws IOException {
+    private void writeTheRest(TestNode node, int webhookPort) throws IOException {
         Files.writeString(folder.resolve("schema"), "\"string\"");
         put(node, "/balance/pins/orders", "");
         put(node, "/users/ann", "{'password':'ann-secret'}");
@@ -160,10 +159,10 @@ class LostClusterIT {
     }
 
     /** Returns the generation of the copy. */
-    private String rehearse(NodeProcess running) throws IOException {
+    private String rehearse(TestNode running) throws IOException {
         Path users = Files.writeString(
                 folder.resolve("users"), "admin:admin-secret\nann:revoked-secret\ngone:gone-secret\n");
-        try (NodeProcess node = NodeProcess.start(withStore(NodeOptions.fresh("rehearsal"))
+        try (TestNode node = TestNode.start(withStore(NodeOptions.fresh("rehearsal"))
                 .withProperty("jofka.security.mode", "enforce")
                 .withProperty("jofka.security.super-users", "User:admin")
                 .withProperty("jofka.security.bootstrap-file", users.toString()))) {
@@ -202,7 +201,7 @@ class LostClusterIT {
     }
 
     /** Changes metadata and offsets, and waits for new snapshots of both. */
-    private void awaitSnapshots(NodeProcess node, int change) {
+    private void awaitSnapshots(TestNode node, int change) {
         String snapshots = generation(node) + "/cluster";
         List<Path> before = files(snapshots);
         put(node, "/queues/q" + change, "{'topics':['mails']}");
@@ -215,7 +214,7 @@ class LostClusterIT {
                                         && file.toString().endsWith(kind))));
     }
 
-    private void restoreWithAnInterruption(NodeProcess node, String generation) throws IOException {
+    private void restoreWithAnInterruption(TestNode node, String generation) throws IOException {
         String chosen = "--generation " + generation;
         assertThat(restore(node, "").err(), allOf(containsString("Choose one"), containsString(generation)));
         assertThat(
@@ -246,14 +245,14 @@ class LostClusterIT {
         assertThat(restore(node, chosen).orFail(), containsString("nothing has changed"));
     }
 
-    private static void assertRecords(NodeProcess node) {
+    private static void assertRecords(TestNode node) {
         assertThat(read(node, "", PLAIN, "read_committed"), is(UPLOADED));
         assertThat(read(node, "", IN_TRANSACTIONS, "read_uncommitted"), contains("0=aborted", "1=committed"));
         assertThat(read(node, "", IN_TRANSACTIONS, "read_committed"), contains("1=committed"));
         assertThat(read(node, "billing", PLAIN, "read_committed"), contains("2=c", "3=d"));
     }
 
-    private void goOn(NodeProcess node) throws Exception {
+    private void goOn(TestNode node) throws Exception {
         assertThat(post(node, "/queues/jobs/receive", "{'waitMs':20000}").findValuesAsText("value"), contains("d"));
         node.api()
                 .patch("/topics/orders/configs", json("{'configs':{'remote.log.copy.disable':'false'}}"))
@@ -280,7 +279,7 @@ class LostClusterIT {
         Await.until(DEADLINE, "the push", () -> pushes.get() > 0);
     }
 
-    private void adopt(NodeProcess node, String first, String second) {
+    private void adopt(TestNode node, String first, String second) {
         assertThat(run(node, "jofka tier status").orFail(), containsString(second + "  restored"));
         assertThat(run(node, "jofka tier adopt").err(), containsString("was restored from the same objects"));
         run(node, "jofka tier adopt --force").orFail();
@@ -323,7 +322,7 @@ class LostClusterIT {
         return all;
     }
 
-    private static KafkaProducer<String, String> begin(NodeProcess node, String name) throws Exception {
+    private static KafkaProducer<String, String> begin(TestNode node, String name) throws Exception {
         var producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", node.kafka(), "transactional.id", name),
                 new StringSerializer(),
@@ -336,7 +335,7 @@ class LostClusterIT {
     }
 
     /** From the offset of the group, or from the start. */
-    private static List<String> read(NodeProcess node, String group, TopicPartition partition, String isolation) {
+    private static List<String> read(TestNode node, String group, TopicPartition partition, String isolation) {
         Map<String, Object> config = Map.of(
                 "bootstrap.servers",
                 node.kafka(),
@@ -365,17 +364,17 @@ class LostClusterIT {
         return records;
     }
 
-    private static long remoteEnd(NodeProcess node, int partition) {
+    private static long remoteEnd(TestNode node, int partition) {
         return get(node, "/topics/orders/partitions/" + partition)
                 .findPath("remoteEndOffset")
                 .asLong();
     }
 
-    private static void produce(NodeProcess node, String topic, String value) {
+    private static void produce(TestNode node, String topic, String value) {
         post(node, "/topics/" + topic + "/records", "{'records':[{'partition':0,'value':'" + value + "'}]}");
     }
 
-    private static String generation(NodeProcess node) {
+    private static String generation(TestNode node) {
         return get(node, "/tier").get("generation").asText();
     }
 
@@ -395,23 +394,23 @@ class LostClusterIT {
         return "file:" + folder.resolve("store");
     }
 
-    private Commands.Result restore(NodeProcess node, String options) {
+    private Commands.Result restore(TestNode node, String options) {
         return run(node, "jofka restore " + url() + " " + options);
     }
 
-    private Commands.Result run(NodeProcess node, String line) {
+    private Commands.Result run(TestNode node, String line) {
         return new Shell(node, folder).run(line);
     }
 
-    private static JsonNode get(NodeProcess node, String path) {
+    private static JsonNode get(TestNode node, String path) {
         return node.api().get(path).orFail().json();
     }
 
-    private static JsonNode post(NodeProcess node, String path, String body) {
+    private static JsonNode post(TestNode node, String path, String body) {
         return node.api().post(path, json(body)).orFail().json();
     }
 
-    private static void put(NodeProcess node, String path, String body) {
+    private static void put(TestNode node, String path, String body) {
         node.api().put(path, json(body)).orFail();
     }
 

@@ -14,7 +14,7 @@ import io.jofka.tests.cli.Shell;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeOptions;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import io.jofka.tests.kafka.RawConnection;
 import io.jofka.tests.queues.Receiver;
 import io.jofka.tests.tier.TopicReader.Way;
@@ -36,7 +36,6 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -45,7 +44,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Every reader, over records that are only in the store. All topics have the same transactions, and each test has its
  * own, so that nothing is cached. Partitions 0 and 1 have two remote leader epochs and a local one; partition 2 is local.
  */
-@Tag("slow")
 class RemoteReadersIT {
     private static final String UNTIERED = "untiered";
     private static final List<String> TIERED = Stream.concat(
@@ -58,7 +56,7 @@ class RemoteReadersIT {
     private static final long LOCAL_START = 6 * (PER_TRANSACTION + 1);
 
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     @SuppressWarnings("NullAway.Init")
     private static Path scratch;
@@ -68,7 +66,7 @@ class RemoteReadersIT {
     @BeforeAll
     static void upload() throws IOException {
         scratch = Folders.temporary("remote-readers");
-        node = NodeProcess.start(Receiver.allowed(NodeOptions.fresh("remote-readers"))
+        node = TestNode.start(Receiver.allowed(NodeOptions.fresh("remote-readers"))
                 .withProperty("jofka.tier.url", "file:" + Files.createDirectory(scratch.resolve("store")))
                 .withProperty("jofka.tier.interval", "1s")
                 .withProperty("jofka.log.retention-interval", "100ms")

@@ -16,6 +16,7 @@ import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.S3Server;
 import io.jofka.tests.harness.TestCluster;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,12 +26,10 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restores of a single node, and what stops them. */
-@Tag("slow")
 class RestoreChecksIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
@@ -45,7 +44,7 @@ class RestoreChecksIT {
                 .withProperty("jofka.tier.delete-delay", "100ms");
     }
 
-    private static Commands.Result restore(NodeProcess node, String rest) {
+    private static Commands.Result restore(TestNode node, String rest) {
         return new Shell(node, store).run("jofka restore file:" + store + rest);
     }
 
@@ -91,12 +90,11 @@ class RestoreChecksIT {
     @Test
     void onlyAnUnusedClusterIsRestoredAndDamageMustBeAccepted() throws IOException {
         Path moved = firstObject();
-        try (NodeProcess node = NodeProcess.start(options("checks-used"))) {
+        try (TestNode node = TestNode.start(options("checks-used"))) {
             node.api().post("/producers", "{}").orFail();
             assertThat(restore(node, "").err(), containsString("Clients have used this cluster"));
         }
-        try (NodeProcess node =
-                NodeProcess.start(options("checks-new").withProperty("log.cleanup.policy", "compact"))) {
+        try (TestNode node = TestNode.start(options("checks-new").withProperty("log.cleanup.policy", "compact"))) {
             assertThat(restore(node, "/other").err(), containsString("only from its own store"));
             assertThat(restore(node, " --generation ../x").err(), containsString("Choose one"));
             assertThat(restore(node, " --topic t").err(), containsString("only for backups"));
@@ -156,7 +154,7 @@ class RestoreChecksIT {
             fill(node.api(), 1);
             node.kill();
         }
-        try (TestCluster cluster = TestCluster.start("secured-new", 3, secured)) {
+        try (TestCluster cluster = TestCluster.embedded("secured-new", 3, secured)) {
             Shell shell = new Shell(cluster.node(1), other);
             String restore = "JOFKA_USER=admin JOFKA_PASSWORD=admin-secret jofka restore file:" + other;
             shell.run(restore + " --dry-run").orFail();
@@ -192,8 +190,7 @@ class RestoreChecksIT {
             fill(node.api(), 2);
             node.kill();
         }
-        try (NodeProcess node =
-                NodeProcess.start(NodeOptions.fresh("repeat-new").withProperty("jofka.tier.url", url))) {
+        try (TestNode node = TestNode.start(NodeOptions.fresh("repeat-new").withProperty("jofka.tier.url", url))) {
             Shell shell = new Shell(node, other);
             String restore = "jofka restore " + url;
             node.api().put("/groups/g/members/early", "{\"topics\":[\"read\"]}").orFail();
@@ -249,7 +246,7 @@ class RestoreChecksIT {
                 fill(api, 1);
                 node.kill();
             }
-            try (NodeProcess node = NodeProcess.start(minio.configure(options("minio-new")))) {
+            try (TestNode node = TestNode.start(minio.configure(options("minio-new")))) {
                 assertThat(
                         new Shell(node, store)
                                 .run("jofka restore " + minio.url()

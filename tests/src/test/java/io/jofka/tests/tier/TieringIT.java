@@ -60,7 +60,8 @@ class TieringIT {
     @Test
     void everyAcknowledgedRecordIsReadBackAndNoOrphanStays() {
         try (S3Server store = S3Server.minio();
-                TestCluster cluster = TestCluster.start("tiering", 3, options -> configure(store.configure(options)));
+                TestCluster cluster = TestCluster.start(
+                        "tiering", 3, options -> configure(store.configure(options.withLongSessions())));
                 Background load = new Background()) {
             for (String topic : List.of(BulkRecords.TOPIC, "mixed")) {
                 cluster.createTopic(topic, BulkRecords.PARTITIONS, 3, CONFIGS);
@@ -143,14 +144,14 @@ class TieringIT {
 
     /** The first node is killed while the store is still down. The second also loses its disk. */
     private void nodeFaults(S3Server store, TestCluster cluster, Background load, BulkRecords bulk) {
-        cluster.node(1).kill();
+        cluster.process(1).kill();
         cluster.start(1);
         cluster.awaitInSync(BulkRecords.TOPIC, 3);
         cluster.awaitInSync("mixed", 3);
         store.heal();
         store.failing(0.1);
         write(2, load, bulk);
-        cluster.node(2).kill();
+        cluster.process(2).kill();
         write(2, load, bulk);
         cluster.wipe(2);
         cluster.start(2);

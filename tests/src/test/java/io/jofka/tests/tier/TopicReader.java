@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.sdk.JofkaClient;
 import io.jofka.sdk.Serde;
 import io.jofka.tests.harness.Await;
-import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.TestNode;
 import io.jofka.tests.queues.Receiver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -49,7 +49,7 @@ final class TopicReader {
     /** The codes that REST has reported. */
     final Queue<String> problems = new ConcurrentLinkedQueue<>();
 
-    private final NodeProcess node;
+    private final TestNode node;
     private final Rest api;
     private final String topic;
     private final Way way;
@@ -57,7 +57,7 @@ final class TopicReader {
     private final int count;
     private String cursor = "";
 
-    TopicReader(NodeProcess node, String topic, Way way, int count) {
+    TopicReader(TestNode node, String topic, Way way, int count) {
         this.node = node;
         this.api = node.api();
         this.topic = topic;

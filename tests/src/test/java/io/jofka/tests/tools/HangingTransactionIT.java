@@ -9,7 +9,7 @@ import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jofka.tests.harness.Await;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,17 +21,15 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kafka's own tool finds and ends a transaction whose coordinator has lost it. */
-@Tag("slow")
 class HangingTransactionIT {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final String FIND = "kafka-transactions find-hanging --broker-id 1 --max-transaction-timeout 0";
     private static final String ABORT = "kafka-transactions abort --topic orders --partition 0 --start-offset 0";
 
-    private static KafkaProducer<String, String> producer(NodeProcess node, String id) {
+    private static KafkaProducer<String, String> producer(TestNode node, String id) {
         return new KafkaProducer<>(
                 Map.of("bootstrap.servers", node.kafka(), "transactional.id", id),
                 new StringSerializer(),
@@ -51,7 +49,7 @@ class HangingTransactionIT {
     @Test
     void operatorEndsATransactionThatItsCoordinatorHasLost() throws Exception {
         assumeTrue(KafkaProgram.isThere(), "Kafka's tools are not there (tests/bench/prepare): they are not run");
-        try (NodeProcess node = NodeProcess.start("hanging");
+        try (TestNode node = TestNode.start("hanging");
                 KafkaTools tools = new KafkaTools(node.kafka());
                 Admin admin = Admin.create(Map.of("bootstrap.servers", node.kafka()))) {
             node.api().createTopic("orders", 1, Map.of());

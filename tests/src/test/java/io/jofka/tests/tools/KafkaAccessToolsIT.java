@@ -15,17 +15,15 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Kafka's own tools manage ACLs and quotas. */
-@Tag("cluster")
 @Timeout(120)
 class KafkaAccessToolsIT {
     @RegisterExtension
-    static final SharedCluster SHARED = SharedCluster.ofClass(() -> TestCluster.start("access-tools", 1));
+    static final SharedCluster SHARED = SharedCluster.ofClass(() -> TestCluster.embedded("access-tools", 1));
 
     @SuppressWarnings("NullAway.Init")
     private static KafkaTools tools;

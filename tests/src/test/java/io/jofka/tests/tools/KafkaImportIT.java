@@ -11,6 +11,7 @@ import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.KafkaNode;
 import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,7 +37,6 @@ import org.junit.jupiter.api.Test;
 
 /** {@code ./jofka import kafka} copies from a real Kafka. */
 @Tag("cluster")
-@Tag("paired")
 class KafkaImportIT {
 
     private static final AclBinding READ = acl("User:ann", PatternType.PREFIXED, "orders-", AclPermissionType.ALLOW);
@@ -80,7 +80,7 @@ class KafkaImportIT {
                 "super.users",
                 "User:ANONYMOUS");
         try (KafkaNode kafka = KafkaNode.startQuickly(settings);
-                NodeProcess jofka = NodeProcess.start("import");
+                TestNode jofka = TestNode.start("import");
                 Admin source = admin(kafka.kafka());
                 Admin target = admin(jofka.kafka())) {
             source.createAcls(List.of(READ, DENY)).all().get();

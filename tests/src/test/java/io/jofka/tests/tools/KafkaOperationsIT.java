@@ -16,19 +16,17 @@ import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What operators change with Kafka's command line tools beside topics: groups, metrics of clients, loggers and nodes. */
-@Tag("cluster")
 @Timeout(120)
 class KafkaOperationsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
     @RegisterExtension
-    static final SharedCluster SHARED = SharedCluster.ofClass(() -> TestCluster.start("operations", 3));
+    static final SharedCluster SHARED = SharedCluster.ofClass(() -> TestCluster.embedded("operations", 3));
 
     @SuppressWarnings("NullAway.Init")
     private static KafkaTools tools;

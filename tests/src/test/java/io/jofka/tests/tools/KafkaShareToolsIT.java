@@ -7,19 +7,16 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.stringContainsInOrder;
 
 import io.jofka.tests.harness.NodeOptions;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kafka's four tools for share groups. */
-@Tag("cluster")
-@Tag("paired")
 class KafkaShareToolsIT {
     @Test
     void theToolsConsumeDescribeResetAndDelete() throws Exception {
-        try (NodeProcess node = NodeProcess.start(
-                        NodeOptions.fresh("share-tools").withProperty("jofka.groups.partitions", "1"));
+        try (TestNode node =
+                        TestNode.start(NodeOptions.fresh("share-tools").withProperty("jofka.groups.partitions", "1"));
                 KafkaTools tools = new KafkaTools(node.kafka())) {
             node.api().createTopic("jobs", 1, Map.of());
             node.api()

@@ -32,14 +32,12 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka's command line tools at three nodes: what they print, how they end, and what REST sees of it. */
-@Tag("cluster")
 @Timeout(120)
 class KafkaToolsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
@@ -47,8 +45,8 @@ class KafkaToolsIT {
 
     /** Leadership moves only when a tool asks for it. */
     @RegisterExtension
-    static final SharedCluster SHARED = SharedCluster.ofClass(() ->
-            TestCluster.start("tools", 3, options -> options.withProperty("jofka.controller.balance-interval", "1h")));
+    static final SharedCluster SHARED = SharedCluster.ofClass(() -> TestCluster.embedded(
+            "tools", 3, options -> options.withProperty("jofka.controller.balance-interval", "1h")));
 
     @SuppressWarnings("NullAway.Init")
     private static KafkaTools tools;

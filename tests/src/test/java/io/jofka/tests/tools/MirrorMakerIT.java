@@ -9,8 +9,8 @@ import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Background;
 import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.KafkaNode;
-import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.NumberedRecords;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,7 +45,6 @@ import org.junit.jupiter.api.Test;
 
 /** MirrorMaker 2 between a real Kafka and a node, both ways at once, with the file that docs/use/moving.md tells to use. */
 @Tag("cluster")
-@Tag("paired")
 class MirrorMakerIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final int PARTITIONS = 2;
@@ -60,7 +59,7 @@ class MirrorMakerIT {
     private static KafkaNode kafka;
 
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess jofka;
+    private static TestNode jofka;
 
     @SuppressWarnings("NullAway.Init")
     private static KafkaProgram mirror;
@@ -73,7 +72,7 @@ class MirrorMakerIT {
         scratch = Folders.temporary("mirror");
         kafka = KafkaNode.startQuickly(
                 Map.of("group.initial.rebalance.delay.ms", "0", "offsets.topic.num.partitions", "3"));
-        jofka = NodeProcess.start("mirror");
+        jofka = TestNode.start("mirror");
         create(kafka.kafka(), "orders", Map.of("retention.ms", "100000000"));
         create(jofka.kafka(), "bills", Map.of("retention.ms", "100000000", "durability", "forced"));
         Path logging = Files.write(

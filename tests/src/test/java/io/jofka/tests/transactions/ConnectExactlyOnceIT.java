@@ -28,7 +28,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A source of Kafka Connect with {@code exactly.once.support=required}, whose worker and whose node are killed. */
 @Tag("cluster")
-@Tag("paired")
 class ConnectExactlyOnceIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final int LINES = 2_000;
@@ -67,7 +66,7 @@ class ConnectExactlyOnceIT {
                 try (ConnectWorker second = worker(cluster, folder)) {
                     awaitLines(second, reader, seen, LINES + LINES / 2);
                     int leader = cluster.leader("lines", 0);
-                    cluster.node(leader).kill();
+                    cluster.process(leader).kill();
                     cluster.start(leader);
                     write(file, 2);
                     awaitLines(second, reader, seen, 3 * LINES);

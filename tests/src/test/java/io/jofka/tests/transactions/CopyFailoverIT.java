@@ -41,7 +41,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * program fails three times. It goes on for {@code -Dsoak.seconds=}.
  */
 @Tag("cluster")
-@Tag("paired")
 class CopyFailoverIT {
     private static final Duration DEADLINE = Duration.ofSeconds(90);
     private static final int PARTITIONS = 3;
@@ -185,7 +184,7 @@ class CopyFailoverIT {
         for (int node : cluster.ids()) {
             int before = transactions.get();
             copier.await(DEADLINE, () -> "more copies", () -> transactions.get() > before + COPIES);
-            cluster.node(node).kill();
+            cluster.process(node).kill();
             fails.set(true);
             int during = transactions.get();
             copier.await(DEADLINE, () -> "copies without node " + node, () -> transactions.get() > during + COPIES);

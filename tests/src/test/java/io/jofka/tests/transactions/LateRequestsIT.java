@@ -5,8 +5,8 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThan;
 
 import io.jofka.tests.harness.Await;
-import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
+import io.jofka.tests.harness.TestNode;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -108,7 +108,7 @@ class LateRequestsIT {
 
     @Test
     void lateRequestsChangeNothing() {
-        try (NodeProcess node = NodeProcess.start("late-requests")) {
+        try (TestNode node = TestNode.start("late-requests")) {
             for (int seed = 1; seed <= Integer.getInteger("seeds", 6); seed++) {
                 SplittableRandom random = new SplittableRandom(seed);
                 History history = new History(node.api(), "late-" + seed);

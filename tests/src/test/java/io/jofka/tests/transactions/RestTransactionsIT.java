@@ -158,7 +158,7 @@ class RestTransactionsIT {
                 int before = committed.size();
                 load.await(DEADLINE, () -> "more transactions", () -> committed.size() > before + 10);
                 int node = cluster.ids().get(current.get());
-                cluster.node(node).kill();
+                cluster.process(node).kill();
                 int during = committed.size();
                 load.await(DEADLINE, () -> "transactions without node " + node, () -> committed.size() > during + 10);
                 load.slowWhile(() -> cluster.start(node));

@@ -33,7 +33,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Three nodes, each killed once while a producer commits and aborts transactions over all partitions of a topic. */
 @Tag("cluster")
-@Tag("paired")
 class TransactionFailoverIT {
     private static final Duration DEADLINE = Duration.ofSeconds(90);
     private static final int PARTITIONS = 6;
@@ -111,7 +110,7 @@ class TransactionFailoverIT {
             for (int node : cluster.ids()) {
                 int before = committed.size();
                 load.await(DEADLINE, () -> "more transactions", () -> committed.size() > before + 20);
-                cluster.node(node).kill();
+                cluster.process(node).kill();
                 int during = committed.size();
                 load.await(DEADLINE, () -> "transactions without node " + node, () -> committed.size() > during + 20);
                 load.slowWhile(() -> cluster.start(node));
@@ -147,7 +146,7 @@ class TransactionFailoverIT {
             }
             producer.flush();
             int coordinator = cluster.coordinator("/transactions/transfers");
-            cluster.node(coordinator).kill();
+            cluster.process(coordinator).kill();
             producer.commitTransaction();
             Await.until(
                     DEADLINE,

@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.KafkaJs;
 import io.jofka.tests.harness.Await;
-import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,11 +48,11 @@ class TransactionsIT {
     private static final int PARTITIONS = 3;
 
     @SuppressWarnings("NullAway.Init")
-    private static NodeProcess node;
+    private static TestNode node;
 
     @BeforeAll
     static void start() {
-        node = NodeProcess.start("transactions");
+        node = TestNode.start("transactions");
     }
 
     @AfterAll

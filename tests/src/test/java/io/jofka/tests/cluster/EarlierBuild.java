@@ -1,0 +1,63 @@
+package io.jofka.tests.cluster;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.jofka.tests.harness.Commands;
+import io.jofka.tests.harness.Folders;
+import io.jofka.tests.harness.SharedSetup;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** The node of the last release, built from the repository's history into {@code tests/target}. */
+final class EarlierBuild {
+    private static final String COMMIT = "e0bec2af";
+    private static final Duration DEADLINE = Duration.ofMinutes(15);
+    private static final String BUILD = """
+        git -C "$1" archive --output="$PWD/sources.tar" "$2"
+        tar -xf sources.tar
+        mvn -q -B -T 2 package -pl node -am -Pquick -Dmaven.test.skip=true -Dconsole.skip=true -Dcompiler.fork=false
+        """;
+
+    private EarlierBuild() {}
+
+    /** Its jar, or the one that {@code -Djofka.earlier.jar} names. The libraries are beside it. */
+    static Path jar() {
+        String given = System.getProperty("jofka.earlier.jar");
+        if (given != null) {
+            return Path.of(given);
+        }
+        Path built = Folders.target().resolve("node-" + COMMIT);
+        SharedSetup.exclusively("node-" + COMMIT, () -> {
+            if (!Files.exists(built)) {
+                build(built);
+            }
+        });
+        return built.resolve("jofka-node.jar");
+    }
+
+    private static void build(Path built) throws IOException {
+        String root = Folders.root().toString();
+        assumeTrue(
+                Commands.run(DEADLINE, List.of("git", "-C", root, "cat-file", "-e", COMMIT))
+                                .exit()
+                        == 0,
+                "this checkout lacks the commit " + COMMIT + "; git fetch --unshallow brings it");
+        Path sources = Folders.temporary("earlier");
+        try {
+            Map<String, String> environment = Map.of("JAVA_HOME", System.getProperty("java.home"));
+            Commands.run(DEADLINE, List.of("sh", "-ec", BUILD, "sh", root, COMMIT), new byte[0], environment, sources)
+                    .orFail();
+            Path incomplete = Path.of(built + ".new");
+            Folders.delete(incomplete);
+            Folders.copy(sources.resolve("node/target/libs"), incomplete.resolve("libs"));
+            Files.copy(sources.resolve("node/target/jofka-node.jar"), incomplete.resolve("jofka-node.jar"));
+            Files.move(incomplete, built);
+        } finally {
+            Folders.delete(sources);
+        }
+    }
+}
