@@ -1643,7 +1643,7 @@ paths:
   /api/v1/streams/{group}/tables/{table}/rows:
     parameters:
       - {$ref: '#/components/parameters/Group'}
-      - {name: table, in: path, required: true, description: "Name of a table, such as that of a count", schema: {type: string, minLength: 1, maxLength: 249}}
+      - {name: table, in: path, required: true, description: "Name of a table, such as that of a count", schema: {type: string, minLength: 1, maxLength: 1000}}
     get:
       operationId: listStreamsRows
       x-right: read group, inside
@@ -2425,7 +2425,7 @@ components:
     ValueFormat: {name: valueFormat, in: query, description: Encoding of values. Defaults to format, schema: {type: string, enum: [auto, json, text, base64, schema]}}
     Format: {name: format, in: query, description: "Encoding of keys and values. auto returns JSON objects and arrays as JSON, other UTF-8 as text, and everything else as base64; it decodes data whose schema is in a subject of the topic. schema decodes data with any schema. Data that does not fit the format is returned as text or base64", schema: {type: string, enum: [auto, json, text, base64, schema], default: auto}}
     MaxValueBytes: {name: maxValueBytes, in: query, description: Truncate longer values to this size and set valueTruncated, schema: {type: integer, format: int32, minimum: 0}}
-    KeyEquals: {name: keyEquals, in: query, description: Return only records with this key (text), schema: {type: string, maxLength: 4096}}
+    KeyEquals: {name: keyEquals, in: query, description: Return only records with this key (text), schema: {type: string, maxLength: 65536}}
     HeaderEquals: {name: headerEquals, in: query, description: "Return only records with this header, as name:value", schema: {type: string, maxLength: 4096}}
     ValueContains: {name: valueContains, in: query, description: Return only records whose value contains this text, schema: {type: string, maxLength: 4096}}
     JsonPointer: {name: jsonPointer, in: query, description: Return only records whose JSON value has the value of equals at this JSON pointer, schema: {type: string, maxLength: 1024}}

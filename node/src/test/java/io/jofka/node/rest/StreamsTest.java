@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -52,6 +53,18 @@ final class StreamsTest {
 
         HttpResponse<String> row = asked.get(60, TimeUnit.SECONDS);
         assertThat(row.body(), is("{\"items\":[{\"key\":\"to\",\"task\":0,\"value\":\"2\"}]}"));
+    }
+
+    @Test
+    void namesThatNoGroupOrMemberCanHaveAreRejected() {
+        String tooLong = "x".repeat(250);
+        for (String path :
+                List.of(EXCHANGE.replace("/app/", "/" + tooLong + "/"), EXCHANGE.replace("/m/", "/" + tooLong + "/"))) {
+            HttpResponse<String> answer = node.post(path, report("[]", "[]"));
+            assertThat(answer.statusCode(), is(400));
+            assertThat(answer.body(), containsString("at most 249 characters"));
+        }
+        assertThat(node.get("/api/v1/streams").body(), containsString("\"items\":[]"));
     }
 
     /** The library for stream processing relies on this: it leaves such nodes alone. */

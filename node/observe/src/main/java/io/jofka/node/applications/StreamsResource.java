@@ -42,6 +42,8 @@ public final class StreamsResource {
     private static final int MAX_ITEMS = 500;
 
     private static final int MAX_TEXT = 1_000;
+    /** As for the groups and members of consumers. */
+    private static final int MAX_NAME = 249;
     /** Members that report more seldom are forgotten. */
     private static final int MAX_WAIT_MS = 2_000;
     /** A page may end early, so that a table with few rows among many others does not hold back the caller. */
@@ -96,6 +98,7 @@ public final class StreamsResource {
     public StreamsRowPage rows(
             @PathParam("group") String application, @PathParam("table") String table, @Context UriInfo uri) {
         Parameters parameters = new Parameters(uri.getQueryParameters(), "key", "format", "limit", "pageToken");
+        checkName("table", table, MAX_TEXT);
         StreamsQuestion question = new StreamsQuestion(
                 0,
                 table,
@@ -167,10 +170,19 @@ public final class StreamsResource {
             StreamsReport report)
             throws InterruptedException {
         int waitMs = new Parameters(uri.getQueryParameters(), "waitMs").whole("waitMs", 0, MAX_WAIT_MS, 0);
+        checkName("group", application, MAX_NAME);
+        checkName("member", member, MAX_NAME);
         check(report);
         // a member writes this topic: nobody else may speak for the application
         CallerAccess.current().require(AclOperation.WRITE, ResourceType.TOPIC, stateTopic(application));
         return applications.exchange(application, member, report, waitMs);
+    }
+
+    private static void checkName(String parameter, String name, int maxLength) {
+        if (name.length() > maxLength) {
+            throw ProblemException.parameter(
+                    parameter, "The name of a " + parameter + " must have at most " + maxLength + " characters.");
+        }
     }
 
     private static void check(StreamsReport report) {

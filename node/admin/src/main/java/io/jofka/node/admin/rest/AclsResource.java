@@ -42,6 +42,7 @@ import jakarta.ws.rs.core.UriInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** ACLs: list, create, delete, and explain. */
 @Path("/acls")
@@ -128,11 +129,24 @@ public final class AclsResource {
         Parameters parameters = new Parameters(uri.getQueryParameters(), "dryRun", "timeoutMs");
         boolean dryRun = parameters.flag("dryRun").orElse(false);
         int timeoutMs = MetadataChanges.timeoutMs(parameters);
+        checkLengths(filter.principal(), filter.host(), filter.resourceName());
         MetadataChanges.Done<List<AclRule>> done =
                 changes.await(admin.deleteAcls(List.of(AclViews.filter(filter)), dryRun, timeoutMs), timeoutMs, "");
         return Response.ok(new AclList(done.value().stream().map(AclViews::view).toList()))
                 .header(MetadataIndexFilter.METADATA_INDEX.defaultCase(), done.index())
                 .build();
+    }
+
+    private static void checkLengths(@Nullable String principal, @Nullable String host, @Nullable String resourceName) {
+        checkLength("/principal", principal);
+        checkLength("/host", host);
+        checkLength("/resourceName", resourceName);
+    }
+
+    private static void checkLength(String pointer, @Nullable String text) {
+        if (text != null && text.length() > MAX_NAME) {
+            throw BodyFields.invalid(pointer, "The value must have at most " + MAX_NAME + " characters.");
+        }
     }
 
     @POST
@@ -144,6 +158,7 @@ public final class AclsResource {
         if (!caller.caller().principals().contains(question.principal())) {
             caller.require(AclOperation.DESCRIBE, ResourceType.CLUSTER, Resource.CLUSTER.name());
         }
+        checkLengths(question.principal(), question.host(), question.resourceName());
         Resource resource = AclViews.resource(question.resourceType(), question.resourceName(), "");
         AclOperation operation = AclViews.constant(AclOperation.class, question.operation(), "/operation");
         AccessPolicy policy = caller.policy();
