@@ -2,10 +2,11 @@ package io.jofka.tests.contract;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.Rest;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Whether an answer is one that the document gives for the request. */
 final class AnswerCheck {
@@ -13,50 +14,81 @@ final class AnswerCheck {
     private static final Set<String> NOT_UNDERSTOOD =
             Set.of("MALFORMED_REQUEST", "UNSUPPORTED_MEDIA_TYPE", "NOT_ACCEPTABLE", "METHOD_NOT_ALLOWED");
 
+    private static final Set<Integer> NOT_UNDERSTOOD_BY_REGISTRY = Set.of(405, 406, 415);
+    private static final Pattern JAVA_NAME = Pattern.compile("io\\.jofka|java\\.");
+
     private final ContractDocument document;
 
     AnswerCheck(ContractDocument document) {
         this.document = document;
     }
 
-    /** An answer; of an endless stream only its head. */
-    record Answer(int status, String type, byte[] body) {
-        JsonNode json() {
-            try {
-                return Rest.JSON.readTree(body);
-            } catch (IOException e) {
-                return Rest.JSON.missingNode();
-            }
+    /**
+     * An answer; of an endless stream only its head.
+     *
+     * @param json the value of the body; a missing node if it is not JSON
+     */
+    record Answer(int status, String type, byte[] body, JsonNode json) {
+        Answer(int status, String type, byte[] body) {
+            this(status, type, body, type.endsWith("json") ? Flaw.json(body) : Rest.JSON.missingNode());
+        }
+
+        boolean succeeded() {
+            return status < 300;
+        }
+
+        String code() {
+            return json.path("code").asText();
         }
 
         String text() {
             return new String(body, StandardCharsets.UTF_8);
         }
+
+        @Override
+        public String toString() {
+            String text = text();
+            return status + " " + text.substring(0, Math.min(500, text.length()));
+        }
     }
 
     /** The first thing that is wrong. */
     Optional<String> fault(Call call, Answer answer) {
-        int status = answer.status();
-        String code = answer.json().path("code").asText();
-        if (status == 501 && (call.operation().planned() || code.equals("FEATURE_OFF"))) {
-            return content(call, answer);
+        if (answer.status() >= 500 && !Unavailability.isCausedBy(call, answer)) {
+            return Optional.of("status " + answer.status() + " " + answer.code());
         }
-        if (status >= 500 && !(status == 503 && answer.json().path("retriable").asBoolean())) {
-            return Optional.of("status " + status + " " + code);
+        List<Flaw> flaws = Flaw.of(document, call);
+        for (Flaw flaw : flaws) {
+            if (answer.succeeded() && !Tolerance.covers(call, flaw)) {
+                return Optional.of("succeeds with " + flaw);
+            }
         }
-        if (status < 300 && !call.wrong().isEmpty()) {
-            return Optional.of("a wrong request is answered " + status);
-        }
-        // with a schema, a raw body must be JSON, which the document cannot express
-        boolean typedBytes =
-                call.operation().id().equals("produceBytes") && call.target().matches(".*(SchemaId|Message)=.*");
-        if (call.wrong().isEmpty() && !typedBytes && NOT_UNDERSTOOD.contains(code)) {
-            return Optional.of("a right request is refused: " + code);
+        if (flaws.isEmpty() && isNotUnderstood(call, answer) && !needsJsonAndHasNone(call)) {
+            return Optional.of("a right request is rejected: " + answer.status() + " " + answer.code());
         }
         return content(call, answer);
     }
 
-    private Optional<String> content(Call call, Answer answer) {
+    private static boolean isNotUnderstood(Call call, Answer answer) {
+        return call.operation().isRegistry()
+                ? NOT_UNDERSTOOD_BY_REGISTRY.contains(answer.status())
+                : NOT_UNDERSTOOD.contains(answer.code());
+    }
+
+    /** What the document cannot express: each line of NDJSON must be JSON, and so must raw bytes that name a schema. */
+    private static boolean needsJsonAndHasNone(Call call) {
+        boolean namesSchema = call.argument("valueSchemaId")
+                .or(() -> call.argument("valueMessage"))
+                .isPresent();
+        return (namesSchema || call.type().endsWith("ndjson"))
+                && Flaw.json(call.body()).isMissingNode();
+    }
+
+    /** What is wrong with the status, the media type or the body. */
+    Optional<String> content(Call call, Answer answer) {
+        if (JAVA_NAME.matcher(answer.text()).find()) {
+            return Optional.of("shows a Java name");
+        }
         JsonNode responses = call.operation().node().path("responses");
         JsonNode response = responses.path(Integer.toString(answer.status()));
         if (response.isMissingNode() && answer.status() < 400) {
@@ -83,7 +115,7 @@ final class AnswerCheck {
 
     /** A line of a stream is an item, a gap, or the end. */
     private Optional<String> line(JsonNode media, String line) {
-        JsonNode value = new Answer(200, "", line.getBytes(StandardCharsets.UTF_8)).json();
+        JsonNode value = Flaw.json(line.getBytes(StandardCharsets.UTF_8));
         if (value.has("lagged")
                 || (media.has("x-end-schema")
                         && value(media.path("x-end-schema"), value).isEmpty())) {
@@ -93,6 +125,11 @@ final class AnswerCheck {
     }
 
     private Optional<String> value(JsonNode schema, JsonNode value) {
-        return document.violations(schema, value).stream().findFirst().map(Object::toString);
+        return document.violations(schema, value).stream()
+                .map(Object::toString)
+                .findFirst()
+                .or(() -> document.unknownMembers(schema, value).stream()
+                        .map(place -> place + " is not in the document")
+                        .findFirst());
     }
 }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The OpenAPI document as a node serves it: its operations, and whether a value is what a schema says. */
 final class ContractDocument {
@@ -47,6 +48,16 @@ final class ContractDocument {
             return node.has("x-status");
         }
 
+        boolean isRegistry() {
+            return tag().equals("Schemas");
+        }
+
+        Optional<JsonNode> parameter(String name) {
+            return parameters.stream()
+                    .filter(parameter -> parameter.path("name").asText().equals(name))
+                    .findFirst();
+        }
+
         /** The media types of a body, with their schemas. */
         JsonNode consumes() {
             return node.at("/requestBody/content");
@@ -77,6 +88,31 @@ final class ContractDocument {
     /** What is wrong with a value; empty when the schema allows it. */
     List<com.networknt.schema.Error> violations(JsonNode schema, JsonNode value) {
         return compiled.computeIfAbsent(schema, this::compile).validate(value);
+    }
+
+    /** The places of members that their schemas do not name. Schemas allow them, so that bodies can grow. */
+    List<String> unknownMembers(JsonNode schema, JsonNode value) {
+        List<String> found = new ArrayList<>();
+        findUnknown("", schema, value, found);
+        return found;
+    }
+
+    private void findUnknown(String place, JsonNode given, JsonNode value, List<String> found) {
+        JsonNode schema = resolve(given);
+        if (value.isArray()) {
+            value.forEach(item -> findUnknown(place + "[]", schema.path("items"), item, found));
+        } else if (schema.has("properties")) {
+            // a problem has members of its own, as RFC 9457 provides
+            boolean open = schema.has("additionalProperties")
+                    || given.path("$ref").asText().endsWith("/Problem");
+            for (var member : value.properties()) {
+                JsonNode known = schema.path("properties").path(member.getKey());
+                if (known.isMissingNode() && !open) {
+                    found.add(place + "/" + member.getKey());
+                }
+                findUnknown(place + "/" + member.getKey(), known, member.getValue(), found);
+            }
+        }
     }
 
     private Schema compile(JsonNode schema) {

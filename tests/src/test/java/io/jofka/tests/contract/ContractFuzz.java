@@ -1,49 +1,48 @@
 package io.jofka.tests.contract;
 
+import io.jofka.tests.contract.AnswerCheck.Answer;
 import io.jofka.tests.harness.Rest;
-import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
-/** Sends random requests of all operations to the nodes in turn, and keeps one example of each fault. */
-final class ContractFuzz {
-    private static final Duration DEADLINE = Duration.ofSeconds(20);
-    private static final int REQUESTS_BETWEEN_DEMO_STOPS = 50;
+/**
+ * Sends examples, wrong variants of them and random requests of all operations. No value that it makes up is an address, so
+ * no request asks a node to call one.
+ */
+final class ContractFuzz implements AutoCloseable {
+    /** Their right requests would make the nodes unhealthy. Only their examples and wrong requests are sent. */
+    private static final Set<String> DISRUPTIVE = Set.of("disturbNode", "disturbLink", "removeVoter");
 
     private final Random random;
     private final List<URI> nodes;
-    private final Rest api;
+    private final ContractDocument document;
     private final List<ContractDocument.Operation> operations;
     private final Values values;
     private final Calls calls;
-    private final AnswerCheck check;
-    private final HttpClient client = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(DEADLINE)
-            .build();
-    private final Map<String, String> faults = new TreeMap<>();
+    private final Variants variants;
+    private final ContractClient client;
+
+    /** The first example of each operation. */
+    private final Map<String, Call> examples = new LinkedHashMap<>();
+
     private final Set<String> served = new TreeSet<>();
 
     ContractFuzz(long seed, List<URI> nodes) {
         this.random = new Random(seed);
         this.nodes = List.copyOf(nodes);
-        api = new Rest(nodes.getFirst());
-        ContractDocument document = new ContractDocument(api);
+        document = new ContractDocument(new Rest(nodes.getFirst(), ContractClient.DEADLINE));
         operations = document.operations();
         values = new Values(random, document);
-        calls = new Calls(random, document, values);
-        check = new AnswerCheck(document);
+        calls = new Calls(random, values);
+        variants = new Variants(random, document, values);
+        client = new ContractClient(document, values, nodes.size() > 1);
         seed();
     }
 
@@ -78,44 +77,97 @@ final class ContractFuzz {
         values.know("slug", "internal", "unknown-topic-or-partition");
     }
 
-    /** Sends so many requests. */
-    void run(int requests) throws InterruptedException {
+    ContractDocument.Operation operation(String id) {
+        return operations.stream()
+                .filter(operation -> operation.id().equals(id))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("the document has no operation " + id));
+    }
+
+    /** Sends an example that must succeed. */
+    Answer expectSuccess(Call example) {
+        Answer answer = attempt(example);
+        if (!answer.succeeded()) {
+            client.report(example, answer, "an example fails");
+        }
+        return answer;
+    }
+
+    /** Sends an example. The first one of an operation follows its wrong variants, which meet the same state. */
+    Answer attempt(Call example) {
+        if (examples.putIfAbsent(example.operation().id(), example) == null && sendsVariants(example)) {
+            variants.wrong(example).stream()
+                    .filter(this::mustFail)
+                    .forEach(wrong -> client.send(nodes.getFirst(), wrong));
+        }
+        Answer answer = client.send(nodes.getFirst(), example);
+        if (answer.succeeded()) {
+            served.add(example.operation().id());
+        }
+        return answer;
+    }
+
+    /** The node that receives a request validates it, so a cluster would only repeat what one node shows. */
+    private boolean sendsVariants(Call example) {
+        return nodes.size() == 1
+                || Examples.ONLY_IN_A_CLUSTER.contains(example.operation().id());
+    }
+
+    private boolean mustFail(Call call) {
+        return Flaw.of(document, call).stream().anyMatch(flaw -> !Tolerance.covers(call, flaw));
+    }
+
+    /** Operations that exist, and of which no example has succeeded. */
+    Set<String> unserved() {
+        return operations.stream()
+                .filter(operation -> !operation.planned() && !served.contains(operation.id()))
+                .map(ContractDocument.Operation::id)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Those of them that only read, and have no example yet. */
+    List<String> unservedReads() {
+        return unserved().stream()
+                .filter(id -> operation(id).method().equals("GET") && !examples.containsKey(id))
+                .filter(id -> nodes.size() > 1 || !Examples.ONLY_IN_A_CLUSTER.contains(id))
+                .toList();
+    }
+
+    void sendRandom(long seed, int requests) {
+        random.setSeed(seed);
         for (int i = 0; i < requests; i++) {
-            ContractDocument.Operation operation = next();
-            Call call = calls.of(operation);
-            URI node = nodes.get(random.nextInt(nodes.size()));
-            String fault;
-            String answered = "";
-            try {
-                AnswerCheck.Answer answer = send(node, call);
-                answered = answer.status() + " " + answer.text();
-                fault = check.fault(call, answer).orElse("");
-                if (answer.status() < 300) {
-                    served.add(operation.id());
-                    values.learnFrom(operation.tag(), answer.json());
-                    values.keep(answer.type(), answer.body());
-                }
-            } catch (IOException e) {
-                fault = "no answer: " + e + (e.getCause() == null ? "" : ", " + e.getCause());
-            }
-            if (!fault.isEmpty()) {
-                String example = call + "\n    " + answered.substring(0, Math.min(500, answered.length()));
-                faults.putIfAbsent(operation.id() + ": " + fault, example);
-            }
-            if (i % REQUESTS_BETWEEN_DEMO_STOPS == 0) {
-                stopDemoLoads();
-            }
+            sendToAnyNode(calls.of(next()));
         }
     }
 
-    /** Loads with the default lifetime would add up and take most of the processor time. */
-    private void stopDemoLoads() {
-        for (String id : api.get("/demo").orFail().json().findValuesAsText("id")) {
-            Rest.Answer answer = api.delete("/demo/" + id);
-            if (answer.status() != 404) {
-                answer.orFail();
-            }
+    void sendStrangePaths() {
+        examples.values().stream()
+                .filter(this::sendsVariants)
+                .flatMap(example -> variants.withStrangePaths(example).stream())
+                .forEach(this::sendToAnyNode);
+    }
+
+    private void sendToAnyNode(Call call) {
+        if (DISRUPTIVE.contains(call.operation().id()) && !mustFail(call)) {
+            return;
         }
+        URI node = nodes.get(random.nextInt(nodes.size()));
+        Answer answer = client.send(node, call);
+        if (answer.succeeded()) {
+            undo(call, answer).ifPresent(reverse -> client.send(node, reverse));
+        }
+    }
+
+    /** Loads would add up and take most of the processor time. Drained nodes would get no partitions of new topics. */
+    private Optional<Call> undo(Call call, Answer answer) {
+        return switch (call.operation().id()) {
+            case "startDemoLoad" ->
+                Optional.of(Call.of(operation("stopDemoLoad"))
+                        .with("load", answer.json().required("id").asText()));
+            case "drainNode", "decommissionNode" ->
+                call.argument("node").map(id -> Call.of(operation("resumeNode")).with("node", id));
+            default -> Optional.empty();
+        };
     }
 
     /** Deletions are rarer, so that there is something for the others. */
@@ -125,26 +177,13 @@ final class ContractFuzz {
         return deletes ? operations.get(random.nextInt(operations.size())) : operation;
     }
 
-    private AnswerCheck.Answer send(URI node, Call call) throws IOException, InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(node + call.target()))
-                .timeout(DEADLINE)
-                .method(call.operation().method(), HttpRequest.BodyPublishers.ofByteArray(call.body()));
-        call.headers().forEach(request::header);
-        HttpResponse<InputStream> response = client.send(request.build(), BodyHandlers.ofInputStream());
-        String type = response.headers().firstValue("Content-Type").orElse("").replaceAll(";.*", "");
-        try (InputStream body = response.body()) {
-            return new AnswerCheck.Answer(
-                    response.statusCode(), type, type.equals("text/event-stream") ? new byte[0] : body.readAllBytes());
-        }
+    /** One example of each fault; empty if there is none. */
+    String faults() {
+        return client.faults();
     }
 
-    /** One example of each fault, by operation. */
-    Map<String, String> faults() {
-        return faults;
-    }
-
-    /** Operations that did what they are for at least once. */
-    Set<String> served() {
-        return served;
+    @Override
+    public void close() {
+        client.close();
     }
 }

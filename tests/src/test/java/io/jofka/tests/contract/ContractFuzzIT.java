@@ -1,52 +1,82 @@
 package io.jofka.tests.contract;
 
 import static org.hamcrest.MatcherAssert.assertThat;
-import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 
+import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.TestCluster;
 import io.jofka.tests.harness.TestNode;
+import io.jofka.tests.queues.Receiver;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Whatever is asked, right or wrong by the OpenAPI document, is answered as the document says: no 5xx without a reason, no
- * hang, no success for what is wrong. {@code -Dseed=} chooses other requests.
+ * Whatever is asked, right or wrong by the OpenAPI document, is answered as the document says: no 5xx without a reason
+ * ({@link Unavailability}), no hang, no success for what is wrong ({@link Tolerance}). Every operation succeeds at least
+ * once ({@link Examples}). Half of the random requests come from a fixed seed, the others from {@code -Dseed=}, which by
+ * default changes with the sources.
  */
 class ContractFuzzIT {
     private static final int REQUESTS = Integer.getInteger("fuzz.requests", 2_000);
 
-    /** Operations that must have done what they are for, so that the run has seen more than refusals. */
-    private static final int SERVED = 40;
+    /** These need the objects of a lost cluster, as in {@code LostClusterIT}. Planned operations need not succeed either. */
+    private static final Set<String> NEVER_SUCCEED = Set.of("restoreCluster", "adoptGenerations");
 
     @Test
-    void oneNodeAnswersAsTheDocumentSays() throws InterruptedException {
-        long given = Long.getLong("seed", 0);
-        try (TestNode node = TestNode.start("fuzz")) {
-            node.api().createTopic("box", 3, Map.of());
-            fuzz(given == 0 ? 1 : given, List.of(node.rest()));
+    void oneNodeAnswersAsTheDocumentSays(@TempDir Path store) throws IOException {
+        try (Receiver webhook = new Receiver(_ -> 200);
+                TestNode node = TestNode.start(withAllFeatures(NodeOptions.fresh("fuzz"), webhook, store))) {
+            Set<String> unserved = new TreeSet<>(NEVER_SUCCEED);
+            unserved.addAll(Examples.ONLY_IN_A_CLUSTER);
+            fuzz(1, List.of(node.rest()), webhook, unserved);
         }
     }
 
     @Test
-    void aClusterAnswersAsTheDocumentSays() throws InterruptedException {
-        long given = Long.getLong("seed", 0);
-        try (TestCluster cluster = TestCluster.embedded("fuzz", 3)) {
-            cluster.createTopic("box", 3, 3, Map.of());
-            fuzz(given == 0 ? 2 : given, cluster.rest());
+    void aClusterAnswersAsTheDocumentSays(@TempDir Path store) throws IOException {
+        try (Receiver webhook = new Receiver(_ -> 200);
+                TestCluster cluster =
+                        TestCluster.embedded("fuzz", 3, options -> withAllFeatures(options, webhook, store))) {
+            cluster.awaitOnline();
+            fuzz(2, cluster.rest(), webhook, NEVER_SUCCEED);
         }
     }
 
-    private static void fuzz(long seed, List<URI> nodes) throws InterruptedException {
-        ContractFuzz fuzz = new ContractFuzz(seed, nodes);
-        fuzz.run(REQUESTS);
-        String found = fuzz.faults().entrySet().stream()
-                .map(fault -> fault.getKey() + "\n    " + fault.getValue() + "\n")
-                .collect(Collectors.joining());
-        assertThat("seed " + seed, found, is(""));
-        assertThat("seed " + seed + ": " + fuzz.served(), fuzz.served().size(), greaterThan(SERVED));
+    /** The webhook is the only address that a node may call. No node counts as failed because the machine is busy. */
+    private static NodeOptions withAllFeatures(NodeOptions options, Receiver webhook, Path store) {
+        return Receiver.allowed(options.withLongSessions())
+                .withProperty("jofka.push.allow", webhook.url())
+                .withProperty("jofka.tier.url", "file:" + store)
+                .withProperty("jofka.lab.enabled", "true")
+                .withProperty("jofka.controller.voters-may-change", "true")
+                .withProperty("jofka.controller.session", "2m")
+                .withProperty("jofka.controller.balance-interval", "1h")
+                .withProperty("jofka.groups.partitions", "3")
+                .withProperty("jofka.queues.partitions", "3");
+    }
+
+    private static void fuzz(long fixedSeed, List<URI> nodes, Receiver webhook, Set<String> unserved) {
+        long given = Long.getLong("seed", 0);
+        long seed = given != 0 ? given : Long.getLong("seeds.base", 1) + 2;
+        try (ContractFuzz fuzz = new ContractFuzz(seed, nodes)) {
+            Set<String> withoutExample;
+            try {
+                new Examples(fuzz, nodes.size(), webhook.url()).run();
+                withoutExample = fuzz.unserved();
+                fuzz.sendRandom(fixedSeed, REQUESTS / 2);
+                fuzz.sendRandom(seed, REQUESTS / 2);
+                fuzz.sendStrangePaths();
+            } catch (AssertionError e) {
+                throw new AssertionError("-Dseed=" + seed + ": " + e.getMessage() + "\n" + fuzz.faults(), e);
+            }
+            assertThat("-Dseed=" + seed + "\n" + fuzz.faults(), fuzz.faults().isEmpty(), is(true));
+            assertThat("operations without a successful example", withoutExample, is(unserved));
+        }
     }
 }

@@ -13,6 +13,9 @@ import java.util.Random;
 
 /** Changes one thing in a value, so that it may be wrong; whether it is, the schema tells. */
 final class Spoiler {
+    /** Fits into the head of a request. */
+    static final int LONGEST_TEXT = 5_000;
+
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final List<String> PARAMETERS = List.of(
             "",
@@ -32,7 +35,15 @@ final class Spoiler {
             "TRUE",
             "null",
             "NaN",
+            "1e309",
+            "99999999999999999999",
             "a,b",
+            "a/b",
+            "../../x",
+            "*",
+            "%00",
+            "\u0001",
+            "ünïcödé \uD83D\uDE00",
             "..",
             "%",
             "&",
@@ -41,7 +52,7 @@ final class Spoiler {
             "\uFFFF",
             "٣",
             "a".repeat(300),
-            "a".repeat(5000),
+            "a".repeat(LONGEST_TEXT),
             "'; DROP TABLE topics",
             "{}",
             "[]",

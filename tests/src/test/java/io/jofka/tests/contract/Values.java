@@ -141,7 +141,9 @@ final class Values {
     private JsonNode integer(String name, JsonNode schema) {
         long least = schema.path("minimum").asLong(0);
         // waits are short, so that the run is; deadlines long, so that no answer has to be 504
-        long value = name.equals("timeoutMs") ? 30_000 + random.nextInt(1000) : least + random.nextInt(4);
+        long value = name.equals("timeoutMs")
+                ? Unavailability.AMPLE_TIMEOUT_MS + random.nextInt(1000)
+                : least + random.nextInt(4);
         return schema.path("format").asText().equals("int32") ? JSON.numberNode((int) value) : JSON.numberNode(value);
     }
 
