@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs the commands of a page. A {@code sh} block is run as it is printed, with the documented ports replaced by those of the
- * test's node; a {@code text} block right after it is what it must print, where {@code ...} stands for anything. A comment {@code <!-- not run: WHY -->} before a block leaves it out, and so does a start of a node: the caller has
+ * test's node; a {@code text} block right after it is what it must print, where {@code ...} stands for any part of a line or, in a
+ * line of its own, for any lines. A comment {@code <!-- not run: WHY -->} before a block leaves it out, and so does a start of a node: the caller has
  * started one.
  */
 public final class PageCommands {
@@ -32,7 +34,16 @@ public final class PageCommands {
 
     private PageCommands() {}
 
-    record Block(String commands, String output) {}
+    record Block(String commands, String output) {
+        /** Compares what the commands have printed with the output on the page, if there is one. */
+        void checkOutput(String printed) {
+            if (!output.isEmpty()) {
+                // lines of CSV end with CR LF
+                String text = COLOURS.matcher(printed).replaceAll("").replace("\r\n", "\n");
+                assertThat(commands, text.strip(), matchesPattern(pattern(output)));
+            }
+        }
+    }
 
     /** All blocks in their order, in one folder; how many there were. */
     public static int run(String page, TestNode node, Path folder, Map<String, String> environment) throws IOException {
@@ -66,12 +77,7 @@ public final class PageCommands {
                     environment,
                     folder);
             assertThat(block + "\n" + result, result.exit(), is(0));
-            if (!block.output().isEmpty()) {
-                assertThat(
-                        block.commands(),
-                        COLOURS.matcher(result.out()).replaceAll("").strip(),
-                        matchesPattern(pattern(block.output())));
-            }
+            block.checkOutput(result.out());
         }
         return blocks.size();
     }
@@ -92,11 +98,14 @@ public final class PageCommands {
     }
 
     private static Pattern pattern(String output) {
-        return Pattern.compile(
-                List.of(output.strip().split("\\.\\.\\.", -1)).stream()
-                        .map(Pattern::quote)
-                        .collect(Collectors.joining("[^\\n]*")),
-                Pattern.DOTALL);
+        return Pattern.compile(output.strip()
+                .lines()
+                .map(line -> line.equals("...")
+                        ? "(?s:.*)"
+                        : Stream.of(line.split("\\.\\.\\.", -1))
+                                .map(Pattern::quote)
+                                .collect(Collectors.joining("[^\\n]*")))
+                .collect(Collectors.joining("\n")));
     }
 
     static List<Block> blocks(List<String> lines) {

@@ -9,6 +9,8 @@ import io.jofka.tests.harness.Ports;
 import io.jofka.tests.launcher.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,19 +19,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the commands of each page that no other test runs, in its order and in one shell. Only the ports differ, and
+ * Runs the commands of each page that no other test runs, in its order and in one shell, and compares their
+ * output as {@link PageCommands} does. Only the ports differ, and
  * {@code up} returns when its node is ready, as if it ran in another terminal. The next {@code up} stops that node.
  */
 @Tag("cluster")
 class PagesIT {
-    /** By {@code ReadmeIT}, {@code SdkPagesIT} and {@code StreamsPageIT}, which also compare the output. */
+    /** By {@code ReadmeIT}, {@code SdkPagesIT} and {@code StreamsPageIT}. */
     private static final Set<String> RUN_ELSEWHERE = Set.of(
             "first-steps.md",
             "rest-produce.md",
@@ -47,7 +51,7 @@ class PagesIT {
             case "$*" in
               end) stop; exec "$REAL" down >/dev/null 2>&1 ;;
               up*--nodes*) stop; exec "$REAL" "$@" --rest-port $REST --kafka-port $KAFKA --peer-port $PEER ;;
-              up*) stop; "$REAL" "$@" server.port=$REST jofka.kafka.port=$KAFKA >node.log 2>&1 & echo $! >node.pid
+              up*) stop; : >node.log; "$REAL" "$@" server.port=$REST jofka.kafka.port=$KAFKA >node.log 2>&1 & echo $! >node.pid
                 until grep -q '^ready ' node.log; do kill -0 $! || { cat node.log; exit 1; }; sleep 0.2; done ;;
               *) exec "$REAL" "$@" ;;
             esac
@@ -69,6 +73,12 @@ class PagesIT {
     private static final String WITH_GROUP =
             "./jofka topic create bills\n./jofka group reset billing --topic bills --to earliest\n";
 
+    /** The page that a method runs. */
+    @Retention(RetentionPolicy.RUNTIME)
+    private @interface Page {
+        String value();
+    }
+
     private static List<PageCommands.Block> blocks(Path page) {
         try {
             return PageCommands.blocks(Files.readAllLines(page));
@@ -77,19 +87,112 @@ class PagesIT {
         }
     }
 
-    static List<Path> pages() throws IOException {
+    @Test
+    void everyPageWithCommandsIsRun() throws IOException {
+        List<String> tested = Stream.of(PagesIT.class.getDeclaredMethods())
+                .flatMap(method -> Stream.ofNullable(method.getAnnotation(Page.class)))
+                .map(Page::value)
+                .sorted()
+                .toList();
         try (Stream<Path> files = Files.walk(Folders.root().resolve("docs"))) {
-            return files.filter(file -> file.toString().endsWith(".md")
+            List<String> pages = files.filter(file -> file.toString().endsWith(".md")
                             && !RUN_ELSEWHERE.contains(String.valueOf(file.getFileName()))
                             && !blocks(file).isEmpty())
+                    .map(file -> Folders.root().relativize(file).toString())
                     .sorted()
                     .toList();
+            assertThat("pages with a method in this class", tested, is(pages));
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("pages")
-    void everyCommandSucceeds(Path page, @TempDir Path folder) throws IOException {
+    @Test
+    @Page("docs/operate/backup.md")
+    void backup(TestInfo test, @TempDir Path folder) throws IOException {
+        run(test, folder);
+    }
+
+    @Test
+    @Page("docs/operate/balancing.md")
+    void balancing(TestInfo test, @TempDir Path folder) throws IOException {
+        run(test, folder);
+    }
+
+    @Test
+    @Page("docs/operate/lab.md")
+    void lab(TestInfo test, @TempDir Path folder) throws IOException {
+        run(test, folder);
+    }
+
+    @Test
+    @Page("docs/operate/live.md")
+    void live(TestInfo test, @TempDir Path folder) throws IOException {
+        run(test, folder);
+    }
+
+    @Test
+    @Page("docs/operate/operate.md")
+    void operate(TestInfo test, @TempDir Path folder) throws IOException {
+        run(test, folder);
+    }
+
+    @Test
+    @Page("docs/operate/security.md")
+    void security(TestInfo test, @TempDir Path folder) throws IOException {
+        run(test, folder);
+    }
+
+    @Test
+    @Page("docs/operate/tiering.md")
+    void tiering(TestInfo test, @TempDir Path folder) throws IOException {
+        run(test, folder);
+    }
+
+    @Test
+    @Page("docs/reference/config.md")
+    void config(TestInfo test, @TempDir Path folder) throws IOException {
+        run(test, folder);
+    }
+
+    @Test
+    @Page("docs/reference/registry.md")
+    void registry(TestInfo test, @TempDir Path folder) throws IOException {
+        run(test, folder);
+    }
+
+    @Test
+    @Page("docs/use/cli.md")
+    void cli(TestInfo test, @TempDir Path folder) throws IOException {
+        run(test, folder);
+    }
+
+    @Test
+    @Page("docs/use/files.md")
+    void files(TestInfo test, @TempDir Path folder) throws IOException {
+        run(test, folder);
+    }
+
+    private static void run(TestInfo test, Path folder) throws IOException {
+        String page =
+                test.getTestMethod().orElseThrow().getAnnotation(Page.class).value();
+        List<PageCommands.Block> blocks = blocks(Folders.root().resolve(page));
+        Commands.Result result = runInOneShell(blocks, folder);
+        StringBuilder printed = new StringBuilder(page + "\n" + result.out());
+        for (int i = 0; Files.exists(folder.resolve(i + ".out")); i++) {
+            printed.append(Files.readString(folder.resolve(i + ".out")))
+                    .append(Files.readString(folder.resolve(i + ".err")));
+        }
+        assertThat(printed.toString(), result.exit(), is(0));
+        for (int i = 0; i < blocks.size(); i++) {
+            blocks.get(i).checkOutput(Files.readString(folder.resolve(i + ".out")));
+        }
+        assertThat(
+                page + " must show the output of a block",
+                blocks.stream().anyMatch(block -> !block.output().isEmpty()),
+                is(true));
+    }
+
+    /** The first block prints to {@code 0.out} and {@code 0.err} in the folder, and so on. */
+    private static Commands.Result runInOneShell(List<PageCommands.Block> blocks, Path folder) throws IOException {
         Checkout checkout = new Checkout(folder.resolve("checkout"));
         assertThat(Files.writeString(folder.resolve("jofka"), LAUNCHER).toFile().setExecutable(true), is(true));
         int rest = Ports.pairsTenApart(3);
@@ -106,15 +209,16 @@ class PagesIT {
                 "" + kafka,
                 "PEER",
                 "" + Ports.pairsTenApart(3)));
-        String commands = blocks(page).stream()
-                .map(PageCommands.Block::commands)
+        String commands = IntStream.range(0, blocks.size())
+                .mapToObj(i ->
+                        "exec >" + i + ".out 2>" + i + ".err\n" + blocks.get(i).commands())
                 .collect(Collectors.joining("\n"))
                 .replace("localhost:8080", "localhost:" + rest)
                 .replace("localhost:9092", "localhost:" + kafka);
         String start = (commands.contains("JOFKA_PROFILE") ? "" : "export JOFKA_SERVER=localhost:$REST\n")
                 + (commands.contains("./jofka up") ? "" : "./jofka up\n")
                 + (commands.contains("groups/billing") ? WITH_GROUP : "");
-        Commands.Result result = Commands.run(
+        return Commands.run(
                 Duration.ofMinutes(8),
                 List.of(
                         "bash",
@@ -123,6 +227,5 @@ class PagesIT {
                 new byte[0],
                 environment,
                 folder);
-        assertThat(result.out(), result.exit(), is(0));
     }
 }

@@ -196,6 +196,13 @@ final class SettingsTest {
             ```sh
             ./jofka config check jofka.kafka.port=9093 log.retention.ms=30d
             ```
+            ```text
+            SETTING ... VALUE ... SOURCE
+            ...
+            jofka.kafka.port ... 9093 ... argument
+            ...
+            log.retention.ms ... 2592000000 ... argument
+            ```
 
             - **Every setting takes effect or is reported.** An invalid value or a misspelled key stops the start. Anything else that looks like
               a setting and has no effect causes a warning. A stray key for the data directory, log retention or security stops the start;
