@@ -8,6 +8,11 @@
   <packaging>pom</packaging>
   <name>Jofka node: parent</name>
   <description>What the modules of the node share.</description>
+  <properties>
+    <!-- a release builds these modules with jofka-test, but publishes neither their sources nor their documentation -->
+    <maven.source.skip>true</maven.source.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId></dependency>

@@ -17,9 +17,24 @@ public record MavenProject(Path folder, Map<String, String> environment) {
 
     /** Creates the project and its repository in a folder. */
     public static MavenProject in(Path scratch) throws IOException {
+        return in(scratch, "-o");
+    }
+
+    /** The same with jofka-test, for a project whose other libraries Maven may download. */
+    public static MavenProject forTests(Path scratch) throws IOException {
+        MavenProject project = in(scratch, "-ntp");
+        install(
+                scratch.resolve("repository/io/jofka"),
+                "jofka-test",
+                "sdk-java/test/pom.xml",
+                "sdk-java/test/target/jofka-test-" + VERSION + ".jar");
+        return project;
+    }
+
+    private static MavenProject in(Path scratch, String option) throws IOException {
         Path folder = Files.createDirectory(scratch.resolve("first"));
         Path settings = Files.createDirectory(folder.resolve(".mvn")).resolve("maven.config");
-        Files.write(settings, List.of("-o", "-Dstyle.color=never", "-Dmaven.repo.local=" + repository(scratch)));
+        Files.write(settings, List.of(option, "-Dstyle.color=never", "-Dmaven.repo.local=" + repository(scratch)));
         String java = System.getProperty("java.home");
         return new MavenProject(
                 folder,

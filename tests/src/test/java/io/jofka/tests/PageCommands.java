@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,6 +58,21 @@ public final class PageCommands {
     public static int run(
             String page, TestNode node, Path folder, Map<String, String> environment, List<Process> programs)
             throws IOException {
+        return run(page, commands -> here(node, commands), folder, environment, programs);
+    }
+
+    /** All blocks of a page that needs no running node. */
+    public static int run(String page, Path folder, Map<String, String> environment) throws IOException {
+        return run(page, UnaryOperator.identity(), folder, environment, new ArrayList<>());
+    }
+
+    private static int run(
+            String page,
+            UnaryOperator<String> here,
+            Path folder,
+            Map<String, String> environment,
+            List<Process> programs)
+            throws IOException {
         List<Block> blocks = blocks(Files.readAllLines(Folders.root().resolve(page)));
         for (Block block : blocks) {
             if (block.commands().contains("kcat") && Commands.find("kcat").isEmpty()) {
@@ -72,7 +88,7 @@ public final class PageCommands {
             }
             Commands.Result result = Commands.run(
                     DEADLINE,
-                    List.of("bash", "-e", "-c", here(node, block.commands())),
+                    List.of("bash", "-e", "-c", here.apply(block.commands())),
                     new byte[0],
                     environment,
                     folder);

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("cluster")
 class PagesIT {
-    /** By {@code ReadmeIT}, {@code SdkPagesIT} and {@code StreamsPageIT}. */
+    /** By {@code ReadmeIT}, {@code SdkPagesIT}, {@code StreamsPageIT} and {@code TestingPageIT}. */
     private static final Set<String> RUN_ELSEWHERE = Set.of(
             "first-steps.md",
             "rest-produce.md",
@@ -43,7 +43,8 @@ class PagesIT {
             "schemas.md",
             "search.md",
             "sdk.md",
-            "streams.md");
+            "streams.md",
+            "testing.md");
 
     private static final String LAUNCHER = """
             #!/bin/bash

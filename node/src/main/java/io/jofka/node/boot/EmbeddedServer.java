@@ -6,10 +6,13 @@ import io.helidon.webserver.WebServer;
 import io.helidon.webserver.WebServerConfig;
 import io.helidon.webserver.http.HttpRouting;
 import io.jofka.node.boot.NodeAddresses.Advertised;
+import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.lab.ProcessFaults;
+import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.settings.Settings;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -17,12 +20,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A node on a plain web server, in a JVM that belongs to someone else. The module jofka-test calls the public members by
- * reflection from another class loader, so they use only types of the JDK. All calls must come from one thread.
+ * reflection from another class loader, so they use only types of the JDK. One thread must start and stop it.
  */
 public final class EmbeddedServer {
+    private static final int CHANGE_MS = 100;
+
     private final Map<String, String> given;
     private final NodeHost host;
-    private @Nullable NodeCore core;
+    private volatile @Nullable NodeCore core;
     private @Nullable WebServer server;
 
     /**
@@ -45,7 +50,7 @@ public final class EmbeddedServer {
     /**
      * Returns when the node serves all requests. Call {@link #stop} even if this fails.
      *
-     * @return the REST address and the Kafka address
+     * @return the REST address, the Kafka address, the id and the data folder
      * @throws IllegalStateException with the message for the operator
      */
     public List<String> start() {
@@ -87,7 +92,21 @@ public final class EmbeddedServer {
         String ownHost = NodeConfigFactory.ownHost(settings);
         return List.of(
                 built.scheme() + "://" + ReadyLine.shown(ownHost, listeners.get(0)),
-                ReadyLine.shown(ownHost, listeners.get(1)));
+                ReadyLine.shown(ownHost, listeners.get(1)),
+                Integer.toString(settings.integer("server.node-id")),
+                settings.path("jofka.data-dir").toString());
+    }
+
+    /** Whether the metadata of this started node shows the given nodes as active. If not, waits briefly for a change. */
+    public boolean awaitActive(List<Integer> ids) throws InterruptedException {
+        MetadataImages images = Objects.requireNonNull(core).images();
+        ClusterImage image = images.current();
+        boolean active = ids.stream()
+                .allMatch(id -> image.node(id).filter(node -> !node.fenced()).isPresent());
+        if (!active) {
+            images.await(image.index() + 1, CHANGE_MS);
+        }
+        return active;
     }
 
     /**

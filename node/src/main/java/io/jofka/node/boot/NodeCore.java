@@ -406,6 +406,10 @@ final class NodeCore implements AutoCloseable {
         }
     }
 
+    MetadataImages images() {
+        return metadata.images();
+    }
+
     /** How clients call REST: http or https. */
     String scheme() {
         return tls.forClients().isPresent() ? "https" : "http";

@@ -2,6 +2,7 @@ package io.jofka.node.boot;
 
 import io.jofka.node.boot.OrderlyStop.Component;
 import io.jofka.node.settings.Settings;
+import io.jofka.node.tier.TierSettings;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -25,6 +26,8 @@ final class NodeFactory {
                 Version.text(),
                 data,
                 settings.changed().isEmpty() ? "none" : String.join(", ", settings.changed()));
+        // jofka-test keeps the properties that an embedded node sets from its host
+        TierSettings.systemProperties(settings, System.getProperties()).forEach(System::setProperty);
         DataFolder.create(data);
         NodeCore core = assemble(settings, addresses, host);
         DataFolder.protect(data);

@@ -1,6 +1,8 @@
 package io.jofka.testing;
 
 import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,14 +20,18 @@ public final class EmbeddedNode implements AutoCloseable {
     private final @Nullable TemporaryFolder folder;
     private final URI restUri;
     private final String kafkaAddress;
+    private final int id;
+    private final Path dataFolder;
     private boolean closed;
 
-    private EmbeddedNode(NodeThread thread, @Nullable TemporaryFolder folder) {
-        this.thread = thread;
+    private EmbeddedNode(Map<String, String> settings, @Nullable TemporaryFolder folder) {
+        thread = new NodeThread(settings);
         this.folder = folder;
-        List<?> addresses = thread.start();
-        restUri = URI.create((String) addresses.get(0));
-        kafkaAddress = (String) addresses.get(1);
+        List<?> started = thread.start();
+        restUri = URI.create((String) started.get(0));
+        kafkaAddress = (String) started.get(1);
+        id = Integer.parseInt((String) started.get(2));
+        dataFolder = Path.of((String) started.get(3));
     }
 
     /** Starts a node on free ports of the loopback interface, with a temporary data folder. */
@@ -46,15 +52,29 @@ public final class EmbeddedNode implements AutoCloseable {
         all.putAll(settings);
         TemporaryFolder folder = all.getOrDefault(DATA_DIR, "").isEmpty() ? TemporaryFolder.create() : null;
         if (folder == null) {
-            return new EmbeddedNode(new NodeThread(all), null);
+            return new EmbeddedNode(all, null);
         }
         try {
             all.put(DATA_DIR, folder.path().toString());
-            return new EmbeddedNode(new NodeThread(all), folder);
+            return new EmbeddedNode(all, folder);
         } catch (RuntimeException e) {
             folder.close();
             throw e;
         }
+    }
+
+    /** The value of {@code server.node-id}. */
+    public int id() {
+        return id;
+    }
+
+    /** The value of {@code jofka.data-dir}. */
+    public Path dataFolder() {
+        return dataFolder;
+    }
+
+    void awaitActive(List<Integer> ids, Duration longest) {
+        thread.awaitActive(ids, longest);
     }
 
     /** The address of the REST API, such as {@code http://127.0.0.1:40123}. */

@@ -1,8 +1,10 @@
 package io.jofka.testing;
 
+import io.jofka.testing.isolation.DateTimer;
 import io.jofka.testing.isolation.NodeClassLoader;
 import io.jofka.testing.isolation.NodeTimer;
 import java.lang.reflect.InvocationTargetException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,17 +24,26 @@ final class NodeThread {
 
     private final String name;
     private final Map<String, String> settings;
+    private final String serverClass;
     private final Thread thread;
-    private final CompletableFuture<List<?>> addresses = new CompletableFuture<>();
+    private final CompletableFuture<List<?>> started = new CompletableFuture<>();
     /** Completes with whether leadership is to be handed over. */
     private final CompletableFuture<Boolean> stopRequest = new CompletableFuture<>();
 
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
     private final AtomicReference<@Nullable IllegalStateException> failure = new AtomicReference<>();
+    /** Null after the stop, so that a test which keeps its node does not keep the memory. */
+    private volatile @Nullable Object running;
+
     private volatile boolean killed;
     private boolean starting = true;
 
     NodeThread(Map<String, String> settings) {
+        this(settings, NodeClassLoader.shared(), SERVER);
+    }
+
+    NodeThread(Map<String, String> settings, ClassLoader loader, String serverClass) {
+        this.serverClass = serverClass;
         this.name = "Node " + settings.getOrDefault("server.node-id", "1");
         this.settings = Map.copyOf(settings);
         thread = Thread.ofPlatform()
@@ -40,14 +51,14 @@ final class NodeThread {
                 .daemon()
                 .inheritInheritableThreadLocals(false)
                 .unstarted(this::run);
-        thread.setContextClassLoader(NodeClassLoader.shared());
+        thread.setContextClassLoader(loader);
     }
 
-    /** Returns the REST address and the Kafka address. If it throws, the node has stopped. */
+    /** Returns the REST address, the Kafka address, the id and the data folder. If it throws, the node has stopped. */
     List<?> start() {
         thread.start();
         try {
-            return addresses.get();
+            return started.get();
         } catch (InterruptedException e) {
             stop(false);
             Thread.currentThread().interrupt();
@@ -69,6 +80,31 @@ final class NodeThread {
         return !ended.isDone();
     }
 
+    /** Waits until this node knows that the given nodes can take replicas, or has stopped. */
+    void awaitActive(List<Integer> ids, Duration longest) {
+        long deadline = System.nanoTime() + longest.toNanos();
+        for (Object server = running; server != null && isRunning(); server = running) {
+            if (areActive(server, ids)) {
+                return;
+            }
+            if (System.nanoTime() - deadline > 0) {
+                throw new IllegalStateException(name + " has not seen the nodes " + ids + " become active.");
+            }
+        }
+    }
+
+    private static boolean areActive(Object server, List<Integer> ids) {
+        try {
+            return (Boolean)
+                    server.getClass().getMethod("awaitActive", List.class).invoke(server, ids);
+        } catch (ReflectiveOperationException e) {
+            if (causeOf(e) instanceof InterruptedException) {
+                Thread.currentThread().interrupt();
+            }
+            throw new IllegalStateException("The wait for the nodes " + ids + " has ended early.", causeOf(e));
+        }
+    }
+
     boolean isKilled() {
         return killed;
     }
@@ -84,22 +120,25 @@ final class NodeThread {
     }
 
     private void run() {
+        DateTimer.acquire();
         try {
             Object server = createServer();
+            running = server;
             try {
-                addresses.complete(
-                        (List<?>) server.getClass().getMethod("start").invoke(server));
+                started.complete((List<?>) server.getClass().getMethod("start").invoke(server));
             } catch (InvocationTargetException e) {
-                addresses.completeExceptionally(causeOf(e));
+                started.completeExceptionally(causeOf(e));
                 stopRequest.complete(false);
             }
             endStart();
             server.getClass().getMethod("stop", boolean.class).invoke(server, stopRequest.join());
         } catch (ReflectiveOperationException | LinkageError e) {
             fail("an unexpected error occurred", causeOf(e));
-            addresses.completeExceptionally(e);
+            started.completeExceptionally(e);
         } finally {
+            running = null;
             NodeTimer.cancelOwn();
+            DateTimer.release();
             ended.complete(null);
         }
     }
@@ -118,7 +157,7 @@ final class NodeThread {
         BiConsumer<String, Throwable> failed = this::fail;
         Consumer<String> abandoned = this::abandon;
         Runnable kill = this::kill;
-        return Class.forName(SERVER, true, NodeClassLoader.shared())
+        return Class.forName(serverClass, true, thread.getContextClassLoader())
                 .getConstructor(Map.class, BiConsumer.class, Consumer.class, Runnable.class)
                 .newInstance(settings, failed, abandoned, kill);
     }

@@ -1,5 +1,6 @@
 /**
- * Nodes and clusters that run inside the JVM of a test. Start with {@link io.jofka.testing.EmbeddedNode}. All types are
+ * Nodes and clusters that run inside the JVM of a test. Start with {@link io.jofka.testing.JofkaTest} or, without
+ * JUnit, {@link io.jofka.testing.EmbeddedNode}. All types are
  * thread-safe.
  */
 @NullMarked

@@ -10,8 +10,10 @@ import io.grpc.stub.StreamObserver;
 import io.jofka.node.common.Network;
 import io.jofka.node.peer.proto.PeerRequest;
 import io.jofka.node.peer.proto.PeerResponse;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
@@ -49,6 +51,9 @@ final class PeerCalls {
     private final ServingLimits waitingLimits;
 
     private final ScheduledExecutorService timers;
+    /** The threads that serve a control call, or did so when this was closed. */
+    private final Set<Thread> controlThreads = ConcurrentHashMap.newKeySet();
+
     private volatile boolean closed;
 
     private record Served(Network.Call call, Network.Handler handler) {}
@@ -71,12 +76,33 @@ final class PeerCalls {
         closed = true;
     }
 
+    /**
+     * Call after the web server has stopped. It interrupts each thread only once, and that of an unanswered call may go on
+     * to wait for more data forever.
+     */
+    void endControlThreads(Duration longest) {
+        long deadline = System.nanoTime() + longest.toNanos();
+        try {
+            for (Thread thread : controlThreads) {
+                do {
+                    thread.interrupt();
+                } while (!thread.join(Duration.ofMillis(10)) && System.nanoTime() - deadline < 0);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     ServerServiceDefinition controlService() {
         return ServerServiceDefinition.builder(SERVICE)
                 .addMethod(CALL, ServerCalls.asyncUnaryCall((request, caller) -> {
+                    controlThreads.add(Thread.currentThread());
                     DeferredResponse answer = new DeferredResponse();
                     serve(false, request, answer);
                     answer.sendTo(caller);
+                    if (!closed) {
+                        controlThreads.remove(Thread.currentThread());
+                    }
                 }))
                 .build();
     }

@@ -17,6 +17,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -118,6 +119,10 @@ public final class PeerNetwork implements Network, AutoCloseable {
      */
     public void open() throws IOException {
         WebServer first = openControl();
+        if (!first.isRunning()) {
+            // the web server only logs why
+            throw new BindException("cannot listen on internal port " + config.port());
+        }
         try {
             bulk = openBulk();
             control = first;
@@ -130,6 +135,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
 
     private WebServer openControl() throws BindException {
         try {
+            requireFree();
             WebServerConfig.Builder server = WebServer.builder();
             encryption.ifPresent(tls -> tls.encrypt(server));
             return server.host(config.host())
@@ -145,9 +151,16 @@ public final class PeerNetwork implements Network, AutoCloseable {
                     .addRouting(GrpcRouting.builder().service(calls.controlService()))
                     .build()
                     .start();
-        } catch (RuntimeException e) {
+        } catch (IOException | RuntimeException e) {
             throw new BindException("cannot listen on internal port " + config.port() + ": "
                     + (e.getCause() == null ? e.getMessage() : e.getCause().getMessage()));
+        }
+    }
+
+    /** A web server that cannot listen logs a stack trace and keeps its socket. */
+    private void requireFree() throws IOException {
+        try (ServerSocket probe = new ServerSocket()) {
+            probe.bind(new InetSocketAddress(config.host(), config.port()));
         }
     }
 
@@ -298,6 +311,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
         WebServer first = control;
         if (first != null) {
             first.stop();
+            calls.endControlThreads(Duration.ofMillis(CLOSE_MS));
         }
         // the threads that would complete these calls end here
         waiting.values().forEach(PeerNetwork::end);

@@ -16,7 +16,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -115,6 +117,13 @@ public record TierSettings(
                 .filter(key -> tier.url().isEmpty() && !key.equals(URL) && settings.isSet(key))
                 .map(key -> key + " has no effect without " + URL)
                 .toList();
+    }
+
+    /** The system properties that the store needs before the node is assembled. */
+    public static Map<String, String> systemProperties(Settings settings, Properties current) {
+        return settings.text(URL).startsWith("s3:")
+                ? S3Store.systemProperties(!settings.text(ACCESS_KEY).isBlank(), current)
+                : Map.of();
     }
 
     boolean isFolder() {

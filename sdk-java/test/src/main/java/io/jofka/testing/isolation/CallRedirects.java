@@ -2,29 +2,40 @@ package io.jofka.testing.isolation;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /**
  * Points the calls of the node's classes at substitutes where they would change the whole JVM. A class loader does not
- * separate system properties or loggers, and libraries such as Helidon and Jersey set both without an option to prevent
- * it. Only references in the constant pool change (JVMS 4.4), no code.
+ * separate system properties, loggers or management beans, and libraries such as Helidon and Jersey change them, and start
+ * threads that never end, without an option to prevent it. Only references in the constant pool change (JVMS 4.4), no code.
  */
 final class CallRedirects {
-    /** Static methods of the JDK, by class. Their substitute has them with the same names and parameters. */
+    /**
+     * Static methods that a substitute has with the same names and parameters.
+     *
+     * @param callers how the names of the calling classes begin
+     */
+    private record Redirect(String callers, Set<String> methods, Class<?> substitute) {}
+
+    /** By the class that declares the methods. */
     private static final Map<String, Redirect> METHODS = Map.of(
             "java/lang/System",
-            new Redirect(Set.of("getProperty", "setProperty", "clearProperty", "getLogger"), NodeSystem.class),
+            new Redirect("", Set.of("getProperty", "setProperty", "clearProperty", "getLogger", "exit"), NodeJvm.class),
             "java/util/logging/Logger",
-            new Redirect(Set.of("getLogger"), NodeLogger.class));
+            new Redirect("", Set.of("getLogger"), NodeLogger.class),
+            "java/lang/management/ManagementFactory",
+            new Redirect("", Set.of("getPlatformMBeanServer"), NodeJvm.class),
+            "org/apache/kafka/common/utils/internals/Exit",
+            new Redirect("", Set.of("exit", "halt", "addShutdownHook"), NodeJvm.class),
+            "java/util/concurrent/Executors",
+            new Redirect("com.yammer.metrics.", Set.of("newScheduledThreadPool"), NodeJvm.class));
 
-    private static final List<Class<?>> SUBSTITUTES = List.of(NodeSystem.class, NodeLogger.class, NodeTimer.class);
-
-    private record Redirect(Set<String> names, Class<?> substitute) {}
-
-    /** Creates a timer that it never cancels. */
-    private static final String WEB_SERVER = "io.helidon.webserver.LoomServer";
+    /** Classes that create a timer and never cancel it, with the timer that they get instead. */
+    private static final Map<String, Class<?>> TIMERS = Map.of(
+            "io.helidon.webserver.LoomServer", NodeTimer.class, "io.helidon.http.DateTimeHelper", DateTimer.class);
 
     private static final int COUNT_AT = 8;
     private static final int UTF8 = 1;
@@ -39,6 +50,8 @@ final class CallRedirects {
     private final int[] positions;
 
     private final int poolEnd;
+    /** Each gets two constants at the end of the pool: its name, and the class of that name. */
+    private final List<Class<?>> substitutes = new ArrayList<>();
 
     private CallRedirects(byte[] bytes) {
         this.bytes = bytes;
@@ -56,7 +69,12 @@ final class CallRedirects {
     /** Returns the class file with its calls redirected. May change the given array. */
     static byte[] apply(String className, byte[] classFile) {
         CallRedirects redirects = new CallRedirects(classFile);
-        return redirects.redirect(className.equals(WEB_SERVER)) ? redirects.withSubstitutes() : classFile;
+        redirects.redirectMethods(className);
+        Class<?> timer = TIMERS.get(className);
+        if (timer != null) {
+            redirects.replaceTimer(timer);
+        }
+        return redirects.substitutes.isEmpty() ? classFile : redirects.withSubstitutes();
     }
 
     private int size(int at) {
@@ -70,27 +88,30 @@ final class CallRedirects {
         };
     }
 
-    /** Refers to the constants that {@link #withSubstitutes} appends. Returns whether anything has changed. */
-    private boolean redirect(boolean replacesTimer) {
-        boolean changed = false;
+    private void redirectMethods(String caller) {
         for (int at : positions) {
             Redirect redirect = at != 0 && bytes[at] == METHOD ? METHODS.get(text(follow(at + 1) + 1)) : null;
-            if (redirect != null && redirect.names().contains(text(follow(at + 3) + 1))) {
+            if (redirect != null
+                    && caller.startsWith(redirect.callers())
+                    && redirect.methods().contains(text(follow(at + 3) + 1))) {
                 file.putChar(at + 1, (char) (indexOfName(redirect.substitute()) + 1));
-                changed = true;
             }
         }
-        for (int at : replacesTimer ? positions : new int[0]) {
+    }
+
+    private void replaceTimer(Class<?> timer) {
+        for (int at : positions) {
             if (at != 0 && bytes[at] == CLASS && text(at + 1).equals("java/util/Timer")) {
-                file.putChar(at + 1, (char) indexOfName(NodeTimer.class));
-                changed = true;
+                file.putChar(at + 1, (char) indexOfName(timer));
             }
         }
-        return changed;
     }
 
     private int indexOfName(Class<?> substitute) {
-        return positions.length + 2 * SUBSTITUTES.indexOf(substitute);
+        if (!substitutes.contains(substitute)) {
+            substitutes.add(substitute);
+        }
+        return positions.length + 2 * substitutes.indexOf(substitute);
     }
 
     /** The position of the constant whose index is at this position. */
@@ -103,12 +124,11 @@ final class CallRedirects {
         return new String(bytes, at + 3, file.getChar(at + 1), StandardCharsets.ISO_8859_1);
     }
 
-    /** Appends two constants for each substitute: its name, and the class of that name. */
     private byte[] withSubstitutes() {
-        int added = SUBSTITUTES.stream().mapToInt(type -> 6 + name(type).length).sum();
+        int added = substitutes.stream().mapToInt(type -> 6 + name(type).length).sum();
         ByteBuffer result = ByteBuffer.allocate(bytes.length + added);
-        result.put(bytes, 0, poolEnd).putChar(COUNT_AT, (char) (positions.length + 2 * SUBSTITUTES.size()));
-        for (Class<?> substitute : SUBSTITUTES) {
+        result.put(bytes, 0, poolEnd).putChar(COUNT_AT, (char) (positions.length + 2 * substitutes.size()));
+        for (Class<?> substitute : substitutes) {
             byte[] name = name(substitute);
             result.put((byte) UTF8).putChar((char) name.length).put(name);
             result.put((byte) CLASS).putChar((char) indexOfName(substitute));

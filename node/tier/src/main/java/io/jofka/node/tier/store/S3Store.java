@@ -10,10 +10,13 @@ import java.net.UnknownHostException;
 import java.nio.file.NoSuchFileException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -40,6 +43,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 /** An S3-compatible bucket, through the AWS SDK. Most stores fail with the SDK's default checksums. */
 public final class S3Store implements BlockingStore {
     private static final int RANGE_NOT_SATISFIABLE = 416;
+    private static final String CONNECTIONS = "http.maxConnections";
 
     private final Bucket bucket;
     private final Duration silence;
@@ -56,13 +60,6 @@ public final class S3Store implements BlockingStore {
         this.bucket = bucket;
         this.silence = silence;
         boolean looksUp = bucket.accessKey().isEmpty();
-        if (!looksUp) {
-            // the builder parses these files even if it is given another profile
-            System.setProperty("aws.configFile", "/dev/null");
-            System.setProperty("aws.sharedCredentialsFile", "/dev/null");
-        }
-        // the JDK would keep only five connections open
-        System.getProperties().putIfAbsent("http.maxConnections", Integer.toString(PooledStore.THREADS));
         UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder();
         bucket.trust().ifPresent(trust -> http.tlsTrustManagersProvider(() -> new TrustManager[] {trust}));
         S3ClientBuilder builder = S3Client.builder()
@@ -95,6 +92,25 @@ public final class S3Store implements BlockingStore {
         }
         client = builder.overrideConfiguration(overrides -> overrides.retryStrategy(RetryMode.STANDARD))
                 .build();
+    }
+
+    /**
+     * The system properties that a store needs before it is created. Only the owner of the JVM may set them.
+     *
+     * @param hasKeys whether the settings have the credentials
+     */
+    public static Map<String, String> systemProperties(boolean hasKeys, Properties current) {
+        Map<String, String> properties = new HashMap<>();
+        if (hasKeys) {
+            // the builder parses these files even if it is given another profile
+            properties.put("aws.configFile", "/dev/null");
+            properties.put("aws.sharedCredentialsFile", "/dev/null");
+        }
+        if (!current.containsKey(CONNECTIONS)) {
+            // the JDK would keep only five connections open
+            properties.put(CONNECTIONS, Integer.toString(PooledStore.THREADS));
+        }
+        return properties;
     }
 
     @Override

@@ -17,8 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -28,7 +26,7 @@ import java.util.stream.Collectors;
  * People decide about them. Thread-safe.
  */
 final class HangingTransactions {
-    private static final int PERIOD_S = 60;
+    static final int PERIOD_S = 60;
     private static final int TIMEOUT_MS = 10_000;
     /** Maximum transactions that the coordinators are asked about at once; the others have their turn later. */
     private static final int MAX_ASKED = 1_000;
@@ -61,13 +59,6 @@ final class HangingTransactions {
     /** The number that the last round has found. */
     int count() {
         return reported.size();
-    }
-
-    /** Looks for them every minute, as long as the process runs. */
-    void start(Executor threads) {
-        CompletableFuture.delayedExecutor(PERIOD_S, TimeUnit.SECONDS, threads).execute(() -> {
-            var _ = look().whenComplete((_, _) -> start(threads));
-        });
     }
 
     /** Reports those that were not reported before. */

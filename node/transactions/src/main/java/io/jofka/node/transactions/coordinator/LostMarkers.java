@@ -15,8 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
@@ -24,7 +22,7 @@ import java.util.stream.Collectors;
  * coordinator no longer remembers become {@link HangingTransactions}. Thread-safe.
  */
 final class LostMarkers {
-    private static final int PERIOD_S = 2;
+    static final int PERIOD_S = 2;
     private static final int TIMEOUT_MS = 10_000;
     private static final int MAX_ASKED = 1_000;
 
@@ -44,13 +42,6 @@ final class LostMarkers {
         this.open = open;
         this.search = search;
         this.events = events;
-    }
-
-    /** Looks for them as long as the process runs. */
-    void start(Executor threads) {
-        CompletableFuture.delayedExecutor(PERIOD_S, TimeUnit.SECONDS, threads).execute(() -> {
-            var _ = look().whenComplete((_, _) -> start(threads));
-        });
     }
 
     /** Asks the coordinators about each transaction that a new leader has found open, until they answer. */

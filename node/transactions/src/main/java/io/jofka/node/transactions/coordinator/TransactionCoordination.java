@@ -61,7 +61,7 @@ public final class TransactionCoordination implements TransactionalProducers, Au
     private final ShardRouter<TransactionRequest<?>> router;
     private final TransactionMetrics metrics;
     private final HangingTransactions hanging;
-    private final LostMarkers lostMarkers;
+    private final List<PeriodicCheck> checks;
     private final Executor threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("jofka-transactions-", 0).factory());
 
@@ -100,7 +100,10 @@ public final class TransactionCoordination implements TransactionalProducers, Au
                 topicId -> images.current().topic(topicId).map(TopicImage::name).orElse(topicId.toString()),
                 node.events(),
                 settings.maxTimeoutMs() + TimeUnit.MINUTES.toMillis(1));
-        this.lostMarkers = new LostMarkers(broker.openTransactions(), search::find, node.events());
+        LostMarkers lostMarkers = new LostMarkers(broker.openTransactions(), search::find, node.events());
+        this.checks = List.of(
+                new PeriodicCheck(HangingTransactions.PERIOD_S, threads, hanging::look),
+                new PeriodicCheck(LostMarkers.PERIOD_S, threads, lostMarkers::look));
         metrics.watch(shards.here()::stats, hanging::count);
         calls.serve(this::admitHere, this::admitHere, leaders, this, search::findHere);
         broker.admitting((partition, producer) -> metrics.timed(metrics.admission, admit(partition, producer)));
@@ -109,8 +112,7 @@ public final class TransactionCoordination implements TransactionalProducers, Au
     /** Starts to coordinate the shards that this node leads. */
     public void start() {
         router.start();
-        hanging.start(threads);
-        lostMarkers.start(threads);
+        checks.forEach(PeriodicCheck::start);
     }
 
     @Override
@@ -215,7 +217,7 @@ public final class TransactionCoordination implements TransactionalProducers, Au
 
     @Override
     public void close() {
-
+        checks.forEach(PeriodicCheck::close);
         shards.close();
     }
 }

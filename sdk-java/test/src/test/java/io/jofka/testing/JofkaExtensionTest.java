@@ -1,0 +1,176 @@
+package io.jofka.testing;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.hasSize;
+import static org.hamcrest.Matchers.is;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import io.jofka.api.model.TopicSpec;
+import io.jofka.sdk.JofkaClient;
+import java.net.URI;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
+
+/** Runs the static classes in this one as the tests of a user. */
+@Timeout(300)
+class JofkaExtensionTest {
+    private static final Set<EmbeddedNode> SEEN = ConcurrentHashMap.newKeySet();
+
+    @BeforeEach
+    void forget() {
+        SEEN.clear();
+    }
+
+    @JofkaTest(settings = "num.partitions = 4")
+    static class Annotated {
+        Annotated(EmbeddedNode node) {
+            SEEN.add(node);
+        }
+
+        @BeforeAll
+        static void createTopic(JofkaClient client) {
+            client.admin().topics().create(new TopicSpec("t", null, null, null, null));
+        }
+
+        @Test
+        void hasTheSetting(JofkaClient client) {
+            try (client) {
+                assertThat(client.admin().topics().partitions("t"), hasSize(4));
+            }
+        }
+
+        @Nested
+        class Inner {
+            @Test
+            void hasTheTopic(JofkaClient client, EmbeddedCluster cluster) throws Exception {
+                SEEN.addAll(cluster.nodes());
+                Records.write(client, "t", "hello");
+                assertThat(Records.read(client, "t", 1), contains("hello"));
+            }
+        }
+    }
+
+    @Test
+    void theAnnotationSharesANodeWithNestedClasses() {
+        assertThat(failures(Annotated.class, 2), is(empty()));
+        assertStopped(1);
+    }
+
+    static class StaticField {
+        @RegisterExtension
+        static final JofkaExtension JOFKA = JofkaExtension.create();
+
+        private static final URI EARLY = JOFKA.restUri();
+
+        @RepeatedTest(2)
+        void hasTheNodeThatWasNeededEarly(EmbeddedNode node) {
+            SEEN.add(node);
+            assertThat(node.restUri(), is(EARLY));
+            assertThat(JOFKA.kafkaAddress(), is(node.kafkaAddress()));
+        }
+    }
+
+    @Test
+    void aStaticFieldSharesANode() {
+        assertThat(failures(StaticField.class, 2), is(empty()));
+        assertStopped(1);
+    }
+
+    static class InstanceField {
+        @RegisterExtension
+        final JofkaExtension jofka = JofkaExtension.create().withSetting("jofka.rack", "a");
+
+        @RepeatedTest(2)
+        void beginsWithoutTopics() {
+            SEEN.add(jofka.cluster().node(1));
+            assertThat(jofka.client().admin().topics().list("t"), is(empty()));
+            jofka.client().admin().topics().create("t", 1);
+        }
+    }
+
+    @Test
+    void anInstanceFieldGivesEachTestANode() {
+        assertThat(failures(InstanceField.class, 2), is(empty()));
+        assertStopped(2);
+    }
+
+    @JofkaTest(settings = "jofka.rack")
+    static class WithoutValue {
+        @Test
+        void neverRuns(EmbeddedNode node) {
+            SEEN.add(node);
+        }
+    }
+
+    @Test
+    void aSettingNeedsAValue() {
+        assertThat(failures(WithoutValue.class, 0), contains(containsString("not of the form key=value")));
+    }
+
+    static class WithFault {
+        @RegisterExtension
+        static final JofkaExtension JOFKA = JofkaExtension.create().withNodes(3);
+
+        @Test
+        void breaksANode(EmbeddedCluster cluster, JofkaClient client) throws Exception {
+            SEEN.addAll(cluster.nodes());
+            int leader = Objects.requireNonNull(client.admin().quorum().get().leader());
+            EmbeddedNode broken = cluster.node(leader % 3 + 1);
+            // the node cannot store its vote in the next election
+            Files.move(
+                    broken.dataFolder().resolve("metadata"), broken.dataFolder().resolve("moved"));
+            cluster.node(leader).closeWithoutHandover();
+            Await.until("the broken node runs", broken::isRunning, is(false));
+            assertThat(
+                    Http.get(cluster.node(broken.id() % 3 + 1), "/health/live").statusCode(), is(200));
+        }
+    }
+
+    @Test
+    void aFatalFaultEndsOnlyItsNodeAndFailsTheTestAndItsClass() {
+        String fault = "has failed: The metadata log failed";
+        assertThat(failures(WithFault.class, 0), contains(List.of(containsString(fault), containsString(fault))));
+        assertStopped(3);
+    }
+
+    private static void assertStopped(int nodes) {
+        assertThat(SEEN, hasSize(nodes));
+        for (EmbeddedNode node : SEEN) {
+            assertThat(node.isRunning(), is(false));
+            assertThat(Files.exists(node.dataFolder()), is(false));
+        }
+    }
+
+    private static List<String> failures(Class<?> tests, long passing) {
+        SummaryGeneratingListener listener = new SummaryGeneratingListener();
+        LauncherFactory.create()
+                .execute(
+                        LauncherDiscoveryRequestBuilder.request()
+                                .selectors(selectClass(tests))
+                                .build(),
+                        listener);
+        TestExecutionSummary summary = listener.getSummary();
+        List<String> failures = summary.getFailures().stream()
+                .map(failure -> failure.getException().toString())
+                .toList();
+        assertThat(failures.toString(), summary.getTestsSucceededCount(), is(passing));
+        return failures;
+    }
+}
