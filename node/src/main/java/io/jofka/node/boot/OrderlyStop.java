@@ -13,24 +13,24 @@ final class OrderlyStop implements AutoCloseable {
     private static final System.Logger LOGGER = System.getLogger(OrderlyStop.class.getName());
     private static final int LIMIT_S = 90;
 
-    private final long limitMs;
+    private final Deadline deadline;
     private final Consumer<String> late;
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile String current = "";
 
     /**
-     * @param limitMs counted from the first step
+     * @param deadline counted from the first step
      * @param late called with the current step if the deadline passes before {@link #close}
      */
-    OrderlyStop(long limitMs, Consumer<String> late) {
-        this.limitMs = limitMs;
+    OrderlyStop(Deadline deadline, Consumer<String> late) {
+        this.deadline = deadline;
         this.late = late;
     }
 
     /** With the time limit of a node. */
     static OrderlyStop of(NodeHost host) {
         return new OrderlyStop(
-                TimeUnit.SECONDS.toMillis(LIMIT_S),
+                ended -> ended.await(LIMIT_S, TimeUnit.SECONDS),
                 step -> host.abandon(
                         "not stopped after " + LIMIT_S + " s, because closing this takes too long: " + step));
     }
@@ -40,6 +40,11 @@ final class OrderlyStop implements AutoCloseable {
 
     void steps(Iterable<Component> components) {
         components.forEach(component -> step(component.name(), component.close()));
+    }
+
+    interface Deadline {
+        /** Returns false if the deadline passes before the latch opens. */
+        boolean await(CountDownLatch ended) throws InterruptedException;
     }
 
     interface Step {
@@ -63,7 +68,7 @@ final class OrderlyStop implements AutoCloseable {
 
     private void watch() {
         try {
-            if (!ended.await(limitMs, TimeUnit.MILLISECONDS)) {
+            if (!deadline.await(ended)) {
                 late.accept(current);
             }
         } catch (InterruptedException e) {

@@ -3,11 +3,14 @@ package io.jofka.node.boot;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.is;
 
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 final class OrderlyStopTest {
@@ -16,7 +19,7 @@ final class OrderlyStopTest {
 
     @Test
     void aFailureDoesNotKeepTheNextComponentOpen() {
-        try (OrderlyStop stop = new OrderlyStop(60_000, late::add)) {
+        try (OrderlyStop stop = new OrderlyStop(ended -> ended.await(1, TimeUnit.HOURS), late::add)) {
             stop.step("first", () -> {
                 closed.add("first");
                 throw new IOException("expected by this test");
@@ -30,13 +33,24 @@ final class OrderlyStopTest {
     @Test
     void allStepsShareOneDeadlineAndTheOneThatTakesTooLongIsNamed() {
         CountDownLatch stuck = new CountDownLatch(1);
-        try (OrderlyStop stop = new OrderlyStop(5_000, what -> {
+        CountDownLatch passed = new CountDownLatch(1);
+        AtomicInteger deadlines = new AtomicInteger();
+        OrderlyStop.Deadline deadline = _ -> {
+            deadlines.incrementAndGet();
+            passed.await();
+            return false;
+        };
+        try (OrderlyStop stop = new OrderlyStop(deadline, what -> {
             late.add(what);
             stuck.countDown();
         })) {
             stop.step("quick", () -> closed.add("quick"));
-            stop.step("stuck", stuck::await);
+            stop.step("stuck", () -> {
+                passed.countDown();
+                stuck.await();
+            });
         }
         assertThat(late, contains("stuck"));
+        assertThat(deadlines.get(), is(1));
     }
 }

@@ -17,7 +17,6 @@ record Job(TestClass testClass, Kind kind, String tags, List<String> methods) {
         MODEL("model checks"),
         BLACK_BOX("black-box tests"),
         CLUSTER("clusters of processes"),
-        ALONE("tests that run alone"),
         LAST("checks of the run");
 
         private final String title;
@@ -33,8 +32,6 @@ record Job(TestClass testClass, Kind kind, String tags, List<String> methods) {
         static Kind of(TestClass testClass, Set<String> tags) {
             if (tags.contains("last")) {
                 return LAST;
-            } else if (tags.contains("alone")) {
-                return ALONE;
             } else if (tags.contains("cluster")) {
                 return CLUSTER;
             } else if (testClass.isBlackBox()) {

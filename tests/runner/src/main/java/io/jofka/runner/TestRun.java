@@ -3,6 +3,7 @@ package io.jofka.runner;
 import io.jofka.runner.Job.Kind;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -35,10 +36,9 @@ final class TestRun {
                     .toList()
                     .forEach(CompletableFuture::join);
         }
-        for (Kind kind : List.of(Kind.ALONE, Kind.LAST)) {
-            var each = jobs.stream().filter(job -> job.kind() == kind).iterator();
-            runLane(_ -> each.hasNext() ? Optional.of(each.next()) : Optional.empty());
-        }
+        Iterator<Job> last =
+                jobs.stream().filter(job -> job.kind() == Kind.LAST).iterator();
+        runLane(_ -> last.hasNext() ? Optional.of(last.next()) : Optional.empty());
     }
 
     private void runLane(Function<@Nullable Job, Optional<Job>> after) {

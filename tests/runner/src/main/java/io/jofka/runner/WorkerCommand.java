@@ -35,7 +35,6 @@ record WorkerCommand(Project project, Map<String, String> properties) {
         command.addAll(JVM);
         // black-box tests also hold embedded nodes
         command.add(job.testClass().isBlackBox() ? "-Xmx1536m" : "-Xmx1g");
-        command.add("-Djofka.root=" + project.root());
         if (job.testClass().isBlackBox()) {
             command.add("-Djava.util.logging.config.file=" + project.root().resolve("tests/logging.properties"));
         }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Commands and defaults around topics with one replica, and a node that is down. */
 class OfflinePartitionIT {
     @RegisterExtension
-    static final SharedCluster SHARED = SharedCluster.ofClass(() -> TestCluster.embedded("offline-partition", 3));
+    static final SharedCluster SHARED = SharedCluster.embedded("offline-partition");
 
     @Test
     void aBackupNamesThePartitionThatItLacks(@TempDir Path folder) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Clients may use any node, whether it leads their partition or not. */
 class ForwardingIT {
     @RegisterExtension
-    static final SharedCluster SHARED = SharedCluster.ofClass(() -> TestCluster.embedded("forwarding", 3));
+    static final SharedCluster SHARED = SharedCluster.embedded("forwarding");
 
     private final TestCluster cluster = SHARED.get();
 

@@ -4,7 +4,6 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.greaterThanOrEqualTo;
 import static org.hamcrest.Matchers.is;
-import static org.hamcrest.Matchers.lessThanOrEqualTo;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.oneOf;
 
@@ -25,13 +24,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The failure lab of the REST API on three nodes under load, every verb; and what an isolated leader still does. */
-@Tag("alone")
+@Tag("cluster")
 class LabIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
-    private static final int ISOLATED_S = 10;
+    private static final int BRIEF_ISOLATION_S = 2;
 
     /** A session of 1.5 s, and an election. The benchmarks measure the median. */
-    private static final long OTHERS_GO_ON_MS = TimeGoal.millis(3_000);
+    private static final long OTHERS_GO_ON_MS = 3_000;
 
     private static final ClusterSupervisor SUPERVISOR = new ClusterSupervisor();
 
@@ -44,7 +43,8 @@ class LabIT {
         TestCluster started = TestCluster.start(
                 "lab",
                 3,
-                options -> options.withProperty("jofka.lab.enabled", "true")
+                options -> TimeGoal.sessions(options)
+                        .withProperty("jofka.lab.enabled", "true")
                         .withProperty("jofka.lab.supervisor", SUPERVISOR.program()));
         SUPERVISOR.supervise(started);
         return started;
@@ -81,7 +81,7 @@ class LabIT {
     }
 
     @Test
-    void aLeaderThatIsIsolatedForTenSecondsAcknowledgesNothingAndIsReplaced() {
+    void aLeaderThatIsIsolatedAcknowledgesNothingAndIsReplaced() {
         UnderLoad.run(cluster, "isolated", clients -> {
             // else the quorum elects first, and that takes its time too
             int other = cluster.controller();
@@ -94,7 +94,7 @@ class LabIT {
             assertThat(cluster.leader("probe", 0), is(leader));
             clients.burst();
             long began = System.nanoTime();
-            lab(other, "isolate", leader, "{\"ttlSeconds\":" + ISOLATED_S + "}");
+            lab(other, "isolate", leader, "{\"ttlSeconds\":600}");
             cluster.awaitDeposed(other, leader);
             long electedMs = sinceMs(began);
             Await.until(
@@ -118,11 +118,13 @@ class LabIT {
                     "it does not say that it leads the quorum",
                     api(leader).get("/raft").orFail().json().path("role").asText(),
                     not(is("leader")));
-            assertThat("still isolated", sinceMs(began), lessThanOrEqualTo(1_000L * ISOLATED_S));
+            TimeGoal.report("until the others acknowledge", goneOnMs, OTHERS_GO_ON_MS);
 
+            lab(leader, "heal", leader, "");
+            long again = System.nanoTime();
+            lab(leader, "isolate", leader, "{\"ttlSeconds\":" + BRIEF_ISOLATION_S + "}");
             awaitNoFault(leader);
-            assertThat("it ended by itself", sinceMs(began), greaterThanOrEqualTo(1_000L * ISOLATED_S));
-            assertThat(goneOnMs, lessThanOrEqualTo(OTHERS_GO_ON_MS));
+            assertThat("it ended by itself", sinceMs(again), greaterThanOrEqualTo(1_000L * BRIEF_ISOLATION_S));
         });
     }
 

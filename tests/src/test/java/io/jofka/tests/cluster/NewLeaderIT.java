@@ -24,7 +24,7 @@ class NewLeaderIT {
     private static final int PAGES = 100;
 
     @RegisterExtension
-    static final SharedCluster SHARED = SharedCluster.ofClass(() -> TestCluster.embedded("new-leader", 3));
+    static final SharedCluster SHARED = SharedCluster.embedded("new-leader");
 
     private static Rest.Answer post(Rest rest, String topicAndQuery, int partition) {
         return rest.post("/topics/" + topicAndQuery, "{\"records\":[{\"partition\":" + partition + ",\"value\":1}]}");

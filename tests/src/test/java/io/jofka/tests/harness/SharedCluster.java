@@ -26,13 +26,13 @@ public final class SharedCluster implements AfterEachCallback, AfterAllCallback 
             new SharedCluster(() -> TestCluster.start("common", 3, SharedCluster::commonOptions), true);
 
     private final Supplier<TestCluster> start;
-    private final boolean isCommon;
+    private final boolean deletesTopics;
     private @Nullable TestCluster cluster;
     private boolean isTaken;
 
-    private SharedCluster(Supplier<TestCluster> start, boolean isCommon) {
+    private SharedCluster(Supplier<TestCluster> start, boolean deletesTopics) {
         this.start = start;
-        this.isCommon = isCommon;
+        this.deletesTopics = deletesTopics;
     }
 
     /**
@@ -45,6 +45,11 @@ public final class SharedCluster implements AfterEachCallback, AfterAllCallback 
 
     private static NodeOptions commonOptions(NodeOptions options) {
         return options.withLongSessions().withProperty("jofka.groups.partitions", "" + COORDINATORS);
+    }
+
+    /** Three embedded nodes for the tests of one class. Each test finds them without topics. */
+    public static SharedCluster embedded(String name) {
+        return new SharedCluster(() -> TestCluster.embedded(name, 3, SharedCluster::commonOptions), true);
     }
 
     /** A cluster for the tests of one class. It keeps what they create. */
@@ -100,7 +105,7 @@ public final class SharedCluster implements AfterEachCallback, AfterAllCallback 
                         + used.node(id).logTail());
             }
         }
-        if (isCommon) {
+        if (deletesTopics) {
             used.awaitOnline();
             // a request of the last clients may create an internal topic again
             Await.until(
@@ -123,7 +128,7 @@ public final class SharedCluster implements AfterEachCallback, AfterAllCallback 
 
     @Override
     public void afterAll(ExtensionContext context) {
-        if (!isCommon) {
+        if (!equals(COMMON)) {
             discard();
         }
     }

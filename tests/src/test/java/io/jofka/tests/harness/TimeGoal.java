@@ -1,15 +1,26 @@
 package io.jofka.tests.harness;
 
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.lessThanOrEqualTo;
+
 /**
- * Upper bounds on times that an idle machine keeps, but that Jofka does not guarantee. They apply as they are with {@code
- * -Dstrict.times=true}; otherwise three times as much is allowed, so that a slow machine does not fail a test.
+ * Times that an idle machine keeps, but that Jofka does not guarantee. They are printed, and with {@code -Dstrict.times=true}
+ * also asserted.
  */
 public final class TimeGoal {
-    private static final int SLACK = 3;
+    private static final boolean IS_STRICT = Boolean.getBoolean("strict.times");
 
     private TimeGoal() {}
 
-    public static long millis(long goal) {
-        return Boolean.getBoolean("strict.times") ? goal : SLACK * goal;
+    /** The goals apply to the default sessions, which only an idle machine keeps. */
+    public static NodeOptions sessions(NodeOptions options) {
+        return IS_STRICT ? options : options.withLongSessions();
+    }
+
+    public static void report(String what, long millis, long goalMillis) {
+        System.out.println(what + ": " + millis + " ms; the goal is " + goalMillis + " ms");
+        if (IS_STRICT) {
+            assertThat(what, millis, lessThanOrEqualTo(goalMillis));
+        }
     }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A producer continues on a topic that was created again with another leader, and its batches keep their order. */
 class NewProducerOrderIT {
     @RegisterExtension
-    static final SharedCluster SHARED = SharedCluster.ofClass(() -> TestCluster.embedded("new-producer-order", 3));
+    static final SharedCluster SHARED = SharedCluster.embedded("new-producer-order");
 
     private final TestCluster cluster = SHARED.get();
 

@@ -269,12 +269,13 @@ class StreamsIT {
         Topology topology = counting("clicks-app", in, "click-counts");
         try (Streams stays = Streams.start(client, topology, folder("shared"))) {
             assertThat(stays.awaitReady(DEADLINE), is(true));
-            try (Streams leaves = Streams.start(client, topology, folder("shared"))) {
+            try (Streams leaves =
+                    Streams.start(client, topology, folder("shared").sessionTimeout(Duration.ofMinutes(20)))) {
                 assertThat(leaves.awaitReady(DEADLINE), is(true));
                 producer.send("clicks", "a", "x").join();
                 awaitLatest("click-counts", Serde.int64(), Map.of("a", 1L));
             }
-            long began = System.nanoTime();
+            // unless it has told the group, the other member waits for the end of its session
             for (String key : List.of("a", "b", "c", "d", "e", "f", "g", "h")) {
                 producer.send("clicks", key, "x").join();
             }
@@ -282,8 +283,6 @@ class StreamsIT {
                     "click-counts",
                     Serde.int64(),
                     Map.of("a", 2L, "b", 1L, "c", 1L, "d", 1L, "e", 1L, "f", 1L, "g", 1L, "h", 1L));
-            // without its word, the others would wait for the end of its session
-            assertThat(System.nanoTime() - began, lessThan(Duration.ofSeconds(9).toNanos()));
         }
     }
 

@@ -20,10 +20,12 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** kill -9 at any moment, again and again on the same folder: what was acknowledged is there, under the same id. */
+@Tag("slow")
 class MetadataKillTest {
     private static final int KILLS = 12;
 
