@@ -59,6 +59,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -114,6 +115,7 @@ final class NodeCore implements AutoCloseable {
     private final List<NodeFeature> features = new ArrayList<>();
     private final KafkaListener kafka;
     private volatile boolean registered;
+    private final CarrierWatchdog carriers = new CarrierWatchdog(Duration.ofSeconds(1));
     private final ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("jofka-ticker").daemon().factory());
 
@@ -165,6 +167,7 @@ final class NodeCore implements AutoCloseable {
         kafka = kafkaListener().limitedBy(metadata.images(), metadata.configs());
         ScheduledFuture<?> _ = ticker.scheduleWithFixedDelay(this::sweep, 1, 1, TimeUnit.SECONDS);
         tls.watch(ticker, events, metrics);
+        carriers.start();
     }
 
     private PeerNetwork peerNetwork(ClusterSettings cluster, Consumer<Component> opened) {
@@ -459,6 +462,7 @@ final class NodeCore implements AutoCloseable {
             stop.step("internal network", net::close);
         }
         ticker.shutdownNow();
+        carriers.close();
         processGauges.close();
         stop.close();
         LOGGER.log(System.Logger.Level.INFO, "stopped");
