@@ -16,9 +16,11 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The rules of docs/internals/architecture.md that the dependencies between modules do not enforce. */
+@Tag("slow")
 final class LayersTest {
     private static final String ROOT = "io.jofka.node.";
 

@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ import picocli.CommandLine;
  * Every option of every command, and every pair of them, changes what the command does, or the command fails. What it
  * does is what it prints, sends and stores.
  */
+@Tag("share-5")
 class OptionsIT {
     private static final String JSON = "--output=json";
 

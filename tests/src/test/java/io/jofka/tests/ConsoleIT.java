@@ -35,7 +35,7 @@ class ConsoleIT {
     }
 
     @Test
-    @Tag("rotating")
+    @Tag("share-2")
     void everyScreenDoesItsJob(@TempDir Path scratch) {
         run(System.getProperty("console.tests", "screens"), scratch);
     }

@@ -20,9 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every shell script of the repository passes shellcheck, with the files that it sources. */
+@Tag("slow")
 class ShellScriptsTest {
     private static final Set<String> SKIPPED = Set.of("target", "node_modules", ".git", ".jofka", "data");
     private static final Pattern SHELL = Pattern.compile("#!.*[/ ](ba|da)?sh\\b.*");

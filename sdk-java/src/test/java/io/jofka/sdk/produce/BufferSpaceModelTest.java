@@ -5,9 +5,11 @@ import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
 import org.jetbrains.lincheck.datastructures.Validate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A model checker runs a few records in every order in which their accesses to memory can interleave. */
+@Tag("slow")
 final class BufferSpaceModelTest {
     public static final class Records {
         private static final long SIZE = 3;

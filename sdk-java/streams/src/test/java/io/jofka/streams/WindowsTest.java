@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WindowsTest {
@@ -140,6 +141,7 @@ class WindowsTest {
 
     /** The results are those of a plain loop, whatever the tasks do, also behind a topic that all of them write. */
     @Test
+    @Tag("slow")
     void countsPerMinuteAreExactInEveryOrder() {
         Topology topology = new Topology("app");
         topology.stream(CLICKS)

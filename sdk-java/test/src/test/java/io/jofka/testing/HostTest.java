@@ -6,10 +6,12 @@ import static org.hamcrest.Matchers.is;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What nodes do to the JVM that they run in. It is a new one, since other tests may have started nodes in this one. */
+@Tag("slow")
 class HostTest {
     @Test
     void nodesIgnoreTheSettingsOfTheirHostAndLeaveNothingBehind(@TempDir Path folder) throws Exception {

@@ -125,7 +125,8 @@ public final class Worker implements TestExecutionListener {
         boolean isOneOfSeveral = test.isTest() && !test.getDisplayName().startsWith(method + "(");
         String place = "";
         for (StackTraceElement frame : thrown.getStackTrace()) {
-            if (frame.getClassName().matches(".*(Test|Sim|Fuzz|IT)(\\$.*)?")
+            if (frame.getLineNumber() > 0
+                    && frame.getClassName().matches(".*(Test|Sim|Fuzz|IT)(\\$.*)?")
                     && frame.getClassName().startsWith("io.jofka.")) {
                 place = frame.getFileName() + ":" + frame.getLineNumber() + ": ";
                 break;

@@ -110,7 +110,11 @@ final class EmbeddedTestNode implements TestNode {
 
     @Override
     public void close() {
-        stop();
+        try {
+            node.closeWithoutHandover();
+        } finally {
+            closeLog();
+        }
         Folders.delete(options.data());
     }
 }

@@ -37,7 +37,7 @@ class FaultBenchIT {
     }
 
     @Test
-    @Tag("rotating")
+    @Tag("share-3")
     void theRegressionSeedHasNoAnomaly() {
         run(bench(SECONDS, ""), REGRESSION_SEED, 1, "");
     }

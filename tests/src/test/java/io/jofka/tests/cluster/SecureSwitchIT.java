@@ -127,7 +127,8 @@ class SecureSwitchIT {
 
     private static long replacements(TestCluster cluster, int id) {
         try (Stream<String> lines = Files.lines(cluster.node(id).logFile())) {
-            return lines.filter(line -> line.contains("uses a new certificate")).count();
+            return lines.filter(line -> line.contains("Node " + id + " uses a new certificate"))
+                    .count();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Voters change while the cluster runs, with the gate open: a fourth controller takes the place of one of three. */
 @Tag("cluster")
+@Tag("share-2")
 class VotersIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final String GATE = "jofka.controller.voters-may-change";

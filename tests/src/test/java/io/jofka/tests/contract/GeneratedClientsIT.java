@@ -20,12 +20,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Clients are generated with the settings of {@code openapi/generators}, compiled, and do what the examples there show:
  * the same in every language.
  */
+@Tag("share-4")
 class GeneratedClientsIT {
     /** On a fresh machine, Go compiles its standard library first, beside the other tests. */
     private static final Duration LONG = Duration.ofMinutes(10);

@@ -21,11 +21,13 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The archive of a release, made from the jars of this build and unpacked where nobody can write. */
+@Tag("share-4")
 class DistributionIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");

@@ -19,8 +19,8 @@ import static org.hamcrest.Matchers.startsWith;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
-import io.jofka.tests.harness.TestNode;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -41,11 +41,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Plain JSON on every path of REST that produces. */
 class TypedRestIT {
     @SuppressWarnings("NullAway.Init")
-    private static TestNode node;
+    private static NodeProcess node;
 
     @BeforeAll
     static void start() {
-        node = TestNode.start("typed-rest");
+        node = NodeProcess.start("typed-rest");
     }
 
     @AfterAll

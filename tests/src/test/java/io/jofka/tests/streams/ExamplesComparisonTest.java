@@ -40,12 +40,14 @@ import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.SessionStore;
 import org.apache.kafka.streams.state.Stores;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The examples have the results of the same programs for Kafka Streams, with deletions and with records out of their
  * order. {@code -Drecords=10000000} compares more of them, in an hour.
  */
+@Tag("slow")
 class ExamplesComparisonTest {
     private static final int RECORDS = Integer.getInteger("records", 20_000);
     /** After so many records, their memory is freed. */

@@ -33,9 +33,11 @@ import org.apache.kafka.streams.kstream.Suppressed.BufferConfig;
 import org.apache.kafka.streams.kstream.TimeWindows;
 import org.apache.kafka.streams.kstream.Windowed;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same program, written for both libraries, has the same results for the same random records. */
+@Tag("slow")
 class KafkaStreamsComparisonTest {
     private static final Topic<String, String> LEFT = Topic.of("left", Serde.text(), Serde.text());
     private static final Topic<String, String> RIGHT = Topic.of("right", Serde.text(), Serde.text());

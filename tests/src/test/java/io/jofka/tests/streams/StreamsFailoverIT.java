@@ -16,6 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * stopped and added by turns. It goes on for {@code -Dsoak.seconds=}.
  */
 @Tag("cluster")
+@Tag("share-6")
 class StreamsFailoverIT {
     @RegisterExtension
     static final SharedCluster SHARED = SharedCluster.common();

@@ -246,7 +246,7 @@ class RestoreChecksIT {
                 fill(api, 1);
                 node.kill();
             }
-            try (TestNode node = TestNode.start(minio.configure(options("minio-new")))) {
+            try (NodeProcess node = NodeProcess.start(minio.configure(options("minio-new")))) {
                 assertThat(
                         new Shell(node, store)
                                 .run("jofka restore " + minio.url()

@@ -10,6 +10,7 @@ import static org.hamcrest.Matchers.startsWith;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
 import java.io.IOException;
@@ -26,7 +27,8 @@ class KafkaOperationsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
     @RegisterExtension
-    static final SharedCluster SHARED = SharedCluster.ofClass(() -> TestCluster.embedded("operations", 3));
+    static final SharedCluster SHARED =
+            SharedCluster.ofClass(() -> TestCluster.start("operations", 3, NodeOptions::withLongSessions));
 
     @SuppressWarnings("NullAway.Init")
     private static KafkaTools tools;

@@ -45,6 +45,7 @@ import org.junit.jupiter.api.Test;
 
 /** MirrorMaker 2 between a real Kafka and a node, both ways at once, with the file that docs/use/moving.md tells to use. */
 @Tag("cluster")
+@Tag("share-5")
 class MirrorMakerIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final int PARTITIONS = 2;

@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Several metadata logs with the real engine and real files, over a network in memory. */
+@Tag("slow")
 final class KafkaRaftClusterTest {
     private static final List<Integer> VOTERS = List.of(0, 1, 2);
     private static final long DEADLINE_NANOS = TimeUnit.SECONDS.toNanos(60);

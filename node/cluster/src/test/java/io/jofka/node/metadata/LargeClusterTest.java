@@ -17,12 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * As many partitions as a cluster may have: nodes restart, drain and fail, and settings change, by decisions of which each
  * leaves room for others in one batch of the metadata log ({@link MachineFixture#step} knows what the log takes at all).
  */
+@Tag("slow")
 final class LargeClusterTest {
     private static final int TOPICS = 20;
     private static final long MOST_BYTES = 4 << 20;

@@ -26,9 +26,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes with certificates, and others that want to be taken for nodes. */
+@Tag("slow")
 final class EncryptedPeersTest {
     private static final String HOST = "127.0.0.1";
     private static final Issued FOREIGN = TestKeys.authority("Foreign CA");

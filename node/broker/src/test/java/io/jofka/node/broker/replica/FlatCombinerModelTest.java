@@ -4,9 +4,11 @@ import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Validate;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A model checker runs a few submits in every order in which their accesses to memory can interleave. */
+@Tag("slow")
 final class FlatCombinerModelTest {
     private static final class Command extends FlatCombiner.Node<Command> {
         final int producer;

@@ -4,9 +4,11 @@ import java.nio.ByteBuffer;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A model checker runs a few loans in every order in which their accesses to memory can interleave. */
+@Tag("slow")
 final class BufferPoolModelTest {
     /** Two readers that never run beside themselves, and a pool that has one buffer for both. */
     public static final class Loans {

@@ -7,9 +7,11 @@ import java.nio.file.Path;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Validate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A model checker runs reads beside the cache's eviction in every order in which their accesses to memory can interleave. */
+@Tag("slow")
 final class OpenFileModelTest {
     /** Knows only how often it was closed. */
     private static final class CountedFile implements DiskFile {
