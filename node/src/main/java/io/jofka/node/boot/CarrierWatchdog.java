@@ -19,6 +19,14 @@ final class CarrierWatchdog implements AutoCloseable {
     /** The scheduler's default limit. */
     private static final int MAX_CARRIERS = 256;
 
+    private static final int MIN_ADDED = 16;
+
+    private static final int SUBMITTERS = 32;
+    private static final int QUEUE_CAPACITY = 512;
+
+    /** Limits the waiting probes to about 60,000. */
+    private static final int MAX_ROUNDS = 16;
+
     /** Embedded nodes share one scheduler. */
     private static final Object PARALLELISM_LOCK = new Object();
 
@@ -41,6 +49,7 @@ final class CarrierWatchdog implements AutoCloseable {
                 ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
         // loads what a rescue needs, since no class may be loadable then
         addCarriers(scheduler, 0);
+        wakeScheduler(0);
         try {
             do {
                 probe(scheduler);
@@ -52,11 +61,14 @@ final class CarrierWatchdog implements AutoCloseable {
 
     private void probe(VirtualThreadSchedulerMXBean scheduler) throws InterruptedException {
         CountDownLatch ran = new CountDownLatch(1);
+        startProbe(ran);
         int added = 0;
         try {
-            // the scheduler starts another carrier only when it gets another thread
-            while (!hasRun(ran) && closed.getCount() > 0) {
-                added += addCarriers(scheduler, scheduler.getParallelism());
+            for (int round = 0; !ran.await(intervalMs, TimeUnit.MILLISECONDS) && closed.getCount() > 0; round++) {
+                added += addCarriers(scheduler, Math.max(MIN_ADDED, added));
+                if (round < MAX_ROUNDS) {
+                    ran = wakeScheduler(round);
+                }
             }
         } finally {
             if (added > 0) {
@@ -71,9 +83,26 @@ final class CarrierWatchdog implements AutoCloseable {
         }
     }
 
-    private boolean hasRun(CountDownLatch ran) throws InterruptedException {
+    /**
+     * The scheduler starts a carrier only when a thread enters an empty queue or makes a queue grow. Each new platform thread
+     * submits to a random one of its queues, and later rounds fill one up in case none is empty.
+     *
+     * @return opens when the probes in all these queues have run
+     */
+    private static CountDownLatch wakeScheduler(int round) {
+        CountDownLatch ran = new CountDownLatch(SUBMITTERS);
+        for (int i = 0; i < SUBMITTERS; i++) {
+            Thread.ofPlatform().name("jofka-carrier-probe").daemon().start(() -> startProbe(ran));
+        }
+        CountDownLatch ignored = new CountDownLatch(0);
+        for (int i = 0; i < round * QUEUE_CAPACITY; i++) {
+            startProbe(ignored);
+        }
+        return ran;
+    }
+
+    private static void startProbe(CountDownLatch ran) {
         Thread.ofVirtual().name("jofka-carrier-probe").start(ran::countDown);
-        return ran.await(intervalMs, TimeUnit.MILLISECONDS);
     }
 
     /** Returns how many were added within the limit. */

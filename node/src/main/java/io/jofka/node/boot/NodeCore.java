@@ -115,7 +115,7 @@ final class NodeCore implements AutoCloseable {
     private final List<NodeFeature> features = new ArrayList<>();
     private final KafkaListener kafka;
     private volatile boolean registered;
-    private final CarrierWatchdog carriers = new CarrierWatchdog(Duration.ofSeconds(1));
+    private final CarrierWatchdog carriers = new CarrierWatchdog(Duration.ofSeconds(2));
     private final ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("jofka-ticker").daemon().factory());
 

@@ -25,10 +25,10 @@ final class CarrierWatchdogTest {
                 ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
         int parallelism = scheduler.getParallelism();
         // more than the first carriers that are added, which these threads take
-        int pinned = 3 * parallelism;
+        int pinned = parallelism + 40;
         CountDownLatch began = new CountDownLatch(pinned);
         CountDownLatch ended = new CountDownLatch(pinned);
-        try (CarrierWatchdog watchdog = new CarrierWatchdog(Duration.ofMillis(20))) {
+        try (CarrierWatchdog watchdog = new CarrierWatchdog(Duration.ofMillis(200))) {
             watchdog.start();
             for (int i = 0; i < pinned; i++) {
                 Thread.ofVirtual().start(() -> {
