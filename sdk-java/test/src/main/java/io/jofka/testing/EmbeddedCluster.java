@@ -95,7 +95,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     }
 
     private String controllers() {
-        return IntStream.rangeClosed(1, ports.size() < CONTROLLERS ? 1 : CONTROLLERS)
+        return IntStream.rangeClosed(1, controllerCount())
                 .mapToObj(id -> id + "@127.0.0.1:" + ports.get(id - 1).peer())
                 .collect(Collectors.joining(","));
     }
@@ -134,10 +134,14 @@ public final class EmbeddedCluster implements AutoCloseable {
     /** Creates a client without credentials, which is closed with the cluster at the latest. */
     public synchronized JofkaClient client() {
         requireOpen();
-        JofkaClient client =
-                JofkaClient.connect(restUris().stream().map(URI::toString).toArray(String[]::new));
+        JofkaClient client = connect();
         clients.add(client);
         return client;
+    }
+
+    /** Creates a client that the caller closes. */
+    JofkaClient connect() {
+        return JofkaClient.connect(restUris().stream().map(URI::toString).toArray(String[]::new));
     }
 
     /** Stops a node, which hands its leadership over first. See {@link EmbeddedNode#close}. */
@@ -146,12 +150,13 @@ public final class EmbeddedCluster implements AutoCloseable {
     }
 
     /**
-     * Starts stopped nodes again, at the same time. It waits for a majority of the controllers, so name enough of them.
+     * Starts stopped nodes again, at the same time.
      *
-     * @throws IllegalStateException if one of them is running, or cannot start
+     * @throws IllegalStateException if one of them is running or cannot start, or if no majority of the controllers would run
      */
     public synchronized void startNodes(int... ids) {
         requireOpen();
+        requireMajority(ids);
         List<Runnable> starts = new ArrayList<>();
         for (int id : IntStream.of(ids).distinct().toArray()) {
             if (node(id).isRunning()) {
@@ -163,6 +168,32 @@ public final class EmbeddedCluster implements AutoCloseable {
         }
         ParallelSteps.run(starts);
         awaitEachOther();
+    }
+
+    synchronized void startStoppedNodes() {
+        int[] stopped = nodes.values().stream()
+                .filter(node -> !node.isRunning())
+                .mapToInt(EmbeddedNode::id)
+                .toArray();
+        if (stopped.length > 0 && !closed) {
+            startNodes(stopped);
+        }
+    }
+
+    /** Without a majority, the start would wait forever. */
+    private void requireMajority(int... starting) {
+        List<Integer> missing = IntStream.rangeClosed(1, controllerCount())
+                .filter(id -> !node(id).isRunning() && IntStream.of(starting).noneMatch(other -> other == id))
+                .boxed()
+                .toList();
+        if (missing.size() > controllerCount() / 2) {
+            throw new IllegalStateException("A node can start only with a majority of the controllers, but " + missing
+                    + " would stay stopped. Start them in the same call.");
+        }
+    }
+
+    private int controllerCount() {
+        return ports.size() < CONTROLLERS ? 1 : CONTROLLERS;
     }
 
     private void requireOpen() {

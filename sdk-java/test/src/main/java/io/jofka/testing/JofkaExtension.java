@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -18,13 +18,15 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * Runs a node or a cluster for JUnit 5. With {@link JofkaTest}, or in a static field with {@code @RegisterExtension}, all
- * tests of the class and its nested classes share it; in an instance field, each test has its own. Tests, their lifecycle
- * methods and constructors can declare parameters of the types {@link JofkaClient}, {@link EmbeddedCluster} and {@link
- * EmbeddedNode}, which is the first node. A fatal fault of a node fails the test.
+ * Runs a node or a cluster for JUnit 5. With {@link JofkaTest}, the tests of a class and of its nested classes share it. In a
+ * static field with {@code @RegisterExtension}, it runs until the end of all tests, so that classes which inherit the field
+ * and Spring's cached contexts keep their addresses. In an instance field, each test has its own.
+ *
+ * <p>Tests, their lifecycle methods and constructors can declare parameters of the types {@link JofkaClient}, {@link
+ * EmbeddedCluster} and {@link EmbeddedNode}, which is the first node. A fatal fault of a node fails the test.
  */
 public final class JofkaExtension
-        implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, ParameterResolver {
+        implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, ParameterResolver {
     private static final Set<Class<?>> PARAMETERS =
             Set.of(JofkaClient.class, EmbeddedCluster.class, EmbeddedNode.class);
 
@@ -32,13 +34,14 @@ public final class JofkaExtension
 
     private static final Plan DEFAULT = new Plan(1, Map.of());
 
-    /** Null until the annotation has been read. */
-    private @Nullable Plan plan;
+    /** Null for {@link JofkaTest}, whose classes each have an extension in {@link #annotated}. */
+    private final @Nullable Plan plan;
+
+    /** By the id of their class's context. */
+    private final Map<String, JofkaExtension> annotated = new ConcurrentHashMap<>();
 
     private @Nullable EmbeddedCluster cluster;
-    /** The id of the class or test at whose end the cluster stops. */
-    private @Nullable String owner;
-
+    private boolean isEndRegistered;
     private boolean stopped;
 
     private JofkaExtension(@Nullable Plan plan) {
@@ -67,7 +70,7 @@ public final class JofkaExtension
         return new JofkaExtension(new Plan(plan().nodes(), settings));
     }
 
-    private synchronized Plan plan() {
+    private Plan plan() {
         return plan == null ? DEFAULT : plan;
     }
 
@@ -107,17 +110,42 @@ public final class JofkaExtension
         begin(context);
     }
 
-    private synchronized EmbeddedCluster begin(ExtensionContext context) {
-        if (plan == null) {
-            plan = AnnotationSupport.findAnnotation(context.getRequiredTestClass(), JofkaTest.class)
-                    .map(JofkaExtension::planOf)
-                    .orElse(DEFAULT);
+    /** Returns the cluster of a test or class, and starts it if necessary. */
+    private EmbeddedCluster begin(ExtensionContext context) {
+        if (plan != null) {
+            // JUnit calls the extension of an instance field first for a test, and that of a static field for a class
+            return runUntilEndOf(context.getTestMethod().isPresent() ? context : context.getRoot());
         }
-        if (owner == null) {
-            owner = context.getUniqueId();
+        ExtensionContext scope = annotatedClass(context);
+        return annotated
+                .computeIfAbsent(scope.getUniqueId(), id -> new JofkaExtension(planOf(scope)))
+                .runUntilEndOf(scope);
+    }
+
+    private synchronized EmbeddedCluster runUntilEndOf(ExtensionContext scope) {
+        if (!isEndRegistered) {
+            isEndRegistered = true;
             stopped = false;
+            ContextResource.closeAtEnd(scope, this::end);
         }
         return cluster();
+    }
+
+    /** The innermost class with the annotation, or else the outermost class. */
+    private static ExtensionContext annotatedClass(ExtensionContext context) {
+        ExtensionContext parent = context.getParent().orElseThrow();
+        boolean isClass = context.getTestMethod().isEmpty();
+        boolean isFound = isClass
+                && (annotation(context).isPresent() || parent.getTestClass().isEmpty());
+        return isFound ? context : annotatedClass(parent);
+    }
+
+    private static Optional<JofkaTest> annotation(ExtensionContext context) {
+        return AnnotationSupport.findAnnotation(context.getRequiredTestClass(), JofkaTest.class);
+    }
+
+    private static Plan planOf(ExtensionContext context) {
+        return annotation(context).map(JofkaExtension::planOf).orElse(DEFAULT);
     }
 
     private static Plan planOf(JofkaTest annotation) {
@@ -136,31 +164,35 @@ public final class JofkaExtension
     }
 
     @Override
-    public synchronized void afterEach(ExtensionContext context) {
-        end(context);
-        Optional<Throwable> failure = Optional.ofNullable(cluster).stream()
-                .flatMap(running -> running.nodes().stream())
-                .flatMap(node -> node.failure().stream())
-                .findFirst();
-        if (failure.isPresent()) {
-            throw new IllegalStateException(failure.get().getMessage(), failure.get());
-        }
-    }
-
-    @Override
-    public void afterAll(ExtensionContext context) {
-        end(context);
-    }
-
-    private synchronized void end(ExtensionContext context) {
-        if (context.getUniqueId().equals(owner)) {
-            EmbeddedCluster running = cluster;
-            cluster = null;
-            owner = null;
-            stopped = true;
-            if (running != null) {
-                running.close();
+    public void afterEach(ExtensionContext context) {
+        Optional<EmbeddedCluster> used = plan != null
+                ? started()
+                : Optional.ofNullable(annotated.get(annotatedClass(context).getUniqueId()))
+                        .flatMap(JofkaExtension::started);
+        used.ifPresent(running -> {
+            for (EmbeddedNode node : running.nodes()) {
+                node.failure().ifPresent(failure -> {
+                    throw new IllegalStateException(failure.getMessage(), failure);
+                });
             }
+            // a test that has failed halfway must not fail those after it
+            if (context.getExecutionException().isPresent()) {
+                running.startStoppedNodes();
+            }
+        });
+    }
+
+    private synchronized Optional<EmbeddedCluster> started() {
+        return Optional.ofNullable(cluster);
+    }
+
+    private synchronized void end() {
+        EmbeddedCluster running = cluster;
+        cluster = null;
+        isEndRegistered = false;
+        stopped = true;
+        if (running != null) {
+            running.close();
         }
     }
 
@@ -174,7 +206,9 @@ public final class JofkaExtension
         EmbeddedCluster running = begin(context);
         Class<?> type = parameter.getParameter().getType();
         if (type == JofkaClient.class) {
-            return running.client();
+            JofkaClient client = running.connect();
+            ContextResource.closeAtEnd(context, client::close);
+            return client;
         }
         return type == EmbeddedNode.class ? running.node(1) : running;
     }

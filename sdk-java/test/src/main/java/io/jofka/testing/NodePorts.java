@@ -6,6 +6,7 @@ import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The ports of a node that may be started again. They are below the range for outgoing connections, so they stay free while
@@ -13,9 +14,13 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 final class NodePorts implements AutoCloseable {
     private static final int FIRST = 10_000;
-    private static final int BLOCKS = 390;
+    private static final int BLOCKS = 1_990;
     /** The owner's port, REST, Kafka and two internal ports. */
     private static final int BLOCK = 5;
+
+    /** Blocks are taken in turn, so that a client which a test has left running does not meet the node of a later test. */
+    private static final AtomicInteger NEXT =
+            new AtomicInteger(ThreadLocalRandom.current().nextInt(BLOCKS));
 
     private final ServerSocket owner;
 
@@ -24,10 +29,9 @@ final class NodePorts implements AutoCloseable {
     }
 
     static NodePorts reserve() {
-        int start = ThreadLocalRandom.current().nextInt(BLOCKS);
         for (int i = 0; i < BLOCKS; i++) {
             try {
-                return reserve(FIRST + (start + i) % BLOCKS * BLOCK);
+                return reserve(FIRST + Math.floorMod(NEXT.getAndIncrement(), BLOCKS) * BLOCK);
             } catch (BindException taken) {
                 // the next block may be free
             } catch (IOException e) {

@@ -12,9 +12,11 @@ import io.jofka.sdk.JofkaClient;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -62,8 +64,23 @@ class EmbeddedClusterTest {
             assertThat(second.failure(), is(Optional.empty()));
             assertThat(Http.get(first, "/health/live").statusCode(), is(200));
 
-            cluster.startNodes(2);
+            first.closeWithoutHandover();
+            assertThat(
+                    assertThrows(IllegalStateException.class, () -> cluster.startNodes(2))
+                            .getMessage(),
+                    containsString("majority of the controllers, but [1] would stay stopped"));
+            cluster.startNodes(1, 2);
             assertThat(Http.get(cluster.node(2), "/api/v1/topics").statusCode(), is(200));
+        }
+    }
+
+    @Test
+    void laterNodesGetOtherPorts() {
+        Set<Integer> ports = new HashSet<>();
+        for (int i = 0; i < 500; i++) {
+            try (NodePorts reserved = NodePorts.reserve()) {
+                assertThat("port " + reserved.kafka() + " is new", ports.add(reserved.kafka()), is(true));
+            }
         }
     }
 

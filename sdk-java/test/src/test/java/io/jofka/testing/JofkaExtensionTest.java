@@ -6,21 +6,25 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import io.jofka.api.model.TopicSpec;
 import io.jofka.sdk.JofkaClient;
 import java.net.URI;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -93,6 +97,80 @@ class JofkaExtensionTest {
         assertStopped(1);
     }
 
+    abstract static class SharedField {
+        @RegisterExtension
+        static final JofkaExtension JOFKA = JofkaExtension.create();
+
+        @Test
+        void hasARunningNode(EmbeddedNode node) {
+            SEEN.add(node);
+            assertThat(node.isRunning(), is(true));
+        }
+    }
+
+    static class FirstHeir extends SharedField {}
+
+    static class SecondHeir extends SharedField {}
+
+    @Test
+    void classesThatInheritAStaticFieldShareItsNode() {
+        assertThat(failures(List.of(FirstHeir.class, SecondHeir.class), 2), is(empty()));
+        assertStopped(1);
+    }
+
+    @JofkaTest
+    static class Outer {
+        @Test
+        void hasOneNode(EmbeddedCluster cluster) {
+            SEEN.addAll(cluster.nodes());
+        }
+
+        @Nested
+        @JofkaTest(nodes = 2)
+        class Inner {
+            @Test
+            void hasItsOwnNodes(EmbeddedCluster cluster) {
+                SEEN.addAll(cluster.nodes());
+                assertThat(cluster.nodes(), hasSize(2));
+            }
+        }
+    }
+
+    @Test
+    void aNestedClassGetsWhatItsOwnAnnotationAsksFor() {
+        assertThat(failures(Outer.class, 2), is(empty()));
+        assertStopped(3);
+    }
+
+    @JofkaTest
+    @TestMethodOrder(MethodOrderer.MethodName.class)
+    static class FailsHalfway {
+        private static final List<JofkaClient> CLIENTS = new ArrayList<>();
+
+        @Test
+        void first(EmbeddedCluster cluster, JofkaClient client) {
+            CLIENTS.add(client);
+            cluster.stopNode(1);
+            throw new AssertionError("halfway");
+        }
+
+        @Test
+        void second(JofkaClient client) {
+            assertThat(client.admin().topics().list("t"), is(empty()));
+            assertThat(
+                    assertThrows(
+                                    RuntimeException.class,
+                                    () -> CLIENTS.getLast().admin().topics().list("t"))
+                            .getMessage(),
+                    containsString("closed"));
+        }
+    }
+
+    @Test
+    void aFailedTestLeavesNeitherAStoppedNodeNorItsClient() {
+        assertThat(failures(FailsHalfway.class, 1), contains(containsString("halfway")));
+    }
+
     static class InstanceField {
         @RegisterExtension
         final JofkaExtension jofka = JofkaExtension.create().withSetting("jofka.rack", "a");
@@ -144,7 +222,7 @@ class JofkaExtensionTest {
     }
 
     @Test
-    void aFatalFaultEndsOnlyItsNodeAndFailsTheTestAndItsClass() {
+    void aFatalFaultEndsOnlyItsNodeAndFailsTheTestAndTheRun() {
         String fault = "has failed: The metadata log failed";
         assertThat(failures(WithFault.class, 0), contains(List.of(containsString(fault), containsString(fault))));
         assertStopped(3);
@@ -159,16 +237,23 @@ class JofkaExtensionTest {
     }
 
     private static List<String> failures(Class<?> tests, long passing) {
+        return failures(List.of(tests), passing);
+    }
+
+    private static List<String> failures(List<Class<?>> tests, long passing) {
         SummaryGeneratingListener listener = new SummaryGeneratingListener();
         LauncherFactory.create()
                 .execute(
                         LauncherDiscoveryRequestBuilder.request()
-                                .selectors(selectClass(tests))
+                                .selectors(tests.stream()
+                                        .map(each -> selectClass(each))
+                                        .toList())
                                 .build(),
                         listener);
         TestExecutionSummary summary = listener.getSummary();
         List<String> failures = summary.getFailures().stream()
-                .map(failure -> failure.getException().toString())
+                .map(failure ->
+                        failure.getException() + " " + failure.getException().getCause())
                 .toList();
         assertThat(failures.toString(), summary.getTestsSucceededCount(), is(passing));
         return failures;

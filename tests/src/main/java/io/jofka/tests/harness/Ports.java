@@ -16,13 +16,13 @@ import java.util.stream.IntStream;
  * below the range for outgoing connections (from 32768 on Linux), so that a port stays free while its node is down.
  */
 public final class Ports {
-    private static final int SHARES = 8;
-    private static final int SHARE = 2_500;
+    private static final int SHARES = 6;
+    private static final int SHARE = 2_100;
     /** Tests run in several JVMs in parallel. The one that listens on such a port owns the share with its number. */
-    private static final int FIRST_OWNER = 11_990;
+    private static final int FIRST_OWNER = 19_990;
 
     private static final List<ServerSocket> OWNED = new ArrayList<>();
-    private static final int FIRST = 12_000 + ownShare() * SHARE;
+    private static final int FIRST = 20_000 + ownShare() * SHARE;
     private static final int END = FIRST + SHARE;
     private static final int TRIES = 1_000;
     private static final SplittableRandom RANDOM = new SplittableRandom();
