@@ -133,7 +133,7 @@ class EarlierDataIT {
         return api.get(path).orFail().json().path("items");
     }
 
-    private static String digest(Rest api, String partition) throws GeneralSecurityException {
+    static String digest(Rest api, String partition) throws GeneralSecurityException {
         String path = "/topics/" + partition.replace("/", "/partitions/");
         JsonNode bounds = api.get(path).orFail().json();
         MessageDigest digest = MessageDigest.getInstance("SHA-256");
