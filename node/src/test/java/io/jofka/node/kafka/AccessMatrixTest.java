@@ -14,6 +14,7 @@ import io.jofka.node.access.PatternType;
 import io.jofka.node.access.Permission;
 import io.jofka.node.access.Resource;
 import io.jofka.node.access.ResourceType;
+import io.jofka.node.records.kafka.PlainData;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -29,6 +30,8 @@ import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData.ScramCredentialUpsertion;
 import org.apache.kafka.common.message.AlterUserScramCredentialsResponseData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsResponseData.AlterUserScramCredentialsResult;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
+import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.DescribeTransactionsResponseData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
@@ -195,6 +198,37 @@ final class AccessMatrixTest {
                     0,
                     new DescribeTransactionsRequestData().setTransactionalIds(List.of("mine")));
             assertThat(described.transactionStates().getFirst().transactionState(), is("Empty"));
+        }
+    }
+
+    @Test
+    void deletingATopicByIdNeedsTheRightForItsName() throws IOException {
+        DeleteTopicsRequestData request = new DeleteTopicsRequestData()
+                .setTimeoutMs(60_000)
+                .setTopics(List.of(new DeleteTopicState().setTopicId(PlainData.id(node.cluster, "t"))));
+        allow(AclOperation.DELETE, new Resource(ResourceType.TOPIC, "another"));
+        try (Wire wire = node.connect()) {
+            assertThat(wire.errors(ApiKeys.DELETE_TOPICS, 6, request), contains(Errors.TOPIC_AUTHORIZATION_FAILED));
+            assertThat(node.cluster.current().topic("t").isPresent(), is(true));
+
+            allow(AclOperation.DELETE, new Resource(ResourceType.TOPIC, "t"));
+
+            assertThat(wire.errors(ApiKeys.DELETE_TOPICS, 6, request), empty());
+            assertThat(node.cluster.current().topic("t").isPresent(), is(false));
+        }
+    }
+
+    @Test
+    void anOpenConnectionLosesARightWhenItsAclIsDeleted() throws IOException {
+        permit(ApiKeys.PRODUCE, Set.of(ResourceType.TOPIC));
+        try (Wire wire = node.connect()) {
+            assertThat(wire.errors(ApiKeys.PRODUCE, 9, samples.of(ApiKeys.PRODUCE, 9, "t")), empty());
+
+            permit(ApiKeys.PRODUCE, Set.of());
+
+            assertThat(
+                    wire.errors(ApiKeys.PRODUCE, 9, samples.of(ApiKeys.PRODUCE, 9, "t")),
+                    hasItem(Errors.TOPIC_AUTHORIZATION_FAILED));
         }
     }
 
