@@ -76,7 +76,12 @@ final class Examples {
         if (nodes > 1) {
             send("decommissionNode", last, "");
             send("getDecommission", last, "");
-            send("transferLeadership", "", "{'node':1}");
+            // node 1 may have won the first election, and a node can take over only once it has caught up
+            Await.until(ContractClient.DEADLINE, "node 1 takes the leadership over", () -> {
+                fuzz.attempt(call("transferLeadership", "", "{'node':2}"));
+                return fuzz.attempt(call("transferLeadership", "", "{'node':1}"))
+                        .succeeded();
+            });
         }
         send("resumeNode", last, "");
         send("updateNodeConfigs", "node=default", "{'configs':{'log.retention.ms':'604800000'}}");
