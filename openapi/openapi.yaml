@@ -1593,7 +1593,7 @@ paths:
       x-right: write transaction
       tags: [Transactions]
       summary: Commit a transaction
-      description: The outcome is final with the response, and readers see it soon after. The next transaction can begin at once.
+      description: With the response, the outcome is final and readers see the records, unless an earlier transaction is still open in a partition or a partition is unavailable. The next transaction can begin at once.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/TransactionEnd'}}}}
       responses:
         '200': {description: The transactional id with the cursor for the next transaction, content: {application/json: {schema: {$ref: '#/components/schemas/Transaction'}}}}

@@ -45,7 +45,8 @@ public interface Transaction<K, V> {
     void offsets(Consumer<?, ?> consumer, Map<TopicPartition, Long> offsets);
 
     /**
-     * Sends everything queued and commits the transaction. Its outcome is final when the call returns.
+     * Sends everything queued and commits the transaction. When the call returns, its outcome is final and readers
+     * see it, unless an earlier transaction is still open in a partition or a partition is unavailable.
      *
      * @throws io.jofka.sdk.error.JofkaException if a record could not be stored, or the transaction is already aborted.
      *     Nothing is visible once {@link #abort} has returned

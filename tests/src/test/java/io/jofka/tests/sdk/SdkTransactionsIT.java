@@ -39,6 +39,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 import org.junit.jupiter.api.Tag;
@@ -111,6 +113,43 @@ class SdkTransactionsIT {
                 assertThat(successor.run(transaction -> transaction.send("a", "k", "next")), is(true));
             }
             assertThat(read(client, "a", 2), is(Map.of("committed", 1, "next", 1)));
+        }
+    }
+
+    @Test
+    void readersSeeATransactionWhenItsCommitReturns() {
+        TestCluster cluster = SHARED.get();
+        cluster.createTopic("balances", 3, 3, Map.of());
+        cluster.awaitInSync("balances", 3);
+        // the coordinator is the client's node for at most one of them
+        for (URI node : cluster.rest()) {
+            try (JofkaClient client = JofkaClient.connect(node.toString());
+                    Transactions<String, String> transactions = client.transactions("balances")) {
+                for (int i = 0; i < 15; i++) {
+                    String key = "account-" + i;
+                    String value = node + " " + i;
+                    assertThat(transactions.run(transaction -> transaction.send("balances", key, value)), is(true));
+                    assertThat(client.latest("balances", key).map(ConsumerRecord::value), is(Optional.of(value)));
+                }
+            }
+        }
+    }
+
+    @Test
+    void aCommitSucceedsWhileAPartitionOfItsTransactionHasNoLeader() {
+        try (TestCluster cluster = TestCluster.embedded("no-marker", 3);
+                JofkaClient client = JofkaClient.connect(cluster.node(1).rest().toString());
+                Transactions<String, String> transactions = client.transactions("orders")) {
+            cluster.createTopicOn("single", List.of(3), Map.of());
+            Transaction<String, String> transaction = transactions.begin();
+            AtomicBoolean isStored = new AtomicBoolean();
+            transaction.send(
+                    new ProducerRecord<>("single", "k", "committed"), (stored, _) -> isStored.set(stored != null));
+            Await.until(DEADLINE, "the record is stored", isStored::get);
+            cluster.node(3).stop();
+            transaction.commit();
+            cluster.start(3);
+            assertThat(read(client, "single", 1), is(Map.of("committed", 1)));
         }
     }
 

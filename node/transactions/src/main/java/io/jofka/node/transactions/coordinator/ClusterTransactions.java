@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
  * request can be repeated after them. Thread-safe; never blocks.
  */
 public interface ClusterTransactions {
+    /** The answer to a commit waits until readers see the transaction, unless its markers take several seconds. */
     <A extends TransactionAnswer> CompletableFuture<Outcome<A>> ask(TransactionRequest<A> request, int timeoutMs);
 
     /** Lists the transactional ids of all coordinators; rejected if one of them does not answer in time. */

@@ -1,6 +1,7 @@
 package io.jofka.node.transactions.coordinator;
 
 import io.jofka.node.broker.TransactionAdmission;
+import io.jofka.node.common.Clock;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.coordinator.ShardRouter;
 import io.jofka.node.coordinator.ShardedTopic;
@@ -8,8 +9,11 @@ import io.jofka.node.transactions.machine.TransactionAnswer;
 import io.jofka.node.transactions.machine.TransactionAnswer.Listing;
 import io.jofka.node.transactions.machine.TransactionFilter;
 import io.jofka.node.transactions.machine.TransactionRequest;
+import io.jofka.node.transactions.machine.TransactionRequest.Describe;
+import io.jofka.node.transactions.machine.TransactionRequest.End;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** Sends requests to the coordinator of their transactional id. Thread-safe. */
 record RoutedTransactions(
@@ -17,13 +21,28 @@ record RoutedTransactions(
         ShardedTopic<TransactionRequest<?>, ?> shards,
         ShardRouter<TransactionRequest<?>> router,
         TransactionalProducers here,
-        TransactionCalls calls)
+        TransactionCalls calls,
+        Clock clock)
         implements ClusterTransactions {
+    /** A partition without a leader must not hold up a commit, which is final without its marker. */
+    private static final int MARKERS_TIMEOUT_MS = 5_000;
+
     @Override
     @SuppressWarnings("unchecked") // a machine returns the answer type of the request
     public <A extends TransactionAnswer> CompletableFuture<Outcome<A>> ask(
             TransactionRequest<A> request, int timeoutMs) {
-        return router.ask(request, timeoutMs).thenApply(outcome -> (Outcome<A>) outcome);
+        long began = clock.nanos();
+        return router.ask(request, timeoutMs)
+                .thenCompose(outcome -> request instanceof End end && end.commit() && outcome instanceof Outcome.Ok<?>
+                        ? awaitMarkers(end, timeoutMs - TimeUnit.NANOSECONDS.toMillis(clock.nanos() - began))
+                                .thenApply(_ -> (Outcome<A>) outcome)
+                        : CompletableFuture.completedFuture((Outcome<A>) outcome));
+    }
+
+    /** Completes when readers see a committed transaction, or early enough for its caller to get the outcome. */
+    private CompletableFuture<?> awaitMarkers(End end, long leftMs) {
+        int timeoutMs = Math.clamp(leftMs / 2, 1, MARKERS_TIMEOUT_MS);
+        return router.ask(new Describe(end.transactionalId(), true), timeoutMs);
     }
 
     @Override

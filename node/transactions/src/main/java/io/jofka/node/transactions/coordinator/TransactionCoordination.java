@@ -6,6 +6,7 @@ import io.jofka.node.broker.TransactionAdmission;
 import io.jofka.node.broker.TransactionMarkers;
 import io.jofka.node.broker.TransactionMarkers.Marker;
 import io.jofka.node.broker.replica.Broker;
+import io.jofka.node.common.Clock;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
@@ -55,6 +56,7 @@ public final class TransactionCoordination implements TransactionalProducers, Au
             Fault.TRANSACTIONAL_ID_NOT_FOUND);
 
     private final int self;
+    private final Clock clock;
     private final MetadataImages images;
     private final TransactionCalls calls;
     private final ShardedTopic<TransactionRequest<?>, TransactionRecord> shards;
@@ -69,6 +71,7 @@ public final class TransactionCoordination implements TransactionalProducers, Au
         NodeContext node = context.platform().node();
         Broker broker = context.broker();
         this.self = node.nodeId();
+        this.clock = node.clock();
         this.images = context.platform().images();
         this.calls = new TransactionCalls(context.platform().net());
         this.metrics = new TransactionMetrics(node.metrics(), node.clock());
@@ -150,7 +153,7 @@ public final class TransactionCoordination implements TransactionalProducers, Au
 
     /** All transactional ids of the cluster, for edges whose clients connect to any node. */
     public ClusterTransactions ofCluster() {
-        return new RoutedTransactions(self, shards, router, this, calls);
+        return new RoutedTransactions(self, shards, router, this, calls, clock);
     }
 
     @SuppressWarnings("unchecked") // a machine returns the answer type of the request

@@ -50,7 +50,8 @@ public final class TransactionCodec {
                         .flag(end.raisesEpoch())
                         .flag(end.mayBeEmpty());
             case Abort abort -> out.raw(ABORT).text(abort.transactionalId()).flag(abort.dryRun());
-            case Describe describe -> out.raw(DESCRIBE).text(describe.transactionalId());
+            case Describe describe ->
+                out.raw(DESCRIBE).text(describe.transactionalId()).flag(describe.awaitsMarkers());
             case TransactionRequest<?> other ->
                 throw new IllegalArgumentException("only for the node itself: " + other);
         };
@@ -63,7 +64,7 @@ public final class TransactionCodec {
             case END ->
                 new End(in.text(), producer(in), in.flag(), in.flag(), OptionalLong.empty(), in.hasMore() && in.flag());
             case ABORT -> new Abort(in.text(), in.flag());
-            case DESCRIBE -> new Describe(in.text());
+            case DESCRIBE -> new Describe(in.text(), in.hasMore() && in.flag());
             default -> throw new UnreadableData("the transaction request has the unknown kind " + kind);
         };
     }

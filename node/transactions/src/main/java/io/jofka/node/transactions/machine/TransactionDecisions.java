@@ -110,7 +110,13 @@ record TransactionDecisions(TransactionSettings settings) {
             case End end -> end(step, to, end);
             case MarkersWritten written -> complete(step, to, written.number());
             case Abort abort -> abort(step, to, abort);
-            case Describe _ -> describe(to);
+            case Describe describe ->
+                describe.awaitsMarkers()
+                                && to.head()
+                                        .filter(head -> head.state().isPreparing())
+                                        .isPresent()
+                        ? new TransactionVerdict.Postponed()
+                        : describe(to);
             case TransactionRequest.ListIds _, TransactionRequest.FindOpen _, TransactionRequest.ProducerIds _ ->
                 new Answered(new TransactionAnswer.Noted());
         };

@@ -73,7 +73,13 @@ public sealed interface TransactionRequest<A extends TransactionAnswer> {
      */
     record Abort(String transactionalId, boolean dryRun) implements TransactionRequest<TransactionAnswer.Description> {}
 
-    record Describe(String transactionalId) implements TransactionRequest<TransactionAnswer.Description> {}
+    /** @param awaitsMarkers whether the request waits until a decided transaction is complete */
+    record Describe(String transactionalId, boolean awaitsMarkers)
+            implements TransactionRequest<TransactionAnswer.Description> {
+        public Describe(String transactionalId) {
+            this(transactionalId, false);
+        }
+    }
 
     /** Lists the transactional ids of one shard. */
     record ListIds() implements TransactionRequest<TransactionAnswer.Listing> {

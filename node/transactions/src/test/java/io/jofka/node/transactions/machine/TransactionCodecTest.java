@@ -27,6 +27,7 @@ class TransactionCodecTest {
         coordinator.ask(new Add(Transactions.ID, owner, Transactions.partitions(0, 70), List.of("g")));
         for (TransactionRequest<?> request : List.of(
                 new Describe(Transactions.ID),
+                new Describe(Transactions.ID, true),
                 new Describe("unknown"),
                 new Abort(Transactions.ID, true),
                 new Init(Transactions.ID, 5, Optional.of(new ProducerEpoch(1, (short) 2))),

@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
+import static org.hamcrest.Matchers.instanceOf;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 
@@ -13,6 +14,7 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.transactions.machine.TransactionAnswer.Completed;
 import io.jofka.node.transactions.machine.TransactionRequest.Add;
+import io.jofka.node.transactions.machine.TransactionRequest.Describe;
 import io.jofka.node.transactions.machine.TransactionRequest.End;
 import io.jofka.node.transactions.machine.TransactionRequest.FindOpen;
 import io.jofka.node.transactions.machine.TransactionRequest.Init;
@@ -48,6 +50,21 @@ class TransactionMachineTest {
         coordinator.owner(Transactions.end(first, false, false));
         assertThat(coordinator.markers.getFirst().partitions(), equalTo(Transactions.partitions(5)));
         assertThat(coordinator.markers.getFirst().groups(), empty());
+    }
+
+    @Test
+    void aDescriptionCanWaitForTheMarkers() {
+        coordinator.ask(Transactions.add(first, 0));
+        coordinator.owner(Transactions.end(first, true, true));
+        int late = coordinator.send(new Describe(Transactions.ID, true));
+        coordinator.pass(1_000);
+        assertThat(coordinator.answer(late).orElseThrow(), instanceOf(Outcome.Refused.class));
+        int waiting = coordinator.send(new Describe(Transactions.ID, true));
+        assertThat(coordinator.answer(waiting), is(Optional.empty()));
+        assertThat(coordinator.head().state(), is(TransactionState.PREPARE_COMMIT));
+        coordinator.writeMarkers();
+        assertThat(coordinator.head().state(), is(TransactionState.COMPLETE_COMMIT));
+        assertThat(coordinator.answer(waiting).orElseThrow(), equalTo(coordinator.ask(new Describe(Transactions.ID))));
     }
 
     @Test
