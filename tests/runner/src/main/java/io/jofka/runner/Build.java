@@ -39,8 +39,30 @@ final class Build {
     /** Builds with Error Prone, the type checks and the format check. */
     void lint(List<MavenModule> modules) {
         // without its list of sources, Maven compiles again, and so lints, what a quick build has compiled
-        withDependencies(modules).stream().flatMap(Build::sourceLists).forEach(TextFiles::delete);
+        withDependencies(modules).stream()
+                .filter(module -> !isLinted(module))
+                .flatMap(Build::sourceLists)
+                .forEach(TextFiles::delete);
         maven(modules, "verify", "-Ptest-class-path");
+        withDependencies(modules).forEach(module -> TextFiles.write(lintMarker(module), ""));
+    }
+
+    /** Whether the linters have passed since the module's classes and the options of the linters last changed. */
+    boolean isLinted(MavenModule module) {
+        FileTime linted = TextFiles.modified(lintMarker(module));
+        Stream<Path> classes = Stream.of("target/classes", "target/test-classes")
+                .flatMap(folder -> TextFiles.list(module.directory().resolve(folder)).stream())
+                .filter(file -> file.toString().endsWith(".class"));
+        return Stream.concat(
+                        classes,
+                        Stream.of(
+                                project.root().resolve("pom.xml"),
+                                module.directory().resolve("pom.xml")))
+                .allMatch(file -> TextFiles.modified(file).compareTo(linted) < 0);
+    }
+
+    private static Path lintMarker(MavenModule module) {
+        return module.directory().resolve("target/linted");
     }
 
     boolean needsMaven(MavenModule module) {

@@ -56,6 +56,24 @@ class BuildTest {
     }
 
     @Test
+    void aModuleIsLintedAgainAfterAnotherBuildOrAChangeOfTheOptions() {
+        Project project = checkout.project();
+        Build build = new Build(project, Map.of());
+        MavenModule groups = project.named("groups");
+        assertThat(build.isLinted(groups), is(false));
+        checkout.write("node/groups/target/linted", "");
+        TextFiles.setModified(groups.directory().resolve("target/linted"), FileTime.from(BUILT.plusSeconds(1)));
+        for (String file : List.of(
+                "node/groups/target/classes/Old.class", "node/groups/target/test-classes/OldTest.class", "pom.xml")) {
+            assertThat(file, build.isLinted(groups), is(true));
+            Path path = checkout.root().resolve(file);
+            checkout.write(file, file.endsWith("pom.xml") ? TextFiles.read(path) : "");
+            assertThat(file, build.isLinted(groups), is(false));
+            TextFiles.setModified(path, FileTime.from(BUILT));
+        }
+    }
+
+    @Test
     void mavenRemovesTheClassesOfADeletedSource() {
         TextFiles.delete(checkout.root().resolve("node/groups/src/main/java/Old.java"));
         assertThat(needsMaven(), is(true));
