@@ -4,12 +4,19 @@ import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.JofkaException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a handler for one record, extends its lock meanwhile, and acknowledges it. Thread-safe; blocks. */
 record JobRunner<K, V>(
-        QueueCalls calls, Serde<K> keys, Serde<V> values, Job.Handler<K, V> handler, Duration maxJobTime) {
+        QueueCalls calls,
+        Serde<K> keys,
+        Serde<V> values,
+        Job.Handler<K, V> handler,
+        Duration maxJobTime,
+        RunningJobs running) {
     private static final System.Logger LOG = System.getLogger(Worker.class.getName());
+    private static final Map<String, Object> ABORTED = Map.of("action", "release", "reason", "The worker was stopped.");
 
     /** Returns when the handler has ended. */
     void run(Map<String, @Nullable Object> members) throws InterruptedException {
@@ -22,7 +29,12 @@ record JobRunner<K, V>(
             finish(receipt, Map.of("action", "reject", "reason", String.valueOf(unreadable.getMessage())));
             return;
         }
-        Thread thread = Thread.ofVirtual().name("jofka-job").start(() -> handle(job));
+        AtomicBoolean isComplete = new AtomicBoolean();
+        Thread thread = Thread.ofVirtual().name("jofka-job").unstarted(() -> isComplete.set(handle(job)));
+        if (!running.start(thread)) {
+            finish(receipt, ABORTED);
+            return;
+        }
         long endNanos = System.nanoTime() + maxJobTime.toNanos();
         long stepNanos = calls.lockTime().toNanos() / 3;
         while (!thread.join(Duration.ofNanos(Math.min(stepNanos, endNanos - System.nanoTime())))) {
@@ -42,19 +54,25 @@ record JobRunner<K, V>(
                 return;
             }
         }
-        finish(receipt, job.outcome());
+        finish(receipt, isComplete.get() ? job.outcome() : ABORTED);
     }
 
-    private void handle(Job<K, V> job) {
+    /** Returns false if the worker was aborted meanwhile. A handler may return normally when it is interrupted. */
+    private boolean handle(Job<K, V> job) {
         try {
             handler.handle(job);
+            return running.complete();
         } catch (Throwable failure) {
+            if (!running.complete()) {
+                return false;
+            }
             job.failed(failure);
             ConsumerRecord<K, V> record = job.record();
             LOG.log(
                     System.Logger.Level.WARNING,
                     "The job at offset " + record.offset() + " of " + record.topicPartition() + " has failed",
                     failure);
+            return true;
         }
     }
 
@@ -65,7 +83,7 @@ record JobRunner<K, V>(
                     receipt,
                     Map.of("action", "extend", "lockMs", calls.lockTime().toMillis()),
                     left);
-        } catch (JofkaException unconfirmed) {
+        } catch (JofkaException | IllegalStateException unconfirmed) {
             return false;
         }
     }
@@ -77,7 +95,7 @@ record JobRunner<K, V>(
                         System.Logger.Level.WARNING,
                         "A job of queue " + calls.queue() + " has lost its lock, and runs again elsewhere");
             }
-        } catch (JofkaException failure) {
+        } catch (JofkaException | IllegalStateException failure) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "A job of queue " + calls.queue() + " cannot be acknowledged, and may run again",

@@ -122,7 +122,10 @@ public final class JofkaClient implements AutoCloseable {
         return new TypedTopic(nodes, config.timeout(), topic, admin.schemas().ofTopic(topic));
     }
 
-    /** Closes all connections. Calls in progress fail. */
+    /**
+     * Closes all connections, so calls in progress fail. Before that, open consumers leave their groups without a commit, and
+     * open workers interrupt their jobs and release the records.
+     */
     @Override
     public void close() {
         nodes.close();

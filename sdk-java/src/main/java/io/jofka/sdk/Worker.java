@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class Worker implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Worker.class.getName());
     private static final int PAUSE_MS = 1_000;
+    private static final int ABORT_TIMEOUT_S = 10;
 
     private final QueueCalls calls;
     private final int concurrency;
@@ -28,12 +29,14 @@ public final class Worker implements AutoCloseable {
     private final Semaphore slots;
     private final CountDownLatch closing = new CountDownLatch(1);
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    private final Runnable onClientClose = this::abort;
 
     Worker(QueueCalls calls, int concurrency, JobRunner<?, ?> jobs) {
         this.calls = calls;
         this.concurrency = concurrency;
         this.jobs = jobs;
         this.slots = new Semaphore(concurrency);
+        calls.nodes().closeActions().add(onClientClose);
         // not a daemon: a program that has started a worker goes on running
         Thread.ofPlatform().name("jofka-worker").daemon(false).start(this::run);
     }
@@ -47,14 +50,18 @@ public final class Worker implements AutoCloseable {
                 }
             }
         } catch (RuntimeException fatal) {
-            LOG.log(
-                    System.Logger.Level.ERROR,
-                    "The worker of queue " + calls.queue() + " stops: " + fatal.getMessage());
-            failure = fatal;
+            // a client that is closed while no node responds ends the last request
+            if (closing.getCount() > 0 || !calls.nodes().isClosed()) {
+                LOG.log(
+                        System.Logger.Level.ERROR,
+                        "The worker of queue " + calls.queue() + " stops: " + fatal.getMessage());
+                failure = fatal;
+            }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
         slots.acquireUninterruptibly(concurrency);
+        calls.nodes().closeActions().remove(onClientClose);
         if (failure == null) {
             ended.complete(true);
         } else {
@@ -130,10 +137,35 @@ public final class Worker implements AutoCloseable {
         }
     }
 
-    /** Stops receiving, and waits until the running jobs have ended and are acknowledged. Do not call it from a handler. */
+    /**
+     * Stops receiving, and waits until the running jobs have ended and are acknowledged. If the calling thread is interrupted,
+     * the jobs are interrupted and their records are released. Do not call it from a handler.
+     */
     @Override
     public void close() {
         closing.countDown();
-        ended.exceptionally(failure -> false).join();
+        try {
+            ended.get();
+        } catch (ExecutionException logged) {
+            // the worker had stopped by itself
+        } catch (InterruptedException e) {
+            abort();
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Interrupts the running jobs, and waits some seconds until their records are released. */
+    private void abort() {
+        closing.countDown();
+        jobs.running().abort();
+        boolean hasEnded = ended.exceptionally(failure -> true)
+                .completeOnTimeout(false, ABORT_TIMEOUT_S, TimeUnit.SECONDS)
+                .join();
+        if (!hasEnded) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "The worker of queue " + calls.queue() + " has not stopped within " + ABORT_TIMEOUT_S
+                            + " s: a job ignores its interrupt, or no node responds");
+        }
     }
 }

@@ -56,6 +56,7 @@ public final class WorkerBuilder<K, V> {
     /** Starts to receive records. */
     public Worker start(Job.Handler<K, V> handler) {
         QueueCalls calls = new QueueCalls(nodes, queue, lockTime);
-        return new Worker(calls, concurrency, new JobRunner<>(calls, keys, values, handler, maxJobTime));
+        return new Worker(
+                calls, concurrency, new JobRunner<>(calls, keys, values, handler, maxJobTime, new RunningJobs()));
     }
 }

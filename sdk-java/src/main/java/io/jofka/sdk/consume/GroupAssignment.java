@@ -153,10 +153,7 @@ public final class GroupAssignment implements PartitionAssignment {
                 listener.revoked(Set.copyOf(owned));
             }
         } finally {
-            member.close();
-            if (!settings.isStatic()) {
-                member.leave();
-            }
+            member.closeAndLeave();
         }
     }
 }

@@ -49,6 +49,7 @@ final class GroupMember implements AutoCloseable {
     private final String address;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
+    private final Runnable onClientClose = this::closeAndLeave;
     /** This and all fields below are guarded by the lock. */
     private MemberState state = MemberState.ABSENT;
 
@@ -66,6 +67,10 @@ final class GroupMember implements AutoCloseable {
 
     /** Joins or rejoins the group. Partitions that other members still hold are assigned later, by heartbeat. */
     Membership join() {
+        if (state().phase() == MemberState.Phase.CLOSED) {
+            throw new IllegalStateException("The client is closed.");
+        }
+        nodes.closeActions().add(onClientClose);
         polled();
         HttpRequest join =
                 HttpRequest.of("PUT", address).asRepeatable().timeout(TIMEOUT).json(settings.spec());
@@ -269,6 +274,11 @@ final class GroupMember implements AutoCloseable {
             }
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
+        } catch (IllegalStateException e) {
+            // the consumer's next call reports a closed client
+            if (!nodes.isClosed()) {
+                throw e;
+            }
         }
     }
 
@@ -316,6 +326,14 @@ final class GroupMember implements AutoCloseable {
         }
     }
 
+    /** Closes the member. A static one keeps its partitions for its next start. */
+    void closeAndLeave() {
+        close();
+        if (!settings.isStatic() && !nodes.isClosed()) {
+            leave();
+        }
+    }
+
     /** Leaves the group, so that other members get its partitions immediately. */
     void leave() {
         try {
@@ -328,6 +346,7 @@ final class GroupMember implements AutoCloseable {
     /** Stops the heartbeats. The session lasts until it times out or the member leaves. */
     @Override
     public void close() {
+        nodes.closeActions().remove(onClientClose);
         lock.lock();
         try {
             change(state.closed());

@@ -45,6 +45,8 @@ public final class Nodes implements AutoCloseable {
     /** When each address last failed to respond. */
     private final Map<URI, Long> failedNanos = new ConcurrentHashMap<>();
 
+    private final CloseActions closeActions = new CloseActions();
+
     private volatile Map<Integer, URI> addressById = Map.of();
     private volatile List<URI> all;
     /** Index in {@code all} of the node to try next. */
@@ -239,9 +241,17 @@ public final class Nodes implements AutoCloseable {
         return closed;
     }
 
+    public CloseActions closeActions() {
+        return closeActions;
+    }
+
     @Override
     public void close() {
-        closed = true;
-        transport.close();
+        try {
+            closeActions.run();
+        } finally {
+            closed = true;
+            transport.close();
+        }
     }
 }

@@ -31,6 +31,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     private final List<NodePorts> ports = new ArrayList<>();
     private final Map<Integer, EmbeddedNode> nodes = new ConcurrentSkipListMap<>();
     private final List<JofkaClient> clients = new ArrayList<>();
+    private final ClusterUsage usage = new ClusterUsage();
     private boolean closed;
 
     private EmbeddedCluster(Map<String, String> shared) {
@@ -168,6 +169,10 @@ public final class EmbeddedCluster implements AutoCloseable {
         }
         ParallelSteps.run(starts);
         awaitEachOther();
+    }
+
+    ClusterUsage usage() {
+        return usage;
     }
 
     synchronized void startStoppedNodes() {

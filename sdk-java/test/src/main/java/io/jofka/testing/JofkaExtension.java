@@ -107,7 +107,7 @@ public final class JofkaExtension
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        begin(context);
+        begin(context).usage().begin(context.getUniqueId());
     }
 
     /** Returns the cluster of a test or class, and starts it if necessary. */
@@ -170,14 +170,14 @@ public final class JofkaExtension
                 : Optional.ofNullable(annotated.get(annotatedClass(context).getUniqueId()))
                         .flatMap(JofkaExtension::started);
         used.ifPresent(running -> {
-            for (EmbeddedNode node : running.nodes()) {
-                node.failure().ifPresent(failure -> {
-                    throw new IllegalStateException(failure.getMessage(), failure);
-                });
-            }
-            // a test that has failed halfway must not fail those after it
-            if (context.getExecutionException().isPresent()) {
-                running.startStoppedNodes();
+            Optional<? extends Throwable> fault = running.nodes().stream()
+                    .flatMap(node -> node.failure().stream())
+                    .findFirst();
+            boolean hasFailed = context.getExecutionException().isPresent();
+            running.usage()
+                    .end(context.getUniqueId(), hasFailed, fault.isEmpty() ? running::startStoppedNodes : () -> {});
+            if (fault.isPresent()) {
+                throw new IllegalStateException(fault.get().getMessage(), fault.get());
             }
         });
     }

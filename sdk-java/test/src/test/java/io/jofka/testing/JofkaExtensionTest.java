@@ -10,14 +10,20 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import io.jofka.api.model.TopicSpec;
+import io.jofka.sdk.Consumer;
 import io.jofka.sdk.JofkaClient;
+import io.jofka.sdk.Serde;
 import java.net.URI;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
@@ -26,7 +32,11 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.extension.TestWatcher;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
@@ -151,6 +161,7 @@ class JofkaExtensionTest {
         void first(EmbeddedCluster cluster, JofkaClient client) {
             CLIENTS.add(client);
             cluster.stopNode(1);
+            Thread.currentThread().interrupt();
             throw new AssertionError("halfway");
         }
 
@@ -169,6 +180,88 @@ class JofkaExtensionTest {
     @Test
     void aFailedTestLeavesNeitherAStoppedNodeNorItsClient() {
         assertThat(failures(FailsHalfway.class, 1), contains(containsString("halfway")));
+    }
+
+    @JofkaTest
+    @TestMethodOrder(MethodOrderer.MethodName.class)
+    static class LeavesWorkBehind {
+        private static final CountDownLatch INTERRUPTED = new CountDownLatch(1);
+
+        @Test
+        void first(JofkaClient client) throws Exception {
+            client.admin().topics().create("t", 1);
+            client.admin().queues().set("q", "t");
+            Records.write(client, "t", "hello");
+            Consumer<String, String> consumer = client.consumer("g", Serde.text(), Serde.text());
+            consumer.subscribe("t");
+            Await.until("the records", () -> consumer.poll(Duration.ofSeconds(1)), hasSize(1));
+            CountDownLatch started = new CountDownLatch(1);
+            client.worker("q", Serde.text(), Serde.text())
+                    .lockTime(Duration.ofHours(1))
+                    .start(job -> {
+                        started.countDown();
+                        try {
+                            new CountDownLatch(1).await();
+                        } catch (InterruptedException e) {
+                            INTERRUPTED.countDown();
+                        }
+                    });
+            started.await();
+        }
+
+        @Test
+        void second(JofkaClient client) {
+            assertThat(client.admin().groups().members("g"), is(empty()));
+            assertThat("the record was not handled", client.admin().groups().offsets("g"), is(empty()));
+            assertThat(INTERRUPTED.getCount(), is(0L));
+            var queue = client.admin().queues().get("q");
+            assertThat(queue.locked(), is(0L));
+            assertThat("the record is released", queue.ready() + queue.delayed(), is(1L));
+        }
+    }
+
+    @Test
+    void consumersAndJobsEndWithTheirTest() {
+        assertThat(failures(LeavesWorkBehind.class, 2), is(empty()));
+    }
+
+    @JofkaTest
+    @Execution(ExecutionMode.CONCURRENT)
+    static class Parallel {
+        private static final CountDownLatch STOPPED = new CountDownLatch(1);
+        private static final CountDownLatch OTHER_ENDED = new CountDownLatch(1);
+
+        @RegisterExtension
+        static final TestWatcher WATCHER = new TestWatcher() {
+            @Override
+            public void testFailed(ExtensionContext context, Throwable cause) {
+                OTHER_ENDED.countDown();
+            }
+        };
+
+        @Test
+        void stopsANode(EmbeddedCluster cluster) throws InterruptedException {
+            cluster.stopNode(1);
+            STOPPED.countDown();
+            OTHER_ENDED.await();
+            assertThat(cluster.node(1).isRunning(), is(false));
+        }
+
+        @Test
+        void failsMeanwhile() throws InterruptedException {
+            STOPPED.await();
+            throw new AssertionError("meanwhile");
+        }
+
+        @AfterAll
+        static void theNodeRunsAgain(EmbeddedCluster cluster) {
+            assertThat(cluster.node(1).isRunning(), is(true));
+        }
+    }
+
+    @Test
+    void aFailedTestDoesNotStartTheNodeThatAParallelTestHasStopped() {
+        assertThat(failures(Parallel.class, 1), contains(containsString("meanwhile")));
     }
 
     static class InstanceField {
@@ -248,6 +341,11 @@ class JofkaExtensionTest {
                                 .selectors(tests.stream()
                                         .map(each -> selectClass(each))
                                         .toList())
+                                // only for the classes that ask for it
+                                .configurationParameters(Map.of(
+                                        "junit.jupiter.execution.parallel.enabled", "true",
+                                        "junit.jupiter.execution.parallel.config.strategy", "fixed",
+                                        "junit.jupiter.execution.parallel.config.fixed.parallelism", "4"))
                                 .build(),
                         listener);
         TestExecutionSummary summary = listener.getSummary();

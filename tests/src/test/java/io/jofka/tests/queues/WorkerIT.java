@@ -96,6 +96,20 @@ class WorkerIT {
     }
 
     @Test
+    void anInterruptOfCloseEndsTheJobsAndReleasesTheirRecords() {
+        TestQueue queue = TestQueue.create(node.api(), "interrupted", 1, "'queue.backoff.ms':''");
+        queue.produce(1);
+        try (Worker _ = client.worker("interrupted", Serde.text(), Serde.text())
+                .lockTime(Duration.ofHours(1))
+                .start(_ -> new CountDownLatch(1).await())) {
+            queue.awaitCount("locked", 1);
+            Thread.currentThread().interrupt();
+        }
+        assertThat(Thread.interrupted(), is(true));
+        assertThat(TestQueue.valuesOf(queue.receive(1)), contains("0"));
+    }
+
+    @Test
     void aWorkerTakesOnlyWhatItCanStartAndKeepsItsLock() throws InterruptedException {
         TestQueue queue = TestQueue.create(node.api(), "long", 1, "'queue.backoff.ms':''");
         queue.produce(2);
