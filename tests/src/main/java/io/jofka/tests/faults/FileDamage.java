@@ -131,14 +131,15 @@ final class FileDamage {
     void awaitRepair() {
         Rest api = cluster.node(cluster.ids().getFirst()).api();
         for (int partition = 0; partition < FaultRun.PARTITIONS; partition++) {
-            var _ = api.post(path(partition) + "/repair", "{\"scrub\":true}").orFail();
+            String repair = path(partition) + "/repair";
+            var _ = Await.served(repair, () -> api.post(repair, "{\"scrub\":true}"));
         }
         for (int partition = 0; partition < FaultRun.PARTITIONS; partition++) {
             String path = path(partition);
             Await.until(
                     REPAIRED,
                     () -> "repaired: " + api.get(path).json(),
-                    () -> isWhole(api.get(path).orFail().json()));
+                    () -> isWhole(Await.served(path, () -> api.get(path)).json()));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.jofka.tests.faults;
 
 import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -43,10 +44,8 @@ final class ReplicaFiles {
     }
 
     static String topicId(TestCluster cluster, String topic) {
-        return cluster.node(cluster.ids().getFirst())
-                .api()
-                .get("/topics/" + topic)
-                .orFail()
+        Rest api = cluster.node(cluster.ids().getFirst()).api();
+        return Await.served("read " + topic, () -> api.get("/topics/" + topic))
                 .json()
                 .get("id")
                 .asText();

@@ -1,12 +1,15 @@
 package io.jofka.tests.harness;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Waits for conditions with a deadline, so that no test needs a fixed sleep. */
 public final class Await {
+    private static final Duration SERVED = Duration.ofSeconds(60);
     private static final long MIN_PAUSE_NANOS = Duration.ofMillis(5).toNanos();
     private static final long MAX_PAUSE_NANOS = Duration.ofMillis(50).toNanos();
 
@@ -25,6 +28,19 @@ public final class Await {
         if (!within(deadline, condition)) {
             throw new AssertionError("timed out after " + deadline + ": " + what.get());
         }
+    }
+
+    /**
+     * Repeats a request while a node answers with a transient problem, as the API asks clients to do: on a busy machine, a
+     * cluster with short sessions changes its leaders without any fault. Fails for any other problem.
+     */
+    public static Rest.Answer served(String what, Supplier<Rest.Answer> request) {
+        List<Rest.Answer> answers = new ArrayList<>();
+        until(SERVED, () -> what + ": " + answers.getLast().text(), () -> {
+            answers.add(request.get());
+            return answers.getLast().served();
+        });
+        return answers.getLast();
     }
 
     /** Whether the condition became true within the deadline. */

@@ -33,12 +33,10 @@ public final class QueueWorker extends Client implements AutoCloseable {
 
     /** Creates the queue and starts. */
     public void begin() {
-        new Rest(target.rest().getFirst())
-                .put(
-                        path,
-                        "{\"topics\":[\"" + target.topic()
-                                + "\"],\"configs\":{\"queue.backoff.ms\":0,\"share.delivery.count.limit\":1000}}")
-                .orFail();
+        Rest api = new Rest(target.rest().getFirst());
+        String queue = "{\"topics\":[\"" + target.topic()
+                + "\"],\"configs\":{\"queue.backoff.ms\":0,\"share.delivery.count.limit\":1000}}";
+        var _ = Await.served("create " + path, () -> api.put(path, queue));
         start();
     }
 

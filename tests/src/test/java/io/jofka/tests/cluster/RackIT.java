@@ -49,8 +49,8 @@ class RackIT {
         cluster = TestCluster.embeddedRelayed(
                 "racks",
                 3,
-                options -> options.withProperty(
-                                "jofka.rack", "r" + options.properties().get("server.node-id"))
+                options -> options.withLongSessions()
+                        .withProperty("jofka.rack", "r" + options.properties().get("server.node-id"))
                         .withProperty("jofka.tier.url", store.toUri().toString())
                         .withProperty("jofka.tier.interval", "1s"));
     }

@@ -14,6 +14,7 @@ import static org.hamcrest.Matchers.startsWith;
 
 import io.jofka.api.batch.BatchBuilder;
 import io.jofka.api.batch.Compression;
+import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.SharedCluster;
 import io.jofka.tests.harness.TestCluster;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class TypedClusterIT {
     @RegisterExtension
     static final SharedCluster SHARED =
-            SharedCluster.ofClass(() -> TestCluster.embeddedRelayed("typed", 3, options -> options));
+            SharedCluster.ofClass(() -> TestCluster.embeddedRelayed("typed", 3, NodeOptions::withLongSessions));
 
     private final TestCluster cluster = SHARED.get();
     private final int controller = cluster.controller();
