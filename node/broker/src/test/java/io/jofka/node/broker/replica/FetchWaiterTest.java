@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class FetchWaiterTest {
     private static final int WAITS = 20_000;
-    private static final long LONG = TimeUnit.SECONDS.toNanos(10);
+    private static final long LONG = TimeUnit.MINUTES.toNanos(2);
     private static final long SHORT = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** Another thread sets timeouts meanwhile, so that setting one may have to wait for a lock. */
