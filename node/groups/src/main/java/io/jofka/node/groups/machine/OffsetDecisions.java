@@ -98,8 +98,9 @@ final class OffsetDecisions {
     }
 
     /**
-     * With its current epoch, a Kafka client can commit any partition, and a REST member those that no other member
-     * owns. With an older epoch, a member can commit only partitions that it has owned ever since.
+     * With its current epoch, a Kafka consumer can commit any partition, and a REST member those that no other member
+     * owns. With an older epoch, a member can commit only partitions that it has owned ever since. That always holds in a
+     * streams group, whose members can lose a task while they are still opening it.
      */
     private static Predicate<TopicPartition> mayCommit(Step step, Group group, GroupMember member, int epoch) {
         if (member.isRest()) {
@@ -107,15 +108,14 @@ final class OffsetDecisions {
                     ? partition -> group.isFreeFor(member.id(), partition)
                     : member.current().assigned()::contains;
         }
-        if (!MemberValidation.commitsByPartition(member, epoch)) {
-            return _ -> true;
-        }
+        boolean isOlder = MemberValidation.commitsByPartition(member, epoch);
         Predicate<TopicPartition> owned = partition -> member.hasOwnedSince(epoch, partition);
-        return group.head().orElse(null) instanceof StreamsGroup
-                ? partition -> StreamsAssignments.task(step.topics, group, partition)
-                        .filter(owned)
-                        .isPresent()
-                : owned;
+        if (group.head().orElse(null) instanceof StreamsGroup) {
+            return partition -> StreamsAssignments.task(step.topics, group, partition)
+                    .map(owned::test)
+                    .orElse(!isOlder);
+        }
+        return isOlder ? owned : _ -> true;
     }
 
     private Optional<Fault> problem(Step step, NewOffset offset) {

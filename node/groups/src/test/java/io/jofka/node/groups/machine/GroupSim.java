@@ -21,6 +21,8 @@ class GroupSim {
     /** Seeds that once found a bug. */
     private static final long[] FOUND = {10, 42, 6_977, 18_343, 21_382, 21_833, 22_471, 99_304, 103_801};
 
+    private static final long[] FOUND_WITH_STREAMS = {140_920_336};
+
     /** The timeout detects steps that never end. */
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -32,7 +34,7 @@ class GroupSim {
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void promisesToStreamsGroupsHoldUnderFaults() {
-        Seeds.of(333).forEach(seed -> GroupRun.ofStreams(seed, Planted.NOTHING));
+        Seeds.of(333, FOUND_WITH_STREAMS).forEach(seed -> GroupRun.ofStreams(seed, Planted.NOTHING));
     }
 
     @ParameterizedTest

@@ -135,6 +135,7 @@ final class StreamsGroupTest {
         assertThat(coordinator.ask(mine).results(), contains(Optional.empty()));
         assertThat(coordinator.ask(commit(one, one.epoch - 1, 0)).results(), contains(Optional.empty()));
         assertThat(coordinator.refusal(commit(one, one.epoch - 1, 3)), is(Fault.STALE_MEMBER_EPOCH));
+        assertThat(coordinator.refusal(commit(one, one.epoch, 3)), is(Fault.STALE_MEMBER_EPOCH));
         assertThat(coordinator.refusal(commit(two, two.epoch - 5, 3)), is(Fault.STALE_MEMBER_EPOCH));
         FetchOffsets fetch = new FetchOffsets("g", Optional.of("two"), two.epoch, Optional.empty());
         assertThat(coordinator.ask(fetch).offsets().size(), is(2));
