@@ -316,6 +316,7 @@ paths:
         - {$ref: '#/components/parameters/Format'}
         - {$ref: '#/components/parameters/KeyFormat'}
         - {$ref: '#/components/parameters/ValueFormat'}
+        - {$ref: '#/components/parameters/Longs'}
         - {$ref: '#/components/parameters/MaxValueBytes'}
         - {$ref: '#/components/parameters/KeyEquals'}
         - {$ref: '#/components/parameters/HeaderEquals'}
@@ -366,6 +367,7 @@ paths:
         - {$ref: '#/components/parameters/Format'}
         - {$ref: '#/components/parameters/KeyFormat'}
         - {$ref: '#/components/parameters/ValueFormat'}
+        - {$ref: '#/components/parameters/Longs'}
         - {$ref: '#/components/parameters/MaxValueBytes'}
       responses:
         '200': {description: The record, content: {application/json: {schema: {$ref: '#/components/schemas/LogRecord'}}}}
@@ -470,6 +472,7 @@ paths:
         - {$ref: '#/components/parameters/Format'}
         - {$ref: '#/components/parameters/KeyFormat'}
         - {$ref: '#/components/parameters/ValueFormat'}
+        - {$ref: '#/components/parameters/Longs'}
         - {$ref: '#/components/parameters/MaxValueBytes'}
         - {$ref: '#/components/parameters/KeyEquals'}
         - {$ref: '#/components/parameters/HeaderEquals'}
@@ -776,6 +779,7 @@ paths:
         - {$ref: '#/components/parameters/Format'}
         - {$ref: '#/components/parameters/KeyFormat'}
         - {$ref: '#/components/parameters/ValueFormat'}
+        - {$ref: '#/components/parameters/Longs'}
         - {$ref: '#/components/parameters/MaxValueBytes'}
       responses:
         '200':
@@ -918,6 +922,7 @@ paths:
         - {$ref: '#/components/parameters/Format'}
         - {$ref: '#/components/parameters/KeyFormat'}
         - {$ref: '#/components/parameters/ValueFormat'}
+        - {$ref: '#/components/parameters/Longs'}
         - {$ref: '#/components/parameters/MaxValueBytes'}
       responses:
         '200': {description: "A page of records", content: {application/json: {schema: {$ref: '#/components/schemas/QueueRecordPage'}}}}
@@ -2424,6 +2429,7 @@ components:
     KeyFormat: {name: keyFormat, in: query, description: Encoding of keys. Defaults to format, schema: {type: string, enum: [auto, json, text, base64, schema]}}
     ValueFormat: {name: valueFormat, in: query, description: Encoding of values. Defaults to format, schema: {type: string, enum: [auto, json, text, base64, schema]}}
     Format: {name: format, in: query, description: "Encoding of keys and values. auto returns JSON objects and arrays as JSON, other UTF-8 as text, and everything else as base64; it decodes data whose schema is in a subject of the topic. schema decodes data with any schema. Data that does not fit the format is returned as text or base64", schema: {type: string, enum: [auto, json, text, base64, schema], default: auto}}
+    Longs: {name: longs, in: query, description: "How the longs of Avro keys and values are written. With string, JavaScript keeps all digits", schema: {type: string, enum: [number, string], default: number}}
     MaxValueBytes: {name: maxValueBytes, in: query, description: Truncate longer values to this size and set valueTruncated, schema: {type: integer, format: int32, minimum: 0}}
     KeyEquals: {name: keyEquals, in: query, description: Return only records with this key (text), schema: {type: string, maxLength: 65536}}
     HeaderEquals: {name: headerEquals, in: query, description: "Return only records with this header, as name:value", schema: {type: string, maxLength: 4096}}
@@ -2994,6 +3000,7 @@ components:
         format: {type: string, enum: [auto, json, text, base64, schema]}
         keyFormat: {type: string, enum: [auto, json, text, base64, schema]}
         valueFormat: {type: string, enum: [auto, json, text, base64, schema]}
+        longs: {type: string, enum: [number, string], description: "How the longs of Avro keys and values are written. Defaults to number. With string, JavaScript keeps all digits"}
         maxValueBytes: {type: integer, format: int32, minimum: 0}
       example: {positions: [{topic: orders, partition: 0, offset: 0}], maxRecords: 10}
     # -------------------------------------------------------------- offsets
@@ -3198,6 +3205,7 @@ components:
         format: {type: string, enum: [auto, json, text, base64, schema]}
         keyFormat: {type: string, enum: [auto, json, text, base64, schema]}
         valueFormat: {type: string, enum: [auto, json, text, base64, schema]}
+        longs: {type: string, enum: [number, string], description: "How the longs of Avro keys and values are written. Defaults to number. With string, JavaScript keeps all digits"}
         maxValueBytes: {type: integer, format: int32, minimum: 0}
     PollResult:
       type: object
@@ -3286,6 +3294,7 @@ components:
         format: {type: string, enum: [auto, json, text, base64, schema]}
         keyFormat: {type: string, enum: [auto, json, text, base64, schema]}
         valueFormat: {type: string, enum: [auto, json, text, base64, schema]}
+        longs: {type: string, enum: [number, string], description: "How the longs of Avro keys and values are written. Defaults to number. With string, JavaScript keeps all digits"}
       example: {maxRecords: 10, waitMs: 20000}
     ReceiveResult:
       type: object
