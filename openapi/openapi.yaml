@@ -9,6 +9,8 @@ info:
     Every node serves every operation. Names are camelCase, offsets are 64-bit integers, and times are RFC 3339 in UTC.
     An absent field means null. Responses may gain fields, so ignore the ones that you do not know.
 
+    * **Logins.** A node that requires a login accepts a user's password (Basic) or a token (bearer). By default, a node
+      requires none.
     * **Errors.** Errors are returned as `application/problem+json` (RFC 9457). `code` is stable, `retriable` says
       whether the same request may succeed later, and `errors` lists each invalid field or parameter. `/problems`
       documents every code.
@@ -21,11 +23,13 @@ info:
       and the node waits until it has applied the change, or responds with 503 `METADATA_BEHIND`.
     * **Tracing.** `X-Request-Id` and W3C `traceparent` are accepted and echoed.
     * **Streaming.** Operations that can stream do so when the `Accept` header asks for `text/event-stream` or
-      `application/x-ndjson`. With `application/json` they return pages.
+      `application/x-ndjson`. With `application/json` they return pages. Since client generators merge the media types of
+      a body into one type, `content` has only JSON, and `x-other-content` lists the other media types in the same form.
     * **Planned operations.** This version responds to operations marked `x-status: planned` with 501 `NOT_IMPLEMENTED`.
 servers:
   - url: /
     description: The node that serves this document
+security: [{bearerAuth: []}, {basicAuth: []}, {}]
 tags:
   - {name: Topics, description: "Topics, their configuration and their partitions"}
   - {name: Records, description: "Produce and read records"}
@@ -270,6 +274,7 @@ paths:
         required: true
         content:
           application/json: {schema: {$ref: '#/components/schemas/ProduceRequest'}}
+        x-other-content:
           application/x-ndjson: {schema: {type: string, format: binary, description: One record per line}, x-item-schema: {$ref: '#/components/schemas/RecordInput'}}
           application/cloudevents+json: {schema: {$ref: '#/components/schemas/CloudEvent'}}
           application/cloudevents-batch+json: {schema: {type: array, minItems: 1, items: {$ref: '#/components/schemas/CloudEvent'}}}
@@ -279,6 +284,7 @@ paths:
           headers: {Idempotent-Replayed: {$ref: '#/components/headers/IdempotentReplayed'}}
           content:
             application/json: {schema: {$ref: '#/components/schemas/ProduceResult'}}
+          x-other-content:
             application/x-ndjson: {schema: {type: string, format: binary, description: One result per line}, x-item-schema: {$ref: '#/components/schemas/ProduceLine'}}
         '202': {description: "Accepted, but not acknowledged (acks=0)", content: {application/json: {schema: {$ref: '#/components/schemas/ProduceResult'}}}}
         '207': {description: "Some records were appended, others were not", content: {application/json: {schema: {$ref: '#/components/schemas/ProduceResult'}}}}
@@ -333,6 +339,7 @@ paths:
           description: A page or a stream of records
           content:
             application/json: {schema: {$ref: '#/components/schemas/TopicRecordPage'}}
+          x-other-content:
             application/x-ndjson:
               schema: {type: string, format: binary, description: "One record per line, followed by a StreamEnd"}
               x-item-schema: {$ref: '#/components/schemas/LogRecord'}
@@ -408,7 +415,7 @@ paths:
         - {$ref: '#/components/parameters/TransactionHeader'}
         - {name: valueSchemaId, in: query, description: Encode the JSON body with this schema, schema: {type: integer, format: int32, minimum: 0}}
         - {name: valueMessage, in: query, description: Protobuf message of the value. Defaults to the first, schema: {type: string, minLength: 1, maxLength: 1000}}
-      requestBody: {required: true, content: {application/octet-stream: {schema: {type: string, format: binary}}, '*/*': {schema: {type: string, format: binary}}}}
+      requestBody: {required: true, content: {application/octet-stream: {schema: {type: string, format: binary}}}, x-other-content: {'*/*': {schema: {type: string, format: binary}}}}
       responses:
         '200':
           description: Appended
@@ -441,6 +448,7 @@ paths:
         required: true
         content:
           application/json: {schema: {$ref: '#/components/schemas/ProduceRequest'}}
+        x-other-content:
           application/x-ndjson: {schema: {type: string, format: binary, description: One record per line}, x-item-schema: {$ref: '#/components/schemas/RecordInput'}}
           application/cloudevents+json: {schema: {$ref: '#/components/schemas/CloudEvent'}}
           application/cloudevents-batch+json: {schema: {type: array, minItems: 1, items: {$ref: '#/components/schemas/CloudEvent'}}}
@@ -450,6 +458,7 @@ paths:
           headers: {Idempotent-Replayed: {$ref: '#/components/headers/IdempotentReplayed'}}
           content:
             application/json: {schema: {$ref: '#/components/schemas/ProduceResult'}}
+          x-other-content:
             application/x-ndjson: {schema: {type: string, format: binary, description: One result per line}, x-item-schema: {$ref: '#/components/schemas/ProduceLine'}}
         '202': {description: "Accepted, but not acknowledged (acks=0)", content: {application/json: {schema: {$ref: '#/components/schemas/ProduceResult'}}}}
         '207': {description: "Some records were appended, others were not", content: {application/json: {schema: {$ref: '#/components/schemas/ProduceResult'}}}}
@@ -463,7 +472,7 @@ paths:
         Returns as soon as records are available, or an empty page after `waitMs`. With `order=newest`, it returns the
         records before `offset` (by default the latest), and `at` is the earliest time.
       parameters:
-        - {name: offset, in: query, description: "An offset, earliest, latest, or -K for the last K records", schema: {type: string, pattern: '^(earliest|latest|-?[0-9]{1,19})$', default: earliest}}
+        - {name: offset, in: query, description: "An offset, earliest (the default), latest, or -K for the last K records", schema: {type: string, pattern: '^(earliest|latest|-?[0-9]{1,19})$'}}
         - {name: at, in: query, description: "Start at the first record with this timestamp or a later one (RFC 3339, or milliseconds since 1970). Use instead of offset", schema: {type: string, maxLength: 64}}
         - {$ref: '#/components/parameters/MaxRecords'}
         - {$ref: '#/components/parameters/MaxBytes'}
@@ -515,7 +524,7 @@ paths:
         As in Kafka, the first batch may start before the requested offset. Returns an empty body if no record arrives
         within `waitMs`. Use `readPartition` to get the records as JSON.
       parameters:
-        - {name: offset, in: query, description: "An offset, earliest, latest, or -K for the last K records", schema: {type: string, pattern: '^(earliest|latest|-?[0-9]{1,19})$', default: earliest}}
+        - {name: offset, in: query, description: "An offset, earliest (the default), latest, or -K for the last K records", schema: {type: string, pattern: '^(earliest|latest|-?[0-9]{1,19})$'}}
         - {name: at, in: query, description: "Start at the first record with this timestamp or a later one (RFC 3339, or milliseconds since 1970). Use instead of offset", schema: {type: string, maxLength: 64}}
         - {$ref: '#/components/parameters/MaxBytes'}
         - {$ref: '#/components/parameters/WaitMs'}
@@ -554,6 +563,7 @@ paths:
           description: A page of records, or record batches
           content:
             application/json: {schema: {$ref: '#/components/schemas/TopicRecordPage'}}
+          x-other-content:
             application/vnd.jofka.partition-batches: {schema: {type: string, format: binary}}
         default: {$ref: '#/components/responses/Problem'}
   # ---------------------------------------------------------------- offsets
@@ -1505,6 +1515,7 @@ paths:
     post:
       operationId: createSession
       x-right: none
+      security: []
       tags: [Security]
       summary: Log in with a cookie
       description: |
@@ -1517,6 +1528,7 @@ paths:
     delete:
       operationId: deleteSession
       x-right: none
+      security: []
       tags: [Security]
       summary: Log out
       description: Removes the cookie. Succeeds without a session, too.
@@ -1778,6 +1790,7 @@ paths:
           description: A page or a stream of events
           content:
             application/json: {schema: {$ref: '#/components/schemas/EventPage'}}
+          x-other-content:
             text/event-stream: {schema: {type: string}, x-item-schema: {$ref: '#/components/schemas/Event'}}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/live:
@@ -1841,6 +1854,7 @@ paths:
           description: A page or a stream of samples, sorted by id
           content:
             application/json: {schema: {$ref: '#/components/schemas/MetricPage'}}
+          x-other-content:
             text/event-stream: {schema: {type: string}, x-item-schema: {$ref: '#/components/schemas/MetricSample'}}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/flow:
@@ -1863,6 +1877,7 @@ paths:
           description: A page or a stream of samples, sorted by id
           content:
             application/json: {schema: {$ref: '#/components/schemas/FlowPage'}}
+          x-other-content:
             text/event-stream: {schema: {type: string}, x-item-schema: {$ref: '#/components/schemas/FlowSample'}}
         default: {$ref: '#/components/responses/Problem'}
   # ---------------------------------------------------------------- demo
@@ -2307,25 +2322,28 @@ paths:
     get:
       operationId: listProblems
       x-right: none
+      security: []
       tags: [Standard]
       summary: List all problem types, as JSON or HTML
       responses:
-        '200': {description: All problem types, content: {application/json: {schema: {$ref: '#/components/schemas/ProblemTypePage'}}, text/html: {schema: {type: string}}}}
+        '200': {description: All problem types, content: {application/json: {schema: {$ref: '#/components/schemas/ProblemTypePage'}}}, x-other-content: {text/html: {schema: {type: string}}}}
         default: {$ref: '#/components/responses/Problem'}
   /problems/{slug}:
     parameters: [{name: slug, in: path, required: true, description: Last segment of the problem type, schema: {type: string, minLength: 1, maxLength: 64}}]
     get:
       operationId: getProblem
       x-right: none
+      security: []
       tags: [Standard]
       summary: Get the cause and solution of a problem, as JSON or HTML
       responses:
-        '200': {description: The problem type, content: {application/json: {schema: {$ref: '#/components/schemas/ProblemType'}}, text/html: {schema: {type: string}}}}
+        '200': {description: The problem type, content: {application/json: {schema: {$ref: '#/components/schemas/ProblemType'}}}, x-other-content: {text/html: {schema: {type: string}}}}
         default: {$ref: '#/components/responses/Problem'}
   /health:
     get:
       operationId: getHealth
       x-right: none
+      security: []
       tags: [Standard]
       summary: Run all health checks
       responses:
@@ -2336,6 +2354,7 @@ paths:
     get:
       operationId: getStarted
       x-right: none
+      security: []
       tags: [Standard]
       summary: Startup probe
       responses:
@@ -2346,6 +2365,7 @@ paths:
     get:
       operationId: getReady
       x-right: none
+      security: []
       tags: [Standard]
       summary: Readiness probe
       responses:
@@ -2356,6 +2376,7 @@ paths:
     get:
       operationId: getLive
       x-right: none
+      security: []
       tags: [Standard]
       summary: Liveness probe
       responses:
@@ -2375,13 +2396,17 @@ paths:
     get:
       operationId: getDocument
       x-right: none
+      security: []
       tags: [Standard]
       summary: Get this OpenAPI document
       parameters: [{name: format, in: query, description: json or yaml. Defaults to the format in the Accept header, schema: {type: string, enum: [json, yaml]}}]
       responses:
-        '200': {description: The document, content: {application/vnd.oai.openapi: {schema: {type: string}}, application/json: {schema: {$ref: '#/components/schemas/OpenApiDocument'}}}}
+        '200': {description: The document, content: {application/json: {schema: {$ref: '#/components/schemas/OpenApiDocument'}}}, x-other-content: {application/vnd.oai.openapi: {schema: {type: string}}}}
         default: {$ref: '#/components/responses/Problem'}
 components:
+  securitySchemes:
+    basicAuth: {type: http, scheme: basic, description: The name and password of a user}
+    bearerAuth: {type: http, scheme: bearer, bearerFormat: JWT, description: A token of the identity provider that the setting jofka.oauth.issuer names}
   responses:
     Problem:
       description: The request failed. The problem says why and what was done
@@ -3413,7 +3438,7 @@ components:
         url: {type: string, maxLength: 2000, description: "Required for a new push"}
         concurrency: {type: integer, format: int32, minimum: 1, maximum: 256, description: "Requests at the same time. Defaults to 16"}
         timeoutMs: {type: integer, format: int32, minimum: 100, maximum: 120000, description: "Defaults to 15000"}
-        body: {type: string, enum: [value, record], description: "value (default): the value of the record; record: the whole record as JSON"}
+        body: {type: string, enum: [value, record], x-enum-varnames: [VALUE, RECORD], description: "value (default): the value of the record; record: the whole record as JSON"}
         rotateSecret: {type: boolean, description: "Replace the secret. The old one goes on signing for a day"}
       example: {url: 'https://hooks.example.com/mail'}
     Push:

@@ -68,6 +68,46 @@ test('an expired session loses nothing of the page', async ({ page, context }) =
   await expect(page.getByRole('heading', { name: 'orders' })).toBeVisible();
 });
 
+test('the API page sends what was entered under Authorize', async ({ page }) => {
+  const operation = page.locator('#operations-Topics-listTopics');
+  const response = operation.locator('.live-responses-table .response');
+  const authorize = async (scheme: string, fields: Record<string, string>) => {
+    await page.getByRole('button', { name: 'Authorize', exact: true }).click();
+    const form = page.locator('.auth-container', { hasText: scheme });
+    for (const [name, value] of Object.entries(fields)) {
+      await form.getByLabel(name).fill(value);
+    }
+    await form.getByRole('button', { name: 'Apply credentials' }).click();
+    await page.screenshot({ path: resolve(import.meta.dirname, `../target/e2e/screens/api-${scheme}.png`) });
+    await form.getByRole('button', { name: 'Close' }).click();
+  };
+  const execute = async () => {
+    const sent = page.waitForRequest((request) => request.url().startsWith(`${node.origin}/api/v1/topics`));
+    await operation.getByRole('button', { name: 'Execute' }).click();
+    return (await sent).headerValue('Authorization');
+  };
+  const openOperation = async () => {
+    await page.goto(`${node.origin}/openapi/ui`);
+    await operation.getByText('List topics').click();
+    await operation.getByRole('button', { name: 'Try it out' }).click();
+  };
+
+  await openOperation();
+  expect(await execute()).toBeNull();
+  await expect(response).toContainText('UNAUTHENTICATED');
+  await authorize('basicAuth', { Username: 'admin', Password: node.password });
+  await execute();
+  await expect(response).toContainText('"items"');
+
+  await openOperation();
+  await authorize('bearerAuth', { 'auth-bearer-value': 'a.b.c' });
+  expect(await execute()).toBe('Bearer a.b.c');
+
+  await page.goto(`${node.origin}/openapi/ui#/Records/produceRecords`);
+  await page.reload();
+  await expect(page.locator('#operations-Records-produceRecords').getByLabel('Request content type')).toContainText('application/x-ndjson');
+});
+
 const acl = (principal: string, operation: string, resourceType: string, resourceName: string, more = {}) => ({
   principal: `User:${principal}`,
   operation,

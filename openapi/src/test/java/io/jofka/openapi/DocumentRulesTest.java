@@ -18,10 +18,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The rules under which four client generators make working clients of the document. */
+/** The rules under which client generators make working clients of the document. */
 class DocumentRulesTest {
     private static final Set<String> FORBIDDEN_SCHEMAS =
             Set.of("Record", "JsonValue", "Error", "Map", "Object", "List", "String", "Exception");
+    private static final Set<String> MEMBERS_OF_KOTLIN_ENUMS = Set.of("value", "name", "ordinal", "entries");
     private static final Pattern SCHEMA_NAME = Pattern.compile("[A-Z][A-Za-z0-9]*");
     private static final Pattern OPERATION_ID = Pattern.compile("[a-z]+([A-Z][a-z0-9]+)+");
     private static final Pattern PATH_PARAMETER = Pattern.compile("\\{(\\w+)}");
@@ -54,6 +55,10 @@ class DocumentRulesTest {
                 }
             }
         });
+        document.root()
+                .path("security")
+                .forEach(login ->
+                        login.fieldNames().forEachRemaining(name -> used.add("#/components/securitySchemes/" + name)));
         document.root()
                 .path("components")
                 .properties()
@@ -227,6 +232,32 @@ class DocumentRulesTest {
                 faults.add(operation.id() + ": path " + inPath + " declares " + declared);
             }
         }
+        assertThat(faults, empty());
+    }
+
+    /** Generators merge the schemas of a body's media types, or choose any of them. */
+    @Test
+    void theContentOfABodyHasOneSchemaAndOtherMediaTypesStandBesideIt() {
+        Document.walk("", document.root(), (at, node) -> {
+            Set<JsonNode> schemas = new HashSet<>();
+            node.path("content").forEach(media -> schemas.add(media.path("schema")));
+            if (schemas.size() > 1 && !at.startsWith("/components/schemas/")) {
+                faults.add(at + ": move all but JSON to x-other-content");
+            }
+            if (node.has("x-other-content") && schemas.isEmpty()) {
+                faults.add(at + " has no content");
+            }
+        });
+        assertThat(faults, empty());
+    }
+
+    @Test
+    void enumEntriesThatClashInKotlinHaveOtherNames() {
+        Document.walk("", document.root(), (at, node) -> node.path("enum").forEach(entry -> {
+            if (MEMBERS_OF_KOTLIN_ENUMS.contains(entry.asText()) && !node.has("x-enum-varnames")) {
+                faults.add(at + ": " + entry + " needs x-enum-varnames");
+            }
+        }));
         assertThat(faults, empty());
     }
 

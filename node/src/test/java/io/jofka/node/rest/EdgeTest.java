@@ -139,7 +139,7 @@ class EdgeTest {
         assertThat(page.body(), not(containsString("http")));
         assertThat(node.get("/openapi/ui/swagger-ui-bundle.js").body().length(), greaterThan(1_000_000));
         assertThat(node.get("/openapi/ui/swagger-ui.css").statusCode(), is(200));
-        assertThat(node.get("/openapi/ui/start.js").body(), containsString("/openapi"));
+        assertThat(node.get("/openapi/ui/start.js").body(), containsString("openapi?format=json"));
         problem(404, "GET", "/openapi/ui/..%2F..%2Fopenapi.yaml", "");
     }
 

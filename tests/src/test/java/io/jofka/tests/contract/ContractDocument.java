@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The OpenAPI document as a node serves it: its operations, and whether a value is what a schema says. */
+/**
+ * The OpenAPI document as a node serves it: its operations, and whether a value is what a schema says. Here, {@code content}
+ * also has the media types of {@code x-other-content}.
+ */
 final class ContractDocument {
     private static final String AT = "https://jofka.invalid/openapi";
 
@@ -26,6 +29,9 @@ final class ContractDocument {
         root = node.get("//openapi", Map.of("Accept", "application/json"))
                 .orFail()
                 .json();
+        for (JsonNode body : root.findParents("x-other-content")) {
+            body.withObjectProperty("content").setAll(body.withObjectProperty("x-other-content"));
+        }
         factory = SchemaRegistry.withDefaultDialect(
                 Dialects.getOpenApi30(),
                 builder -> builder.schemaRegistryConfig(SchemaRegistryConfig.builder()

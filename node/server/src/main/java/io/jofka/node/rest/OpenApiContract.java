@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 
@@ -150,19 +151,25 @@ public final class OpenApiContract {
         TreeSet<String> produces = new TreeSet<>();
         map(node, "responses").values().forEach(response -> {
             if (response instanceof Map<?, ?> members) {
-                map(members, "content").keySet().forEach(type -> produces.add((String) type));
+                produces.addAll(mediaTypes(members));
             }
         });
-        List<String> consumes = new ArrayList<>();
-        map(map(node, "requestBody"), "content").keySet().forEach(type -> consumes.add((String) type));
         return new Operation(
                 method.toUpperCase(Locale.ROOT),
                 path,
                 String.valueOf(node.get("operationId")),
                 "planned".equals(node.get("x-status")),
-                consumes,
+                mediaTypes(map(node, "requestBody")),
                 List.copyOf(produces),
                 OperationRight.parse(String.valueOf(node.get("x-right"))));
+    }
+
+    /** Of a request body or a response, including those that client generators do not see. */
+    private static List<String> mediaTypes(Map<?, ?> body) {
+        return Stream.of("content", "x-other-content")
+                .flatMap(member -> map(body, member).keySet().stream())
+                .map(String.class::cast)
+                .toList();
     }
 
     private static Map<?, ?> map(Map<?, ?> node, String name) {

@@ -86,7 +86,7 @@ public final class ContractCheck {
             return answer.body().isEmpty() ? List.of() : List.of("a body where the document has none");
         }
         String type = answer.headers().firstValue("Content-Type").orElse("").replaceAll(";.*", "");
-        JsonNode media = content.path(type);
+        JsonNode media = (content.has(type) ? content : response.path("x-other-content")).path(type);
         if (media.isMissingNode()) {
             return List.of("media type '" + type + "' of status " + answer.statusCode() + " is not in the document");
         }

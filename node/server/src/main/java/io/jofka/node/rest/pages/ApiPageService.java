@@ -46,14 +46,27 @@ public final class ApiPageService implements HttpService {
         </body></html>
         """;
 
+    /** Shows all media types, also those that client generators do not see, and sends requests below a proxy's path. */
     private static final String START = """
-        window.ui = SwaggerUIBundle({
-          url: new URL('../../openapi?format=json', document.currentScript.src).href,
-          dom_id: '#ui',
-          deepLinking: true,
-          docExpansion: 'list',
-          validatorUrl: null
-        });
+        const root = new URL('../..', document.currentScript.src);
+        const withAllMediaTypes = (name, value) =>
+          value?.['x-other-content'] ? {...value, content: {...value.content, ...value['x-other-content']}} : value;
+        fetch(new URL('openapi?format=json', root))
+          .then(async response => {
+            if (!response.ok) throw new Error(`status ${response.status}`);
+            const spec = JSON.parse(await response.text(), withAllMediaTypes);
+            spec.servers[0].url = root.href.slice(0, -1);
+            window.ui = SwaggerUIBundle({
+              spec,
+              dom_id: '#ui',
+              deepLinking: true,
+              docExpansion: 'list',
+              validatorUrl: null
+            });
+          })
+          .catch(error => {
+            document.getElementById('ui').textContent = `The OpenAPI document cannot be shown: ${error.message}`;
+          });
         """;
 
     @Override
