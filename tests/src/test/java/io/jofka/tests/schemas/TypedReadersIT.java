@@ -9,6 +9,7 @@ import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.matchesPattern;
 import static org.hamcrest.Matchers.not;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -17,6 +18,7 @@ import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.TestNode;
 import io.jofka.tests.queues.Receiver;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.hamcrest.Matcher;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -89,6 +92,62 @@ class TypedReadersIT {
             return last[0].findValue("value") != null;
         });
         assertThat(text(last[0].findValue("value")), is("{'n':1}"));
+    }
+
+    @Test
+    @Timeout(120)
+    void everyReaderGetsLongsAsStringsOnRequest() throws IOException, InterruptedException {
+        TypedTopic topic = as("admin", "longs").created(1, "'schema.key':'full','schema.value':'full'");
+        topic.register("-key", "'long'");
+        topic.register("-value", order(",{'name':'id','type':['null','long']}"));
+        String value = "{'n':1,'id':'1712238412889623555'}";
+        topic.produce("{'key':'9007199254740993','value':" + value + "}").orFail();
+        assertThat(topic.column("value"), contains("{'n':1,'id':1712238412889623555}"));
+        String record = ("'key':'9007199254740993','keySchemaId':\\d+,'value':\\Q" + value + "\\E").replace('\'', '"');
+        Matcher<String> hasRecord = matchesPattern("(?s).*" + record + ".*");
+
+        topic.send("PUT", "/queues/longs", "{'topics':['longs'],'configs':{'share.auto.offset.reset':'earliest'}}")
+                .orFail();
+        String where = URLEncoder.encode("value.id == 1712238412889623555", StandardCharsets.UTF_8);
+        for (String read : List.of(
+                "/topics/longs/records?",
+                "/topics/longs/records?where=" + where + "&",
+                "/topics/longs/partitions/0/records?",
+                "/topics/longs/records/latest?key=9007199254740993&",
+                "/queues/longs/records?")) {
+            assertThat(read, topic.get(read + "longs=string").toString(), hasRecord);
+        }
+        String fetch = "{'longs':'string','positions':[{'topic':'longs','partition':0,'offset':0}]}";
+        assertThat(topic.send("POST", "/records/fetch", fetch).text(), hasRecord);
+        assertThat(
+                topic.send("POST", "/queues/longs/receive", "{'longs':'string','waitMs':20000}")
+                        .text(),
+                hasRecord);
+
+        String member = "/groups/exact/members/m";
+        JsonNode[] last = {
+            topic.send("PUT", member, "{'topics':['longs'],'autoOffsetReset':'earliest'}")
+                    .orFail()
+                    .json()
+        };
+        Await.until(DEADLINE, "a record", () -> {
+            String poll = "{'longs':'string','waitMs':5000,'cursor':" + last[0].path("cursor") + "}";
+            last[0] = topic.send("POST", member + "/poll", poll).orFail().json();
+            return last[0].findValue("value") != null;
+        });
+        assertThat(last[0].toString(), hasRecord);
+        assertThat(firstEvent("/topics/longs/records?from=earliest&longs=string"), hasRecord);
+    }
+
+    private static String firstEvent(String path) throws IOException, InterruptedException {
+        HttpRequest tail = HttpRequest.newBuilder(node.rest().resolve("/api/v1" + path))
+                .header("Accept", "text/event-stream")
+                .header("Authorization", login("admin"))
+                .build();
+        try (HttpClient client = HttpClient.newHttpClient();
+                Stream<String> lines = client.send(tail, BodyHandlers.ofLines()).body()) {
+            return lines.filter(line -> line.startsWith("data:")).findFirst().orElseThrow();
+        }
     }
 
     @Test

@@ -29,7 +29,7 @@ record WebhookMessage(Map<String, String> headers, ByteBuffer body) {
     private static final int MAX_MEDIA_TYPE = 200;
     private static final int MAX_DEPTH = 64;
     private static final RecordFormat FORMAT =
-            new RecordFormat(RecordFormat.Style.AUTO, RecordFormat.Style.AUTO, -1, false);
+            new RecordFormat(RecordFormat.Style.AUTO, RecordFormat.Style.AUTO, JsonView.PLAIN, -1, false);
 
     static WebhookMessage of(QueueRef queue, Deliveries.Delivery delivery, RecordDecoder decoder, long nowMs) {
         PushTarget target = queue.definition().getPush();

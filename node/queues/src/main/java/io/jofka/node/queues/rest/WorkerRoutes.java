@@ -53,7 +53,8 @@ public final class WorkerRoutes {
             @Nullable Integer lockMs,
             @Nullable String format,
             @Nullable String keyFormat,
-            @Nullable String valueFormat) {}
+            @Nullable String valueFormat,
+            @Nullable String longs) {}
 
     private record AcknowledgeBody(List<AckInput> acks) {}
 
@@ -72,7 +73,7 @@ public final class WorkerRoutes {
     public void receive(ServerRequest request, ServerResponse response, DataAddress address) {
         ReceiveBody body = body(request, ReceiveBody.class);
         RecordFormat format = new ReadOptionFields(
-                        null, null, null, null, body.format, body.keyFormat, body.valueFormat, null)
+                        null, null, null, null, body.format, body.keyFormat, body.valueFormat, body.longs, null)
                 .recordFormat();
         Exchange.Builder wanted = Exchange.newBuilder()
                 .setMaxRecords(BodyFields.whole("maxRecords", body.maxRecords, 1, MAX_RECORDS, 1))

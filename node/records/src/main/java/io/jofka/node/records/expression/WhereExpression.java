@@ -31,7 +31,7 @@ public final class WhereExpression {
     /** What {@link #matches} needs of a part that a schema decodes. */
     public JsonView view(RecordPart part) {
         PartReader reader = parts.get(part);
-        return new JsonView(reader == null ? Set.of() : reader.fields(), true);
+        return new JsonView(reader == null ? Set.of() : reader.fields(), JsonView.Longs.NUMBERS);
     }
 
     /**

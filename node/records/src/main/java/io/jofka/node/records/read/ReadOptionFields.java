@@ -15,6 +15,7 @@ public record ReadOptionFields(
         @Nullable String format,
         @Nullable String keyFormat,
         @Nullable String valueFormat,
+        @Nullable String longs,
         @Nullable Integer maxValueBytes) {
     private static final List<String> STYLES = List.of("auto", "json", "text", "base64", "schema");
 
@@ -33,6 +34,7 @@ public record ReadOptionFields(
         return new RecordFormat(
                 keyFormat == null ? both : style("keyFormat", keyFormat),
                 valueFormat == null ? both : style("valueFormat", valueFormat),
+                RecordFormat.view(BodyFields.choice("longs", longs, List.of("number", "string"))),
                 BodyFields.whole("maxValueBytes", maxValueBytes, 0, Integer.MAX_VALUE, -1),
                 false);
     }

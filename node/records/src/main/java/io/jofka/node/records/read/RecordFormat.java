@@ -1,18 +1,20 @@
 package io.jofka.node.records.read;
 
 import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.data.schema.JsonView;
 import java.util.Set;
 
 /**
  * How keys and values are represented. Bytes that do not match the requested format are returned as text if they are
  * valid UTF-8, otherwise as base64, so that no record can make a read fail.
  *
+ * @param view how data that has a schema is shown
  * @param maxValueBytes longer values are truncated to a preview and marked; -1 for no limit
  * @param oneLine whether JSON values are written without line breaks, for NDJSON and event streams
  */
-public record RecordFormat(Style key, Style value, int maxValueBytes, boolean oneLine) {
+public record RecordFormat(Style key, Style value, JsonView view, int maxValueBytes, boolean oneLine) {
     /** Parameters read by {@link #of}. */
-    public static final Set<String> PARAMETERS = Set.of("format", "keyFormat", "valueFormat", "maxValueBytes");
+    public static final Set<String> PARAMETERS = Set.of("format", "keyFormat", "valueFormat", "longs", "maxValueBytes");
 
     /** Representations of bytes. */
     public enum Style {
@@ -31,12 +33,17 @@ public record RecordFormat(Style key, Style value, int maxValueBytes, boolean on
         return new RecordFormat(
                 params.has("keyFormat") ? style(params, "keyFormat", "auto") : both,
                 params.has("valueFormat") ? style(params, "valueFormat", "auto") : both,
+                view(params.choice("longs", "number", "number", "string")),
                 params.whole("maxValueBytes", 0, Integer.MAX_VALUE, -1),
                 oneLine);
     }
 
     private static Style style(Parameters params, String name, String absent) {
         return style(params.choice(name, absent, "auto", "json", "text", "base64", "schema"));
+    }
+
+    static JsonView view(String longs) {
+        return longs.equals("string") ? JsonView.LONGS_AS_STRINGS : JsonView.PLAIN;
     }
 
     static Style style(String name) {

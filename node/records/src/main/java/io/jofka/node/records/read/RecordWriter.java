@@ -12,7 +12,6 @@ import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.json.Utf8;
 import io.jofka.node.rest.data.schema.InvalidValue;
-import io.jofka.node.rest.data.schema.JsonView;
 import io.jofka.node.rest.data.schema.RecordDecoder;
 import io.jofka.node.rest.data.schema.RecordPart;
 import java.nio.ByteBuffer;
@@ -192,7 +191,7 @@ public final class RecordWriter {
         int start = out.ascii(isKey ? ",\"key\":" : ",\"value\":").length();
         int id;
         try {
-            id = decoder.decode(topic, part, record, style == Style.SCHEMA, JsonView.PLAIN, out);
+            id = decoder.decode(topic, part, record, style == Style.SCHEMA, format.view(), out);
             if (id != RecordDecoder.NO_SCHEMA && out.array()[start] == 'n') {
                 throw new InvalidValue(
                         "This is an encoded null, which JSON could not tell from a missing " + part.text() + ".");

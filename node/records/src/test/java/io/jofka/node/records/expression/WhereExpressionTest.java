@@ -125,7 +125,7 @@ class WhereExpressionTest {
     void onlyNamedFieldsAreNeeded() {
         WhereExpression where = WhereExpression.compile(
                 "value != null && value.a.z > 1 && has(value.b) && 'c' in value && value['d'].all(key, key.e)");
-        assertThat(where.view(RecordPart.VALUE), is(new JsonView(Set.of("a", "b", "c", "d"), true)));
+        assertThat(where.view(RecordPart.VALUE), is(new JsonView(Set.of("a", "b", "c", "d"), JsonView.Longs.NUMBERS)));
         assertThat(where.uses(RecordPart.VALUE), is(true));
         assertThat(where.uses(RecordPart.KEY), is(false));
         assertThat(

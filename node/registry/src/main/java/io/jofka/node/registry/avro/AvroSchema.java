@@ -95,7 +95,8 @@ public final class AvroSchema implements ParsedSchema {
     @Override
     public void toJson(byte[] data, int from, int to, JsonView view, JsonOut out) {
         AvroInput in = input(data, from, to);
-        new AvroToJson(in, out, maxOutput(to - from)).value(root, view.fields(), 0);
+        new AvroToJson(in, out, maxOutput(to - from), view.longs() == JsonView.Longs.STRINGS)
+                .value(root, view.fields(), 0);
         in.expectEnd();
     }
 

@@ -3,6 +3,7 @@ package io.jofka.node.registry.avro;
 import io.jofka.node.registry.avro.AvroUnion.Shape;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.InvalidValue;
+import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Set;
 import org.apache.avro.Schema;
@@ -14,12 +15,14 @@ final class AvroToJson {
     private final JsonOut out;
     private final int origin;
     private final long maxBytes;
+    private final boolean longsAsStrings;
 
-    AvroToJson(AvroInput in, JsonOut out, long maxBytes) {
+    AvroToJson(AvroInput in, JsonOut out, long maxBytes, boolean longsAsStrings) {
         this.in = in;
         this.out = out;
         this.origin = out.length();
         this.maxBytes = maxBytes;
+        this.longsAsStrings = longsAsStrings;
     }
 
     /** @param fields those to print if the value is a record; null for all */
@@ -28,14 +31,20 @@ final class AvroToJson {
             throw new InvalidValue("The value expands to more than " + maxBytes + " bytes of JSON.");
         }
         if (type.logical != null) {
-            scalar(type.logical.read(type, in), Shape.of(type) == Shape.NUMBER);
+            scalar(type.logical.read(type, in), Shape.of(type) == Shape.NUMBER && !longsAsStrings);
             return;
         }
         switch (type.kind) {
             case NULL -> out.ascii("null");
             case BOOLEAN -> out.ascii(Boolean.toString(in.readBoolean()));
             case INT -> out.number(in.readInt());
-            case LONG -> out.number(in.readLong());
+            case LONG -> {
+                if (longsAsStrings) {
+                    out.raw('"').number(in.readLong()).raw('"');
+                } else {
+                    out.number(in.readLong());
+                }
+            }
             case FLOAT -> {
                 float value = Float.intBitsToFloat((int) in.littleEndian(Float.BYTES));
                 scalar(Float.toString(value), Float.isFinite(value));
@@ -102,14 +111,33 @@ final class AvroToJson {
         out.raw(map ? '}' : ']');
     }
 
+    /** For a long or decimal whose string and whose wrapper would both mean another branch of its union. */
+    private void exactNumber(AvroType type) {
+        String text = type.logical == null ? Long.toString(in.readLong()) : type.logical.read(type, in);
+        BigDecimal value = new BigDecimal(text);
+        double rounded = value.doubleValue();
+        if (Double.isInfinite(rounded) || BigDecimal.valueOf(rounded).compareTo(value) != 0) {
+            throw new InvalidValue("JavaScript would round this number, and its union has no way to write it as a"
+                    + " string. Read it with longs=number.");
+        }
+        out.ascii(text);
+    }
+
     private void union(AvroType type, @Nullable Set<String> fields, int depth) {
         int branch = in.index(type);
         AvroUnion union = type.union();
+        AvroType chosen = type.children[branch];
+        boolean looksLikeOther = longsAsStrings && chosen.isLongOrDecimal() && union.bare(Shape.STRING) != branch;
+        if (looksLikeOther && union.isMemberName(type.names.get(branch))) {
+            exactNumber(chosen);
+            return;
+        }
         int start = out.length();
-        value(type.children[branch], union.ambiguous ? null : fields, depth);
-        if (union.ambiguous
-                && (union.bare(Shape.startingWith(out.array()[start])) != branch
-                        || union.wrapped(out.array(), start, out.length()) != AvroUnion.NONE)) {
+        value(chosen, union.ambiguous ? null : fields, depth);
+        if (looksLikeOther
+                || (union.ambiguous
+                        && (union.bare(Shape.startingWith(out.array()[start])) != branch
+                                || union.wrapped(out.array(), start, out.length()) != AvroUnion.NONE))) {
             // Appends the opening of the wrapper, then moves it in front of the value.
             int end = out.length();
             out.raw('{');

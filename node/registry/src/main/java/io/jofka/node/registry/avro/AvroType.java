@@ -116,6 +116,11 @@ final class AvroType {
         };
     }
 
+    /** Whether values are numbers that a double cannot always hold, and that JSON may therefore have as strings. */
+    boolean isLongOrDecimal() {
+        return logical == null ? kind == Schema.Type.LONG : logical instanceof AvroDecimal;
+    }
+
     /** The type as error messages name it. */
     @Override
     public String toString() {

@@ -72,11 +72,23 @@ final class AvroUnion {
         ambiguous = branches.containsValue(SEVERAL)
                 || (branches.containsKey(Shape.STRING) && secondForms.containsKey(Shape.STRING));
         secondForms.forEach(branches::putIfAbsent);
+        int number = bare(Shape.NUMBER);
+        if (number >= 0 && type.children[number].isLongOrDecimal()) {
+            branches.putIfAbsent(Shape.STRING, number);
+        }
     }
 
     /** The branch of a value without a wrapper, {@link #NONE} or {@link #SEVERAL}. */
     int bare(Shape shape) {
         return branches.getOrDefault(shape, NONE);
+    }
+
+    /** Whether an object with this member is a value of the union's map or record, and never a wrapper. */
+    boolean isMemberName(String name) {
+        int object = bare(Shape.OBJECT);
+        return !ambiguous
+                && object >= 0
+                && (type.children[object].kind == Schema.Type.MAP || type.children[object].indexOf(name) >= 0);
     }
 
     /** The branch that the JSON value at {@code from} names if it is a wrapper, otherwise {@link #NONE}. */
@@ -88,11 +100,10 @@ final class AvroUnion {
         json.name();
         String name = JsonToAvro.text(json);
         int branch = type.indexOf(name);
-        int object = bare(Shape.OBJECT);
-        if (branch < 0 || object < 0) {
+        if (branch < 0 || bare(Shape.OBJECT) < 0) {
             return branch;
         }
-        if (!ambiguous && (type.children[object].kind == Schema.Type.MAP || type.children[object].indexOf(name) >= 0)) {
+        if (isMemberName(name)) {
             return NONE;
         }
         json.value();

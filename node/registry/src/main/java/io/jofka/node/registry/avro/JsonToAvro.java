@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /** Encodes plain JSON in one pass. The caller checks the result, which covers defaults and the range of times. */
 final class JsonToAvro {
     private static final Pattern DAY = Pattern.compile("[1-9]\\d{4,7}(\\.\\d+)?");
+    private static final Pattern LONG = Pattern.compile("-?(0|[1-9]\\d*)");
+    private static final Pattern DECIMAL = Pattern.compile(LONG + "(\\.\\d+)?([eE][+-]?\\d+)?");
+
     /** Each level can have the wrapper of a union. */
     static final int MAX_JSON_DEPTH = 2 * ParsedSchema.MAX_DEPTH + 1;
 
@@ -113,6 +116,8 @@ final class JsonToAvro {
                 throw mismatch(type, '"' + text + '"');
             }
             out.real(type, Double.parseDouble(text));
+        } else if (found == Shape.STRING && type.isLongOrDecimal()) {
+            quotedNumber(type);
         } else if (found != Shape.of(type)) {
             throw mismatch(type, found);
         } else if (type.logical != null) {
@@ -186,9 +191,29 @@ final class JsonToAvro {
                     : AvroDecimal.parse(token()).longValueExact();
             out.number(small ? Math.toIntExact(value) : value);
         } catch (ArithmeticException inexact) {
-            throw new InvalidValue(
-                    "Expected " + type + ": a whole number that fits in " + (small ? 32 : 64) + " bits.");
+            throw outOfRange(type);
         }
+    }
+
+    private void quotedNumber(AvroType type) {
+        String text = string();
+        if (!(type.logical == null ? LONG : DECIMAL).matcher(text).matches()) {
+            throw mismatch(type, '"' + text + '"');
+        }
+        if (type.logical != null) {
+            type.logical.write(type, text, out);
+            return;
+        }
+        try {
+            out.number(Long.parseLong(text));
+        } catch (NumberFormatException overflow) {
+            throw outOfRange(type);
+        }
+    }
+
+    private static InvalidValue outOfRange(AvroType type) {
+        int bits = type.kind == Schema.Type.INT ? Integer.SIZE : Long.SIZE;
+        return new InvalidValue("Expected " + type + ": a whole number that fits in " + bits + " bits.");
     }
 
     /** Writes the fields as they come, and rearranges them if that is not the order of the schema. */

@@ -276,7 +276,7 @@ final class WireToJson {
 
     private void number(Field field, long bits) {
         spend(0);
-        JsonScalars.print(field, bits, view.longsAsNumbers(), out);
+        JsonScalars.print(field, bits, view.longs() == JsonView.Longs.NUMBERS, out);
     }
 
     private void any(int base) {

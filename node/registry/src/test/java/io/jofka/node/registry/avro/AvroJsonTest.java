@@ -38,6 +38,12 @@ class AvroJsonTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             'long'                      | 9007199254740993              |
+            'long'                      | '-9223372036854775808'        | -9223372036854775808
+            ['null','long']             | '9007199254740993'            | 9007199254740993
+            ['long','string']           | '1'                           |
+            ['long','string']           | {'long':'1'}                  | 1
+            ['long','string',{'type':'map','values':'string'}] | {'long':'1'} |
+            MONEY                       | '-1.5'                        | -1.50
             'int'                       | 1.0e2                         | 100
             'float'                     | 0.1                           |
             ['null','double']           | 'NaN'                         |
@@ -76,7 +82,15 @@ class AvroJsonTest {
             'long'                | 1e2147483647                | 64 bits
             'long'                | 1e-999999999                | whole number
             'long'                | 1e99999999999               | exponent
-            'long'                | '1'                         | Expected long, found "1"
+            'int'                 | '1'                         | Expected int, found "1"
+            'long'                | '9223372036854775808'       | 64 bits
+            'long'                | '1.0'                       | Expected long, found "1.0"
+            'long'                | '007'                       | Expected long
+            'long'                | '+1'                        | Expected long
+            'long'                | ''                          | Expected long
+            ['int','long']        | '1'                         | found "1"
+            MONEY                 | '1,5'                       | found "1,5"
+            MONEY                 | '1.005'                     | at most 2 decimal places
             'long'                | 1 2                         | Invalid JSON
             'float'               | 1e39                        | out of range
             'double'              | '1.5'                       | Expected double
@@ -121,13 +135,47 @@ class AvroJsonTest {
         assertThat(error.rule(), containsString(rule));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            'long'                           | 9007199254740993 | '9007199254740993'
+            'int'                            | 1                | 1
+            MONEY                            | 1.5              | '1.50'
+            bytes:big-decimal                | 1e999            | '1E+999'
+            long:timestamp-millis            | 0                | '1970-01-01T00:00:00Z'
+            {'type':'array','items':'long'}  | [1,-2]           | ['1','-2']
+            {'type':'map','values':['null','long']} | {'a':1,'b':null} | {'a':'1','b':null}
+            ['long','string']                | 1                | {'long':'1'}
+            ['long','string']                | '1'              | '1'
+            [MONEY,'string']                 | 1                | {'bytes':'1.00'}
+            ['int','long']                   | {'long':1}       | {'long':'1'}
+            ['long','double']                | {'long':1}       | {'long':'1'}
+            ['long',{'type':'map','values':'long'}]          | {'long':1} | {'long':'1'}
+            ['long','string',{'type':'map','values':'long'}] | 1          | 1
+            """)
+    void longsAndDecimalsAreStringsOnRequestAndMeanTheSame(String type, String sent, String shown) {
+        ParsedSchema schema = type(type);
+        byte[] data = encode(schema, sent, false);
+        assertThat(print(schema, data, JsonView.LONGS_AS_STRINGS), is(quoted(shown)));
+        assertThat(encode(schema, shown, false), is(data));
+    }
+
+    @Test
+    void aLongThatCannotBeAStringIsNotLeftToBeRounded() {
+        ParsedSchema schema = type("['long','string',{'type':'map','values':'string'}]");
+        byte[] data = encode(schema, "9007199254740993", false);
+        assertThat(
+                assertThrows(InvalidValue.class, () -> print(schema, data, JsonView.LONGS_AS_STRINGS))
+                        .rule(),
+                containsString("longs=number"));
+    }
+
     @Test
     void fieldsComeInAnyOrderAndMissingOnesTakeTheirDefaults() {
         byte[] data = encode(ORDER, "{'day':null,'items':[{'price':3}],'\\u0069d':7}", false);
         assertThat(
                 print(ORDER, data), is(quoted("{'id':7,'note':null,'paid':false,'day':null,'items':[{'price':3}]}")));
         assertThat(
-                print(ORDER, data, new JsonView(Set.of("paid", "items"), true)),
+                print(ORDER, data, new JsonView(Set.of("paid", "items"), JsonView.Longs.NUMBERS)),
                 is(quoted("{'paid':false,'items':[{'price':3}]}")));
     }
 

@@ -5,6 +5,7 @@ import static io.jofka.node.registry.avro.AvroFixtures.print;
 import static io.jofka.node.registry.avro.AvroFixtures.schema;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.matchesPattern;
@@ -13,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.jofka.api.sim.Seeds;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.rest.data.schema.InvalidValue;
+import io.jofka.node.rest.data.schema.JsonView;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -95,6 +97,7 @@ class AvroOracleTest {
                 byte[] data = write(schema, value, random.nextBoolean());
                 parsed.check(data, 0, data.length);
                 assertThat(schema + print(parsed, data), throughJson(parsed, data), is(write(schema, value, false)));
+                meansTheSameWithLongsAsStrings(parsed, write(schema, value, false));
                 if (data.length > 0 && schema.getType() != Schema.Type.BYTES) {
                     assertThrows(InvalidValue.class, () -> parsed.check(data, 0, random.nextInt(data.length)));
                     data[random.nextInt(data.length)] ^= (byte) (1 << random.nextInt(8));
@@ -102,6 +105,17 @@ class AvroOracleTest {
                 }
             }
         });
+    }
+
+    private static void meansTheSameWithLongsAsStrings(ParsedSchema schema, byte[] data) {
+        byte[] json;
+        try {
+            json = print(schema, data, JsonView.LONGS_AS_STRINGS).getBytes(UTF_8);
+        } catch (InvalidValue noStringForm) {
+            assertThat(noStringForm.rule(), containsString("longs=number"));
+            return;
+        }
+        assertThat(schema.text(), schema.fromJson(json, 0, json.length, null, false), is(data));
     }
 
     private static void isRejectedOrReadable(Schema schema, ParsedSchema parsed, byte[] data) {

@@ -92,7 +92,9 @@ class ProtobufJsonTest {
                 .usingTypeRegistry(known)
                 .omittingInsignificantWhitespace()
                 .print(expected);
-        assertThat(decode(SCHEMA, data, new JsonView(Set.of(field), false)), is(printed.replace('"', '\'')));
+        assertThat(
+                decode(SCHEMA, data, new JsonView(Set.of(field), JsonView.Longs.USUAL)),
+                is(printed.replace('"', '\'')));
     }
 
     @ParameterizedTest
@@ -141,14 +143,14 @@ class ProtobufJsonTest {
     @Test
     void anAnyOfAnUnknownTypeKeepsItsBytes() {
         String json = "{'any':{'@type':'x/Other','@bytes':'CAE='}}";
-        assertThat(decode(SCHEMA, encode(SCHEMA, json), new JsonView(Set.of("any"), false)), is(json));
+        assertThat(decode(SCHEMA, encode(SCHEMA, json), new JsonView(Set.of("any"), JsonView.Longs.USUAL)), is(json));
     }
 
     @Test
     void aSearchSeesOnlyItsFieldsAndLongsAsNumbers() {
         byte[] data = encode(SCHEMA, "{'i':1,'u':'18446744073709551615','w':'-2','items':[{}]}");
         assertThat(
-                decode(SCHEMA, data, new JsonView(Set.of("u", "w", "items"), true)),
+                decode(SCHEMA, data, new JsonView(Set.of("u", "w", "items"), JsonView.Longs.NUMBERS)),
                 is("{'u':18446744073709551615,'items':[{'sku':''}],'w':-2}"));
     }
 

@@ -7,8 +7,19 @@ import org.jspecify.annotations.Nullable;
  * How data is shown as JSON.
  *
  * @param fields the top-level fields that are needed, or null for all; others may be left out
- * @param longsAsNumbers whether Protobuf's 64-bit integers are numbers; its standard JSON has strings
  */
-public record JsonView(@Nullable Set<String> fields, boolean longsAsNumbers) {
-    public static final JsonView PLAIN = new JsonView(null, false);
+public record JsonView(@Nullable Set<String> fields, Longs longs) {
+    public static final JsonView PLAIN = new JsonView(null, Longs.USUAL);
+
+    /** For readers that would round large numbers, as JavaScript does. */
+    public static final JsonView LONGS_AS_STRINGS = new JsonView(null, Longs.STRINGS);
+
+    /** How 64-bit integers are written. Data with a JSON Schema stays as it is. */
+    public enum Longs {
+        /** Numbers in Avro, and strings in Protobuf, as in its standard JSON. */
+        USUAL,
+        NUMBERS,
+        /** Also applies to Avro's decimals. */
+        STRINGS
+    }
 }
