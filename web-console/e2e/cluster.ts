@@ -34,13 +34,13 @@ async function freePorts(nodes: number): Promise<number> {
 }
 
 /** Starts nodes. Returns the port of the first one, and a function that stops them and deletes their data. */
-async function start(name: string, nodes: number, option: string) {
+async function start(name: string, nodes: number, ...options: string[]) {
   const folder = resolve(folders, name);
   const port = await freePorts(nodes);
   const ports = [`--rest-port=${port}`, `--kafka-port=${port + 3}`, `--peer-port=${port + 5}`].flatMap((each) => each.split('='));
   const end = () => jofka(folder, 'down', '--wipe');
   try {
-    jofka(folder, 'up', '--nodes', String(nodes), option, ...ports);
+    jofka(folder, 'up', '--nodes', String(nodes), ...options, ...ports);
   } catch (failure) {
     end();
     throw failure;
@@ -59,7 +59,7 @@ export default async function cluster() {
 }
 
 /** Starts a node where callers must log in. */
-export async function secureNode() {
-  const { port, end, folder } = await start('secure', 1, '--secure');
+export async function secureNode(...settings: string[]) {
+  const { port, end, folder } = await start('secure', 1, '--secure', ...settings);
   return { origin: `https://localhost:${port}`, password: readFileSync(`${folder}/security/admin.password`, 'utf8').trim(), end };
 }

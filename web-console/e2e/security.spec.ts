@@ -1,3 +1,7 @@
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { resolve } from 'node:path';
 import { type BrowserContext, expect, type Page, test } from '@playwright/test';
 import { secureNode } from './cluster';
@@ -6,12 +10,20 @@ import { violations } from './console';
 /** A node where callers must log in. Its certificate is unknown to the browser. */
 let node: Awaited<ReturnType<typeof secureNode>>;
 
+/** Serves the empty page of a web application. The node allows it as localhost, but not as 127.0.0.1. */
+const shop = createServer((_, response) => response.setHeader('Content-Type', 'text/html').end('<title>Shop</title>'));
+const shopAt = (host: string) => `http://${host}:${(shop.address() as AddressInfo).port}`;
+
 test.use({ ignoreHTTPSErrors: true, actionTimeout: 20_000 });
 test.beforeAll(async () => {
   test.setTimeout(600_000);
-  node = await secureNode();
+  await once(shop.listen(0, '127.0.0.1'), 'listening');
+  node = await secureNode(`jofka.rest.allowed-origins=${shopAt('localhost')}`);
 });
-test.afterAll(() => node.end());
+test.afterAll(() => {
+  shop.close();
+  node.end();
+});
 
 const asAdmin = () => ({ Authorization: `Basic ${btoa(`admin:${node.password}`)}` });
 
@@ -246,4 +258,68 @@ test('a new user may do what ACLs allow', async ({ page, browser }) => {
   await page.getByRole('button', { name: 'Delete ann' }).click();
   await page.getByRole('button', { name: 'Delete user' }).click();
   await expect(page.getByRole('button', { name: 'Delete ann' })).toBeHidden();
+});
+
+/** Calls the node from the page. Returns the status, or `blocked` if the browser withholds the response. */
+const call = (page: Page, path: string, init: RequestInit) =>
+  page.evaluate(
+    (request) =>
+      fetch(request.url, request.init).then(
+        (response) => response.status,
+        () => 'blocked',
+      ),
+    { url: `${node.origin}/api/v1${path}`, init },
+  );
+
+const posting = (body: object): RequestInit => ({
+  method: 'POST',
+  headers: { ...asAdmin(), 'Content-Type': 'application/json' },
+  body: JSON.stringify(body),
+});
+
+/** Opens a stream of the topic with the code that the manual prints. */
+function follow(page: Page, topic: string) {
+  const manual = readFileSync(resolve(import.meta.dirname, '../../docs/operate/security.md'), 'utf8');
+  const printed = /```js\n(.*?)```/s.exec(manual)?.[1]?.replace('/orders/', `/${topic}/`);
+  return page.evaluateHandle<ReadableStreamDefaultReader<string>>(
+    `(async (node, authorization) => { ${printed} return events; })('${node.origin}', '${asAdmin().Authorization}')`,
+  );
+}
+
+test('a page of an allowed origin logs in, produces and follows a topic', async ({ page }) => {
+  await page.goto(shopAt('localhost'));
+  expect(await call(page, '/topics', {})).toBe(401);
+  expect(await call(page, '/topics', posting({ name: 'cart' }))).toBe(201);
+  const events = await follow(page, 'cart');
+  expect(await call(page, '/topics/cart/records', posting({ records: [{ value: 'a teapot' }] }))).toBe(200);
+  const received = await events.evaluate(async (reader) => {
+    let text = '';
+    for (let part = await reader.read(); !part.done; part = await reader.read()) {
+      text += part.value;
+      if (text.includes('a teapot')) {
+        break;
+      }
+    }
+    return text;
+  });
+  expect(received).toContain('"value":"a teapot"');
+});
+
+test('a page of an origin that is not allowed can neither produce nor follow', async ({ page, request }) => {
+  const topics = `${node.origin}/api/v1/topics`;
+  await expect(await request.post(topics, { headers: asAdmin(), data: { name: 'till' } })).toBeOK();
+  await page.goto(shopAt('127.0.0.1'));
+  expect(await call(page, '/topics/till/records', posting({ records: [{ value: 'forged' }] }))).toBe('blocked');
+  await expect(follow(page, 'till')).rejects.toThrow('Failed to fetch');
+  const stored = await request.get(`${topics}/till/records`, { headers: asAdmin() });
+  expect(await stored.json()).toMatchObject({ records: [] });
+});
+
+test('a page of an allowed origin cannot read with the session of the console', async ({ page }) => {
+  await open(page, '/topics');
+  await logIn(page);
+  await expect(page.getByRole('button', { name: 'Logged in as admin' })).toBeVisible();
+  await page.goto(shopAt('localhost'));
+  expect(await call(page, '/whoami', { credentials: 'include' })).toBe('blocked');
+  expect(await call(page, '/whoami', {})).toBe(401);
 });

@@ -215,7 +215,6 @@ final class NodeConfigFactory {
 
     /** @param advertisedHost host at which clients reach this node */
     static RestConfig rest(Settings settings, String advertisedHost) {
-        Set<String> origins = list(settings.text("jofka.rest.allowed-origins"));
         Set<String> named = list(settings.text("jofka.rest.allowed-hosts"));
         Set<String> hosts = new HashSet<>();
         if (loopback(settings) || !named.isEmpty()) {
@@ -226,9 +225,13 @@ final class NodeConfigFactory {
         }
         return new RestConfig(
                 hosts,
-                origins,
+                allowedOrigins(settings),
                 AccessSettings.trustedProxies(settings),
                 RestConfig.defaults().metadataWaitMs());
+    }
+
+    static Set<String> allowedOrigins(Settings settings) {
+        return list(settings.text("jofka.rest.allowed-origins"));
     }
 
     /** The entries of a comma-separated list, in lower case and without the trailing slash of a copied address. */

@@ -34,6 +34,7 @@ import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.NodeImage.Endpoint;
 import io.jofka.node.observe.Observe;
 import io.jofka.node.peer.PeerNetwork;
+import io.jofka.node.rest.CorsFilter;
 import io.jofka.node.rest.ProblemWriter;
 import io.jofka.node.rest.RequestIds;
 import io.jofka.node.rest.StartingFilter;
@@ -96,6 +97,7 @@ final class NodeCore implements AutoCloseable {
     private final NodeHealth health = new NodeHealth();
     private final PrometheusMeterRegistry metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final ProblemWriter problems;
+    private final CorsFilter cors;
     private final RequestIds requestIds;
     private final LivePlane live;
     private final DemoLoads demo;
@@ -135,6 +137,7 @@ final class NodeCore implements AutoCloseable {
         connections = new ConnectionGuard(NodeConfigFactory.transport(settings), clock);
         requestIds = new RequestIds(random);
         problems = new ProblemWriter(nodeId, requestIds);
+        cors = new CorsFilter(NodeConfigFactory.allowedOrigins(settings));
         ClusterSettings cluster = ClusterSettings.of(settings);
         alone = cluster.isAlone(nodeId);
         peers = alone ? null : peerNetwork(cluster, opened);
@@ -329,7 +332,7 @@ final class NodeCore implements AutoCloseable {
         new Transport(
                         NodeConfigFactory.transport(settings),
                         connections,
-                        new TransportFaults(problems, requestIds).handlers())
+                        new TransportFaults(problems, requestIds, cors).handlers())
                 .harden(server);
         server.contentEncoding(GzipDecoding.context(platform.data().limits()));
         boolean all = AccessSettings.policy(settings).acceptsAllClients();
@@ -339,6 +342,7 @@ final class NodeCore implements AutoCloseable {
     /** Registers all routes of this node. Returns what initializes those that can wait; their first request does it too. */
     Runnable routes(HttpRouting.Builder routing) {
         routing.addFilter(connections);
+        routing.addFilter(cors);
         routing.addFilter(new StartingFilter(health.started(), problems));
         return new RestRoutes(
                         platform,

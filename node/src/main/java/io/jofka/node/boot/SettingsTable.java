@@ -205,8 +205,7 @@ final class SettingsTable {
             text(
                     "jofka.rest.allowed-origins",
                     "",
-                    "Other origins whose pages may send changes to this node, such as https://kafka.example.com,"
-                            + " separated by commas."),
+                    "Other origins whose pages may read from this node and send changes to it (CORS), such as https://shop.example.com, separated by commas. No wildcards."),
             text(
                     "jofka.rest.trusted-proxies",
                     "",

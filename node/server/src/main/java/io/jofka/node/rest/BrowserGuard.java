@@ -25,11 +25,11 @@ import java.util.stream.Collectors;
  *     the address at which the request arrived. Otherwise an attacker's name that resolves to 127.0.0.1 (DNS rebinding)
  *     would be same-origin.
  * <li>Origin: a request that changes something and carries an {@code Origin} must come from the node's own pages or
- *     from one of {@code allowedOrigins}. Otherwise any page could post records (CSRF). The node sends no CORS headers,
- *     so the browser itself blocks reads.
+ *     from one of {@code allowedOrigins}. Otherwise any page could post records (CSRF). The browser itself blocks
+ *     reads, unless {@link CorsFilter} permits them.
  * </ul>
  * A proxy can pass the public address of the node's pages in {@code X-Forwarded-Host} or {@code Forwarded}. Pages of
- * other sites cannot send these headers: browsers send a preflight request first, which the node does not approve.
+ * other sites cannot send these headers: browsers send a preflight request first, and the node does not approve them.
  * Thread-safe.
  */
 public final class BrowserGuard implements Filter {

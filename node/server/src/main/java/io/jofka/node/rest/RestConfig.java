@@ -9,7 +9,7 @@ import java.util.Set;
  *
  * @param allowedHosts host names accepted in the {@code Host} header, lower case, without port; empty allows all. On a
  *     loopback bind: {@link #loopbackHosts} and the advertised name
- * @param allowedOrigins origins of other sites whose pages may make changes, as browsers send them; empty by default
+ * @param allowedOrigins origins of other sites whose pages may read and make changes, as browsers send them; empty by default
  * @param trustedProxies whose {@code X-Forwarded-For} names the client
  * @param metadataWaitMs maximum time a request with {@code Jofka-Min-Metadata-Index} may wait, 0 to 60,000
  */

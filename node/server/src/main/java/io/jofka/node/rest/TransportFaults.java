@@ -16,10 +16,12 @@ import org.jspecify.annotations.Nullable;
 public final class TransportFaults implements DirectHandler {
     private final ProblemWriter problems;
     private final RequestIds requestIds;
+    private final CorsFilter cors;
 
-    public TransportFaults(ProblemWriter problems, RequestIds requestIds) {
+    public TransportFaults(ProblemWriter problems, RequestIds requestIds, CorsFilter cors) {
         this.problems = problems;
         this.requestIds = requestIds;
+        this.cors = cors;
     }
 
     /** Handlers for all event types, to be set on the listener. */
@@ -54,6 +56,7 @@ public final class TransportFaults implements DirectHandler {
         Fault fault = fault(defaultStatus, message);
         String requestId = requestIds.fromHeaders(request.headers());
         responseHeaders.set(RequestIds.X_REQUEST_ID, requestId);
+        cors.share(request.headers(), responseHeaders);
         Problem problem = Problem.of(fault);
         if (problem.retryAfterSeconds() > 0) {
             responseHeaders.set(HeaderNames.RETRY_AFTER, Integer.toString(problem.retryAfterSeconds()));

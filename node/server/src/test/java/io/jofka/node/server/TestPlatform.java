@@ -16,6 +16,7 @@ import io.jofka.node.controller.MetadataServices;
 import io.jofka.node.controller.TestMetadata;
 import io.jofka.node.kafka.KafkaConfig;
 import io.jofka.node.rest.ClusterMetrics;
+import io.jofka.node.rest.CorsFilter;
 import io.jofka.node.rest.ProblemWriter;
 import io.jofka.node.rest.RequestIds;
 import io.jofka.node.rest.TransportFaults;
@@ -127,7 +128,10 @@ public final class TestPlatform {
                 .port(0)
                 .contentEncoding(GzipDecoding.context(limits))
                 .routing(routing.addFilter(guard));
-        new Transport(TransportConfig.defaults(), guard, new TransportFaults(problems, requestIds).handlers())
+        new Transport(
+                        TransportConfig.defaults(),
+                        guard,
+                        new TransportFaults(problems, requestIds, new CorsFilter(Set.of())).handlers())
                 .harden(listener);
         return listener;
     }

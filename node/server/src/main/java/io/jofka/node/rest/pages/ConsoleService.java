@@ -101,7 +101,7 @@ public final class ConsoleService implements HttpService {
 
     private void send(ServerRequest request, ServerResponse response, Content content, boolean immutable) {
         HtmlPage.secure(response, POLICY + nodes(request.isSecure() ? "https" : "http"));
-        response.header(HeaderNames.VARY, "Accept-Encoding");
+        response.headers().add(HeaderNames.VARY, "Accept-Encoding");
         response.header(HeaderNames.ETAG, content.tag());
         response.header(HeaderNames.CACHE_CONTROL, immutable ? "public, max-age=31536000, immutable" : "no-cache");
         if (has(request, HeaderNames.IF_NONE_MATCH, content.tag())) {

@@ -12,6 +12,7 @@ import io.helidon.webserver.http.HttpRouting;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.node.kafka.TestNode;
+import io.jofka.node.rest.CorsFilter;
 import io.jofka.node.rest.FaultHandlers;
 import io.jofka.node.rest.OpenApiContract;
 import io.jofka.node.rest.ProblemWriter;
@@ -36,6 +37,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -94,7 +96,8 @@ class LimitsTest {
                 .address(InetAddress.getLoopbackAddress())
                 .port(0)
                 .routing(routing);
-        new Transport(config, guard, new TransportFaults(problems, ids).handlers()).harden(builder);
+        new Transport(config, guard, new TransportFaults(problems, ids, new CorsFilter(Set.of())).handlers())
+                .harden(builder);
         server = builder.build().start();
     }
 
