@@ -389,6 +389,30 @@ paths:
       responses:
         '200': {description: The schemas of keys and values, content: {application/json: {schema: {$ref: '#/components/schemas/TopicSchemas'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/topics/{topic}/schemas/encode:
+    parameters: [{$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/MinMetadataIndex'}]
+    post:
+      operationId: encodeRecords
+      x-right: write topic
+      tags: [Topics]
+      summary: Encode plain JSON with the newest schemas of a topic
+      description: For clients that build record batches themselves. Nothing is stored.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/EncodeRequest'}}}}
+      responses:
+        '200': {description: The converted records, content: {application/json: {schema: {$ref: '#/components/schemas/ConvertedRecords'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/topics/{topic}/schemas/decode:
+    parameters: [{$ref: '#/components/parameters/Topic'}, {$ref: '#/components/parameters/MinMetadataIndex'}]
+    post:
+      operationId: decodeRecords
+      x-right: read topic
+      tags: [Topics]
+      summary: Decode stored keys and values to plain JSON
+      description: For clients that fetch record batches. Decodes what `format=auto` decodes.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/DecodeRequest'}}}}
+      responses:
+        '200': {description: The converted records, content: {application/json: {schema: {$ref: '#/components/schemas/ConvertedRecords'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /api/v1/topics/{topic}/records/raw:
     parameters: [{$ref: '#/components/parameters/Topic'}]
     post:
@@ -2966,6 +2990,43 @@ components:
       properties:
         progress: {$ref: '#/components/schemas/SearchProgress'}
         resumeCursor: {type: string, description: Cursor to continue from if the stream breaks}
+    EncodeRequest:
+      type: object
+      required: [records]
+      properties:
+        records: {type: array, minItems: 1, maxItems: 1000, items: {$ref: '#/components/schemas/PlainRecord'}}
+    PlainRecord:
+      type: object
+      description: Give at most one of keyText and keyJson.
+      properties:
+        keyText: {type: string, description: "A string or, if the schema allows none, JSON"}
+        keyJson: {type: string, description: The key as JSON text}
+        valueJson: {type: string, description: The value as JSON text}
+    DecodeRequest:
+      type: object
+      required: [records]
+      properties:
+        records: {type: array, minItems: 1, maxItems: 1000, items: {$ref: '#/components/schemas/EncodedRecord'}}
+    EncodedRecord:
+      type: object
+      properties:
+        keyBase64: {type: string, format: byte}
+        valueBase64: {type: string, format: byte}
+        headers: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/RecordHeader'}, description: "Those with a schema id, and the original topic of a dead letter"}
+    ConvertedRecords:
+      type: object
+      required: [results]
+      properties:
+        results: {type: array, items: {$ref: '#/components/schemas/ConvertedRecord'}, description: "In the order of the request. The list ends after 2 MiB; send the remaining records again"}
+    ConvertedRecord:
+      type: object
+      description: A key or value without a schema is absent, and stays as it is.
+      properties:
+        keyBase64: {type: string, format: byte}
+        valueBase64: {type: string, format: byte}
+        keyJson: {type: string}
+        valueJson: {type: string}
+        error: {type: string, description: Why the record does not fit its schema. The other members are absent then}
     TopicSchemas:
       type: object
       required: [key, value]
@@ -3252,6 +3313,7 @@ components:
         cursor: {type: string, maxLength: 65536}
         waitMs: {type: integer, format: int32, minimum: 0, maximum: 60000}
         settled: {type: boolean, description: "The member is not processing any records, so revoked partitions can be released, as with a poll"}
+        released: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/TopicPartitions'}, description: "Revoked partitions that the member has finished, while it still processes records of others"}
         positions: {type: boolean, description: Whether to return the position of each partition}
     CommitRequest:
       type: object
@@ -4342,6 +4404,7 @@ components:
       type: object
       required: [guid, schema, schemaType]
       properties:
+        id: {type: integer, format: int32, description: "Present if the schema was requested by its GUID"}
         guid: {type: string}
         schema: {type: string, description: "The text of the schema"}
         schemaType: {type: string, description: "AVRO (default), PROTOBUF or JSON"}

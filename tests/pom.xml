@@ -30,6 +30,7 @@
       <groupId>io.jofka</groupId><artifactId>jofka-cli</artifactId><version>${project.version}</version><scope>test</scope>
     </dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.hamcrest</groupId><artifactId>hamcrest</artifactId><scope>test</scope></dependency>
     <!-- stream processing is compared with it -->
     <dependency>

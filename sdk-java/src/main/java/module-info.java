@@ -5,6 +5,8 @@ module io.jofka.sdk {
     // not transitive: modules that require this one would need it to compile, even without JsonSerde
     requires static jakarta.json.bind;
     requires static micrometer.core;
+    requires static io.opentelemetry.api;
+    requires static io.opentelemetry.context;
 
     exports io.jofka.sdk;
     exports io.jofka.sdk.admin;

@@ -69,16 +69,24 @@ public final class TextFiles {
 
     /** What is wrong with a file, without its name. Many exceptions of the JDK have only the name as their message. */
     public static String reason(IOException failure) {
-        return switch (failure) {
-            case NoSuchFileException e -> "no such file or folder";
-            case AccessDeniedException e -> "permission denied";
-            case FileAlreadyExistsException e -> "it exists and is not a folder";
-            case NotDirectoryException e -> "it is not a folder";
-            case DirectoryNotEmptyException e -> "the folder is not empty";
-            case FileSystemException e
-            when e.getReason() != null -> e.getReason().toLowerCase(Locale.ROOT);
-            default -> Objects.requireNonNullElse(failure.getMessage(), failure.toString());
-        };
+        if (failure instanceof NoSuchFileException) {
+            return "no such file or folder";
+        }
+        if (failure instanceof AccessDeniedException) {
+            return "permission denied";
+        }
+        if (failure instanceof FileAlreadyExistsException) {
+            return "it exists and is not a folder";
+        }
+        if (failure instanceof NotDirectoryException) {
+            return "it is not a folder";
+        }
+        if (failure instanceof DirectoryNotEmptyException) {
+            return "the folder is not empty";
+        }
+        return failure instanceof FileSystemException other && other.getReason() != null
+                ? other.getReason().toLowerCase(Locale.ROOT)
+                : Objects.requireNonNullElse(failure.getMessage(), failure.toString());
     }
 
     /** The file, if the exception names one, and what is wrong with it. */

@@ -54,6 +54,7 @@ final class LayersTest {
             "kafka",
             "*.rest",
             "*.kafka",
+            "records.convert",
             "records.produce",
             "records.read",
             "live",

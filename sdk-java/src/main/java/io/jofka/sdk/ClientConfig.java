@@ -3,6 +3,7 @@ package io.jofka.sdk;
 import io.jofka.sdk.http.NodeAddress;
 import io.jofka.sdk.http.TlsFiles;
 import io.jofka.sdk.metrics.ClientMetrics;
+import io.jofka.sdk.runtime.Timeouts;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,6 +33,8 @@ public record ClientConfig(
         if (nodes.isEmpty()) {
             throw new IllegalArgumentException("at least one node address is required");
         }
+        connectTimeout = Timeouts.bounded(connectTimeout);
+        timeout = Timeouts.bounded(timeout);
     }
 
     /**

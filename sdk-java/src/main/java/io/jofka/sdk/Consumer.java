@@ -10,7 +10,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Reads records, alone or as a member of a group. Not thread-safe, except for {@link #wakeUp}.
+ * Reads records, alone or as a member of a group. Not thread-safe, except for {@link #wakeUp} and {@link #close}.
+ * For most applications, a {@link Listener} is simpler.
  *
  * <p>Calling {@code poll} confirms that you have processed the records from earlier polls. By default the consumer
  * commits them periodically: after a crash some records are read again, but none is skipped. Records of a partition
@@ -37,7 +38,10 @@ public interface Consumer<K, V> extends AutoCloseable {
 
     /**
      * Returns the next records as soon as some are available, or an empty list after {@code longest} or {@link
-     * #wakeUp}. Rebalances take effect during this call.
+     * #wakeUp}. Rebalances take effect during this call. While no node responds, it warns and returns no records.
+     *
+     * @throws io.jofka.sdk.error.UnreadableRecordException if the next record cannot be deserialized; see {@link
+     *     ConsumerConfig#onUnreadable}
      */
     List<ConsumerRecord<K, V>> poll(Duration longest);
 
@@ -91,8 +95,9 @@ public interface Consumer<K, V> extends AutoCloseable {
     Set<TopicPartition> paused();
 
     /**
-     * Commits (unless auto-commit is off), leaves the group and closes the consumer. A static member keeps its
-     * partitions until its session times out.
+     * Leaves the group and closes the consumer. With auto-commit, it commits what has been confirmed, which excludes the records of
+     * the last poll: call {@link #commit()} once you have processed them. A static member keeps its partitions until its session
+     * times out. May be called from any thread.
      */
     @Override
     void close();

@@ -2,6 +2,8 @@ package io.jofka.sdk;
 
 import io.jofka.sdk.consume.MemberSettings;
 import io.jofka.sdk.consume.ReadSettings;
+import io.jofka.sdk.error.UnreadableRecordException;
+import io.jofka.sdk.runtime.Timeouts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +30,7 @@ public final class ConsumerConfig {
     private Duration sessionTimeout = Duration.ofSeconds(45);
     private Duration maxPollInterval = Duration.ofMinutes(5);
     private Optional<String> assignor = Optional.empty();
+    private Optional<java.util.function.Consumer<UnreadableRecordException>> onUnreadable = Optional.empty();
     private final List<Interceptor> interceptors = new ArrayList<>(0);
 
     /** Where to start reading if no offset is committed, or if the log no longer has the offset. */
@@ -92,7 +95,7 @@ public final class ConsumerConfig {
 
     /** Minimum time between automatic commits; 5 s by default. */
     public ConsumerConfig autoCommitInterval(Duration interval) {
-        autoCommitInterval = interval;
+        autoCommitInterval = Timeouts.bounded(interval);
         return this;
     }
 
@@ -113,7 +116,7 @@ public final class ConsumerConfig {
 
     /** How long a node holds a fetch that finds no records; 2 s by default, at most 30 s. */
     public ConsumerConfig fetchWait(Duration longest) {
-        if (longest.toMillis() < 1 || longest.toMillis() > 30_000) {
+        if (longest.compareTo(Duration.ofMillis(1)) < 0 || longest.compareTo(Duration.ofSeconds(30)) > 0) {
             throw new IllegalArgumentException("A fetch can wait for 1 ms to 30 s, not " + longest + ".");
         }
         fetchWait = longest;
@@ -140,13 +143,13 @@ public final class ConsumerConfig {
      * you process records.
      */
     public ConsumerConfig sessionTimeout(Duration silence) {
-        sessionTimeout = silence;
+        sessionTimeout = Timeouts.bounded(silence);
         return this;
     }
 
     /** The consumer leaves its group if it does not call {@code poll} within this time; 5 minutes by default. */
     public ConsumerConfig maxPollInterval(Duration longest) {
-        maxPollInterval = longest;
+        maxPollInterval = Timeouts.bounded(longest);
         return this;
     }
 
@@ -162,8 +165,26 @@ public final class ConsumerConfig {
         return this;
     }
 
+    /**
+     * Passes the records that cannot be deserialized to this handler, for example to log or park them. If it returns, the record is
+     * skipped. By default, {@code poll} throws the exception until you seek past the record.
+     */
+    public ConsumerConfig onUnreadable(java.util.function.Consumer<UnreadableRecordException> handler) {
+        onUnreadable = Optional.of(handler);
+        return this;
+    }
+
     /** The settings that do not concern fetching. */
-    record Polling(String group, int maxRecords, Optional<Duration> autoCommit, List<Interceptor> interceptors) {}
+    record Polling(
+            String group,
+            int maxRecords,
+            Optional<Duration> autoCommit,
+            List<Interceptor> interceptors,
+            Optional<java.util.function.Consumer<UnreadableRecordException>> onUnreadable) {
+        Polling withoutAutoCommit() {
+            return new Polling(group, maxRecords, Optional.empty(), interceptors, onUnreadable);
+        }
+    }
 
     Polling polling() {
         boolean commits = autoCommit && !group.isEmpty();
@@ -171,7 +192,8 @@ public final class ConsumerConfig {
                 group,
                 maxRecords,
                 commits ? Optional.of(autoCommitInterval) : Optional.empty(),
-                List.copyOf(interceptors));
+                List.copyOf(interceptors),
+                onUnreadable);
     }
 
     ReadSettings reading() {

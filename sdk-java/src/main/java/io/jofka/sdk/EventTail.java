@@ -1,17 +1,23 @@
 package io.jofka.sdk;
 
+import io.jofka.sdk.consume.FetchedRecord;
 import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.ProblemException;
+import io.jofka.sdk.error.UnreadableRecordException;
 import io.jofka.sdk.http.Backoff;
 import io.jofka.sdk.http.EventStream;
 import io.jofka.sdk.http.HttpRequest;
 import io.jofka.sdk.http.Nodes;
 import io.jofka.sdk.json.Json;
 import io.jofka.sdk.json.Problems;
+import io.jofka.sdk.runtime.RateLimitedLog;
+import io.jofka.sdk.runtime.Threads;
+import io.jofka.sdk.runtime.Timeouts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -29,13 +35,15 @@ final class EventTail<K, V> implements Tail<K, V> {
 
     private final Nodes nodes;
     private final TailConfig config;
-    private final Serde<K> keys;
-    private final Serde<V> values;
+    private final RecordReader<K, V> reader;
+    private final RateLimitedLog outages = new RateLimitedLog();
     private final BlockingQueue<Arrival> arrivals = new ArrayBlockingQueue<>(AHEAD);
     private final Thread follower;
     private volatile @Nullable EventStream stream;
     private volatile boolean isClosed;
     private String cursor;
+    /** Taken from the queue, but not passed yet: a record that cannot be decoded at the moment, or the end of the tail. */
+    private @Nullable Arrival held;
 
     /**
      * What the thread puts into the queue: a record, the failure that ends the tail, or neither if only the cursor
@@ -46,37 +54,69 @@ final class EventTail<K, V> implements Tail<K, V> {
             Map<String, @Nullable Object> members,
             @Nullable JofkaException failure) {}
 
-    EventTail(Nodes nodes, TailConfig config, Serde<K> keys, Serde<V> values) {
+    EventTail(Nodes nodes, TailConfig config, RecordReader<K, V> reader) {
         this.nodes = nodes;
         this.config = config;
-        this.keys = keys;
-        this.values = values;
+        this.reader = reader;
         this.cursor = config.cursor();
-        this.follower = Thread.ofVirtual().name("jofka-tail").start(this::follow);
+        this.follower = Threads.virtual("jofka-tail", this::follow);
+        follower.start();
     }
 
     @Override
     public @Nullable ConsumerRecord<K, V> next(Duration longest) {
-        long end = System.nanoTime() + longest.toNanos();
+        long end = Timeouts.endNanos(longest);
         try {
             while (!isClosed) {
-                Arrival arrival = arrivals.poll(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+                Arrival arrival = held != null ? held : arrivals.poll(end - System.nanoTime(), TimeUnit.NANOSECONDS);
                 if (arrival == null) {
                     return null;
                 }
+                held = arrival;
                 if (arrival.failure() != null) {
                     throw arrival.failure();
                 }
-                cursor = arrival.cursor();
                 if (!arrival.members().isEmpty()) {
-                    return JsonRecord.read(config.topic(), arrival.members(), keys, values);
+                    return read(arrival, end);
                 }
+                pass(arrival);
             }
             return null;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CancellationException("interrupted while tailing a topic");
         }
+    }
+
+    /** Null if the record cannot be decoded in time. An unreadable one is passed with its exception. */
+    private @Nullable ConsumerRecord<K, V> read(Arrival arrival, long endNanos) {
+        List<FetchedRecord> stored = List.of(JsonRecord.stored(config.topic(), arrival.members()));
+        try {
+            ConsumerRecord<K, V> record = new Retries(Timeouts.left(endNanos))
+                    .call(() -> isClosed ? null : reader.batch(stored).read(0));
+            if (record != null) {
+                pass(arrival);
+            }
+            return record;
+        } catch (UnreadableRecordException unreadable) {
+            pass(arrival);
+            throw unreadable;
+        } catch (JofkaException failure) {
+            if (!failure.isTransient() || Thread.currentThread().isInterrupted()) {
+                throw failure;
+            }
+            warn(failure);
+            return null;
+        }
+    }
+
+    private void pass(Arrival arrival) {
+        cursor = arrival.cursor();
+        held = null;
+    }
+
+    private void warn(JofkaException failure) {
+        outages.warn("Cannot follow topic '" + config.topic() + "' now; retrying. " + failure.getMessage());
     }
 
     @Override
@@ -100,6 +140,11 @@ final class EventTail<K, V> implements Tail<K, V> {
                     }
                 } catch (IOException broken) {
                     // reconnect at the cursor
+                } catch (JofkaException failure) {
+                    if (!failure.isTransient() || isClosed || nodes.isClosed()) {
+                        throw failure;
+                    }
+                    warn(failure);
                 }
                 TimeUnit.NANOSECONDS.sleep(backoff.nextNanos());
             }

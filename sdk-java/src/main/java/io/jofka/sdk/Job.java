@@ -1,6 +1,7 @@
 package io.jofka.sdk;
 
 import io.jofka.api.batch.DueTime;
+import io.jofka.sdk.runtime.Timeouts;
 import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,8 @@ public final class Job<K, V> {
     public interface Handler<K, V> {
         void handle(Job<K, V> job) throws Exception;
     }
+
+    static final Map<String, Object> GIVEN_BACK = Map.of("action", "release", "count", false, "delayMs", 1_000);
 
     private final ConsumerRecord<K, V> record;
     private final int deliveryCount;
@@ -56,12 +59,12 @@ public final class Job<K, V> {
                 "reason",
                 reason,
                 "delayMs",
-                Math.clamp(delay.toMillis(), 0, DueTime.MAX_DELAY_MS));
+                Math.min(Timeouts.bounded(delay).toMillis(), DueTime.MAX_DELAY_MS));
     }
 
     /** The record is delivered again after a second, and this attempt does not count: the fault is the worker's. */
     public void giveBack() {
-        outcome = Map.of("action", "release", "count", false, "delayMs", 1_000);
+        outcome = GIVEN_BACK;
     }
 
     /** A decision that the handler has made before stands. */

@@ -1,105 +1,104 @@
 package io.jofka.sdk;
 
-import io.jofka.sdk.error.DataException;
+import io.jofka.sdk.consume.FetchedRecord;
 import io.jofka.sdk.error.JofkaException;
+import io.jofka.sdk.error.UnreadableRecordException;
+import io.jofka.sdk.runtime.RateLimitedLog;
+import io.jofka.sdk.runtime.Timeouts;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a handler for one record, extends its lock meanwhile, and acknowledges it. Thread-safe; blocks. */
+/** Runs the handler of a worker for one record, and acknowledges it. Thread-safe; blocks. */
 record JobRunner<K, V>(
+        ClientContext context,
         QueueCalls calls,
-        Serde<K> keys,
-        Serde<V> values,
+        RecordReader<K, V> reader,
         Job.Handler<K, V> handler,
-        Duration maxJobTime,
-        RunningJobs running) {
-    private static final System.Logger LOG = System.getLogger(Worker.class.getName());
-    private static final Map<String, Object> ABORTED = Map.of("action", "release", "reason", "The worker was stopped.");
+        RateLimitedLog outages) {
+    private static final Logger LOG = System.getLogger(Worker.class.getName());
 
-    /** Returns when the handler has ended. */
-    void run(Map<String, @Nullable Object> members) throws InterruptedException {
-        String receipt = String.valueOf(members.get("receipt"));
+    /** @param isClosing ends the attempts to acknowledge while no node responds */
+    void run(Map<String, @Nullable Object> members, LockedJob lock, BooleanSupplier isClosing) {
+        String topic = String.valueOf(members.get("topic"));
+        Map<String, Object> result = Job.GIVEN_BACK;
+        Map<String, Object> cancellation;
+        try {
+            if (lock.begin()) {
+                result = handle(JsonRecord.stored(topic, members), (int) JsonRecord.number(members, "deliveryCount"));
+            }
+        } finally {
+            cancellation = lock.end();
+        }
+        // a handler may return normally when it is interrupted, so its result does not count then
+        Map<String, Object> outcome = cancellation == null ? result : cancellation;
+        if (cancellation != null) {
+            LOG.log(
+                    Level.WARNING,
+                    "A job of queue " + calls.queue() + " was interrupted. " + cancellation.get("reason"));
+        }
+        acknowledge(lock.receipt(), outcome, isClosing);
+        if (!outcome.containsKey("count")) {
+            Object action = outcome.get("action");
+            context.countHandled(
+                    calls.queue(),
+                    topic,
+                    "accept".equals(action) ? "handled" : "reject".equals(action) ? "dead" : "failed",
+                    1);
+        }
+    }
+
+    private Map<String, Object> handle(FetchedRecord stored, int deliveryCount) {
+        String name = "The job at offset " + stored.record().offset() + " of " + stored.partition();
         Job<K, V> job;
         try {
-            job = new Job<>(JsonRecord.read(String.valueOf(members.get("topic")), members, keys, values), (int)
-                    JsonRecord.number(members, "deliveryCount"));
-        } catch (DataException unreadable) {
-            finish(receipt, Map.of("action", "reject", "reason", String.valueOf(unreadable.getMessage())));
-            return;
+            job = new Job<>(reader.batch(List.of(stored)).read(0), deliveryCount);
+        } catch (UnreadableRecordException unreadable) {
+            LOG.log(Level.WARNING, "A job of queue " + calls.queue() + " is rejected. " + unreadable.getMessage());
+            return Map.of("action", "reject", "reason", String.valueOf(unreadable.getMessage()));
+        } catch (Throwable notItsFault) {
+            outages.warn(name + " cannot be read now, and is given back: " + notItsFault);
+            return Job.GIVEN_BACK;
         }
-        AtomicBoolean isComplete = new AtomicBoolean();
-        Thread thread = Thread.ofVirtual().name("jofka-job").unstarted(() -> isComplete.set(handle(job)));
-        if (!running.start(thread)) {
-            finish(receipt, ABORTED);
-            return;
-        }
-        long endNanos = System.nanoTime() + maxJobTime.toNanos();
-        long stepNanos = calls.lockTime().toNanos() / 3;
-        while (!thread.join(Duration.ofNanos(Math.min(stepNanos, endNanos - System.nanoTime())))) {
-            boolean tooLong = System.nanoTime() - endNanos >= 0;
-            if (tooLong || !extend(receipt, Duration.ofNanos(2 * stepNanos))) {
-                thread.interrupt();
-                // the next attempt should not overlap this one, and the lock lasts that long
-                thread.join(Duration.ofNanos(stepNanos));
-                finish(
-                        receipt,
-                        Map.of(
-                                "action",
-                                "release",
-                                "reason",
-                                tooLong ? "The job took longer than " + maxJobTime + "." : "The lock was lost."));
-                thread.join();
-                return;
-            }
-        }
-        finish(receipt, isComplete.get() ? job.outcome() : ABORTED);
-    }
-
-    /** Returns false if the worker was aborted meanwhile. A handler may return normally when it is interrupted. */
-    private boolean handle(Job<K, V> job) {
-        try {
+        TraceContext.Scope trace = TraceContext.enter(job.record());
+        try (trace) {
             handler.handle(job);
-            return running.complete();
+            if (Thread.currentThread().isInterrupted()) {
+                job.failed(new InterruptedException("The handler was interrupted."));
+            }
         } catch (Throwable failure) {
-            if (!running.complete()) {
-                return false;
-            }
             job.failed(failure);
-            ConsumerRecord<K, V> record = job.record();
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "The job at offset " + record.offset() + " of " + record.topicPartition() + " has failed",
-                    failure);
-            return true;
+            LOG.log(Level.WARNING, name + " has failed", failure);
         }
+        return job.outcome();
     }
 
-    /** @param left of the current lock */
-    boolean extend(String receipt, Duration left) {
-        try {
-            return calls.acknowledge(
-                    receipt,
-                    Map.of("action", "extend", "lockMs", calls.lockTime().toMillis()),
-                    left);
-        } catch (JofkaException | IllegalStateException unconfirmed) {
-            return false;
-        }
-    }
-
-    private void finish(String receipt, Map<String, Object> outcome) {
-        try {
-            if (!calls.acknowledge(receipt, outcome, Duration.ZERO)) {
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "A job of queue " + calls.queue() + " has lost its lock, and runs again elsewhere");
+    /** A late acknowledgement is valid unless the record was delivered again, so it is worth waiting for a node. */
+    private void acknowledge(String receipt, Map<String, Object> outcome, BooleanSupplier isClosing) {
+        Retries retries = new Retries(Timeouts.FOREVER);
+        while (true) {
+            try {
+                if (!calls.acknowledge(List.of(QueueCalls.ack(receipt, outcome)), Duration.ZERO)
+                        .get(0)) {
+                    LOG.log(Level.WARNING, "A job of queue " + calls.queue() + " has lost its lock, and runs again");
+                }
+                return;
+            } catch (JofkaException | IllegalStateException failure) {
+                boolean isTransient = failure instanceof JofkaException request && request.isTransient();
+                if (!isTransient || isClosing.getAsBoolean() || !retries.pause()) {
+                    LOG.log(
+                            Level.WARNING,
+                            "A job of queue " + calls.queue() + " cannot be acknowledged, and may run again",
+                            failure);
+                    return;
+                }
+                outages.warn(
+                        "Cannot acknowledge a job of queue " + calls.queue() + "; retrying: " + failure.getMessage());
             }
-        } catch (JofkaException | IllegalStateException failure) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "A job of queue " + calls.queue() + " cannot be acknowledged, and may run again",
-                    failure);
         }
     }
 }

@@ -3,11 +3,10 @@ package io.jofka.sdk;
 import io.jofka.sdk.admin.Admin;
 import io.jofka.sdk.http.Nodes;
 import io.jofka.sdk.http.SocketTransport;
-import io.jofka.sdk.http.TopicLeaders;
 import io.jofka.sdk.http.Transport;
 import io.jofka.sdk.metrics.ClientMetrics;
 import io.jofka.sdk.metrics.ClientMetrics.Meter;
-import io.jofka.sdk.produce.RecordAccumulator;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -24,8 +23,8 @@ import java.util.Optional;
 public final class JofkaClient implements AutoCloseable {
     private final ClientConfig config;
     private final Nodes nodes;
-    private final TopicLeaders topics;
-    private final Admin admin;
+    private final ClientContext context;
+    private final OpenProducers producers;
 
     /** Creates a client. It connects on the first request. */
     public JofkaClient(ClientConfig config) {
@@ -38,8 +37,8 @@ public final class JofkaClient implements AutoCloseable {
     JofkaClient(ClientConfig config, Transport transport) {
         this.config = config;
         this.nodes = new Nodes(transport, config.nodes(), config.timeout());
-        this.topics = new TopicLeaders(nodes);
-        this.admin = new Admin(nodes);
+        this.context = ClientContext.of(nodes, config.metrics());
+        this.producers = new OpenProducers(nodes.closeActions());
     }
 
     /** Creates a client with the defaults of {@link ClientConfig#of}. */
@@ -48,7 +47,7 @@ public final class JofkaClient implements AutoCloseable {
     }
 
     public Admin admin() {
-        return admin;
+        return context.admin();
     }
 
     /** Where this client and the libraries that use it count what they do. */
@@ -61,9 +60,11 @@ public final class JofkaClient implements AutoCloseable {
     }
 
     public <K, V> Producer<K, V> producer(ProducerConfig settings, Serde<K> keys, Serde<V> values) {
-        RecordAccumulator accumulator = new RecordAccumulator(nodes, topics, settings.settings(), config.metrics());
-        config.metrics().gauge(Meter.BUFFER_USED, accumulator::usedBytes);
-        return new RecordProducer<>(accumulator, config.metrics(), settings, keys, values);
+        RecordProducer<K, V> producer =
+                new RecordProducer<>(context, settings, settings.settings(), keys, values, producers::remove);
+        config.metrics().gauge(Meter.BUFFER_USED, producer::usedBytes);
+        producers.add(producer);
+        return producer;
     }
 
     /** Takes over a transactional id, for text. See {@link #transactions(String, ProducerConfig, Serde, Serde)}. */
@@ -80,7 +81,7 @@ public final class JofkaClient implements AutoCloseable {
      * aborted, and that process can no longer use it.
      */
     public <K, V> Transactions<K, V> transactions(String id, ProducerConfig settings, Serde<K> keys, Serde<V> values) {
-        return new RecordTransactions<>(nodes, topics, config.metrics(), id, settings, keys, values);
+        return new RecordTransactions<>(context, id, settings, keys, values);
     }
 
     /** Creates a consumer in this group with the defaults of {@link ConsumerConfig}. */
@@ -89,17 +90,31 @@ public final class JofkaClient implements AutoCloseable {
     }
 
     public <K, V> Consumer<K, V> consumer(ConsumerConfig settings, Serde<K> keys, Serde<V> values) {
-        return new RecordConsumer<>(nodes, topics, admin, config.metrics(), settings, keys, values);
+        return new RecordConsumer<>(context, settings, settings.polling(), keys, values, null);
+    }
+
+    /** Prepares a listener in this group with the defaults of {@link ConsumerConfig}. */
+    public <K, V> ListenerBuilder<K, V> listener(String group, Serde<K> keys, Serde<V> values) {
+        return listener(new ConsumerConfig(group), keys, values);
+    }
+
+    /** Prepares a listener. It commits by itself, whatever {@link ConsumerConfig#autoCommit} says. */
+    public <K, V> ListenerBuilder<K, V> listener(ConsumerConfig settings, Serde<K> keys, Serde<V> values) {
+        return new ListenerBuilder<>(context, settings, keys, values);
     }
 
     /** Prepares a worker for a queue, which must exist. */
     public <K, V> WorkerBuilder<K, V> worker(String queue, Serde<K> keys, Serde<V> values) {
-        return new WorkerBuilder<>(nodes, queue, keys, values);
+        return new WorkerBuilder<>(context, queue, reader(keys, values));
     }
 
     /** Follows a topic live, without a group. */
     public <K, V> Tail<K, V> tail(TailConfig what, Serde<K> keys, Serde<V> values) {
-        return new EventTail<>(nodes, what, keys, values);
+        return new EventTail<>(nodes, what, reader(keys, values));
+    }
+
+    private <K, V> RecordReader<K, V> reader(Serde<K> keys, Serde<V> values) {
+        return new RecordReader<>(context.schemas(), List.of(), keys, values);
     }
 
     /** Prepares a search. The serdes get plain JSON for keys and values with a schema, as described at {@link TypedTopic}. */
@@ -119,12 +134,12 @@ public final class JofkaClient implements AutoCloseable {
 
     /** Looks up the schemas of a topic, to write and read its records as plain JSON. */
     public TypedTopic typed(String topic) {
-        return new TypedTopic(nodes, config.timeout(), topic, admin.schemas().ofTopic(topic));
+        return new TypedTopic(nodes, config.timeout(), topic, admin().schemas().ofTopic(topic));
     }
 
     /**
-     * Closes all connections, so calls in progress fail. Before that, open consumers leave their groups without a commit, and
-     * open workers interrupt their jobs and release the records.
+     * Closes all connections, so calls in progress fail. Before that, open listeners and workers interrupt their handlers,
+     * open producers get ten seconds to send their records, and open consumers leave their groups without a commit.
      */
     @Override
     public void close() {

@@ -1,5 +1,9 @@
 package io.jofka.sdk;
 
+import io.jofka.api.batch.LogRecord;
+import io.jofka.api.batch.RecordHeader;
+import io.jofka.sdk.consume.FetchedRecord;
+import io.jofka.sdk.consume.PartitionName;
 import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.json.Json;
 import java.nio.ByteBuffer;
@@ -65,16 +69,21 @@ final class JsonRecord {
     }
 
     /** Reads a record of {@code format=base64}. */
-    static <K, V> ConsumerRecord<K, V> read(
-            String topic, Map<String, @Nullable Object> members, Serde<K> keys, Serde<V> values) {
-        return new ConsumerRecord<>(
-                topic,
-                (int) number(members, "partition"),
-                number(members, "offset"),
-                number(members, "timestampMs"),
-                deserialize(keys, base64(members, "keyBase64")),
-                deserialize(values, base64(members, "valueBase64")),
-                headers(members.get("headers")));
+    static FetchedRecord stored(String topic, Map<String, @Nullable Object> members) {
+        return new FetchedRecord(
+                new PartitionName(topic, (int) number(members, "partition")),
+                new LogRecord(
+                        number(members, "offset"),
+                        number(members, "timestampMs"),
+                        buffer(base64(members, "keyBase64")),
+                        buffer(base64(members, "valueBase64")),
+                        headers(members.get("headers")).stream()
+                                .map(header -> new RecordHeader(header.name(), buffer(header.value())))
+                                .toList()));
+    }
+
+    private static @Nullable ByteBuffer buffer(byte @Nullable [] bytes) {
+        return bytes == null ? null : ByteBuffer.wrap(bytes);
     }
 
     private static List<Header> headers(@Nullable Object parsed) {

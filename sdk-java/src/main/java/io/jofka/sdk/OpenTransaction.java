@@ -8,7 +8,6 @@ import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.error.UnknownOutcomeException;
 import io.jofka.sdk.json.Problems;
 import io.jofka.sdk.produce.TransactionOwner;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -167,7 +166,7 @@ final class OpenTransaction<K, V> implements Transaction<K, V> {
     private void committed() {
         isOver = true;
         isCommitted = true;
-        producer.close(Duration.ZERO);
+        producer.abandon();
         reads.forEach((reader, read) -> {
             if (read.rewinds()) {
                 reader.confirm(read.offsets());
@@ -185,7 +184,7 @@ final class OpenTransaction<K, V> implements Transaction<K, V> {
     /** Aborts, and leaves the consumers where they are. Returns false if the transaction was committed after all. */
     boolean abortForRepeat() {
         // without its producer, nothing of the transaction is on its way any more
-        producer.close(Duration.ZERO);
+        producer.abandon();
         try {
             if (owner.abort()) {
                 committed();
@@ -205,7 +204,7 @@ final class OpenTransaction<K, V> implements Transaction<K, V> {
         isOver = true;
         aborts.add(UnconfirmedRecords.now());
         if (aborts.size() > REMEMBERED_ABORTS) {
-            aborts.removeFirst();
+            aborts.pollFirst();
         }
         return true;
     }

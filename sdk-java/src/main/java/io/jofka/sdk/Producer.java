@@ -19,7 +19,7 @@ public interface Producer<K, V> extends AutoCloseable {
      * full ({@link ProducerConfig#maxBlock}).
      *
      * <p>If the record fails, the future completes with a {@link io.jofka.sdk.error.JofkaException}. The record may be
-     * stored nevertheless if {@code isOutcomeUnknown()} is true.
+     * stored nevertheless if {@code isOutcomeUnknown()} is true. Such failures are also logged, at a limited rate.
      *
      * @throws IllegalStateException if the producer is closed
      */
@@ -52,6 +52,7 @@ public interface Producer<K, V> extends AutoCloseable {
     @Override
     void close();
 
-    /** Like {@link #close()}, but waits for at most {@code longest}. Records that are not stored by then fail. */
+    /** Like {@link #close()}, but waits for at most {@code longest}. Records that are not stored by then fail, and a warning
+     * says how many. An interrupt shortens the wait to five seconds. */
     void close(Duration longest);
 }

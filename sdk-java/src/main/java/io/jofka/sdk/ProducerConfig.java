@@ -2,6 +2,7 @@ package io.jofka.sdk;
 
 import io.jofka.api.batch.Compression;
 import io.jofka.sdk.produce.ProduceSettings;
+import io.jofka.sdk.runtime.Timeouts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ public final class ProducerConfig {
     private Duration deliveryTimeout = Duration.ofMinutes(2);
     private Duration requestTimeout = Duration.ofSeconds(15);
     private int maxInFlight = 8;
+    private boolean traceContext = true;
     private Duration transactionTimeout = Duration.ofMinutes(1);
     private final List<Interceptor> interceptors = new ArrayList<>(0);
 
@@ -87,7 +89,7 @@ public final class ProducerConfig {
      * batch is sent immediately.
      */
     public ProducerConfig linger(Duration least) {
-        linger = least;
+        linger = Timeouts.bounded(least);
         return this;
     }
 
@@ -98,23 +100,23 @@ public final class ProducerConfig {
     }
 
     /**
-     * How long {@code send} waits while the buffer is full; 1 minute by default. With zero, the record fails
-     * immediately.
+     * How long {@code send} waits while the buffer is full, or for a node that knows a new topic; 1 minute by default. With
+     * zero, a record fails immediately if the buffer is full.
      */
     public ProducerConfig maxBlock(Duration longest) {
-        maxBlock = longest;
+        maxBlock = Timeouts.bounded(longest);
         return this;
     }
 
     /** How long to retry a record before it fails; 2 minutes by default. */
     public ProducerConfig deliveryTimeout(Duration longest) {
-        deliveryTimeout = longest;
+        deliveryTimeout = Timeouts.bounded(longest);
         return this;
     }
 
     /** How long to wait for a response before trying another node; 15 s by default, 1 s to 60 s. */
     public ProducerConfig requestTimeout(Duration longest) {
-        requestTimeout = longest;
+        requestTimeout = Timeouts.bounded(longest);
         return this;
     }
 
@@ -131,7 +133,7 @@ public final class ProducerConfig {
      * Longest duration of a transaction, after which the nodes abort it; 1 minute by default. Only for {@link Transactions}.
      */
     public ProducerConfig transactionTimeout(Duration longest) {
-        transactionTimeout = longest;
+        transactionTimeout = Timeouts.bounded(longest);
         return this;
     }
 
@@ -143,6 +145,19 @@ public final class ProducerConfig {
     public ProducerConfig interceptor(Interceptor interceptor) {
         interceptors.add(interceptor);
         return this;
+    }
+
+    /**
+     * Whether records get the W3C headers {@code traceparent} and {@code tracestate} of the current span, if the application has
+     * OpenTelemetry's API and they have no {@code traceparent} yet; true by default.
+     */
+    public ProducerConfig traceContext(boolean propagates) {
+        traceContext = propagates;
+        return this;
+    }
+
+    boolean traceContext() {
+        return traceContext;
     }
 
     List<Interceptor> interceptors() {

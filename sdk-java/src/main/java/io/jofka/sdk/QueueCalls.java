@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 record QueueCalls(Nodes nodes, String queue, Duration lockTime) {
     private static final int WAIT_MS = 2_000;
     private static final int MAX_RECORDS = 1_000;
-    private static final int MAX_REASON = 1_000;
 
     private HttpRequest post(String operation, Map<String, ?> body) {
         return HttpRequest.of("POST", "/api/v1/queues/" + HttpRequest.encoded(queue) + "/" + operation)
@@ -42,19 +41,22 @@ record QueueCalls(Nodes nodes, String queue, Duration lockTime) {
         return records.stream().map(record -> Json.members(record)).toList();
     }
 
-    /** Returns false if the lock is lost. */
-    boolean acknowledge(String receipt, Map<String, Object> members, Duration timeout) {
+    static Map<String, Object> ack(String receipt, Map<String, Object> members) {
         Map<String, Object> ack = new HashMap<>(members);
         ack.put("receipt", receipt);
-        ack.computeIfPresent("reason", (name, reason) -> shortened(reason.toString()));
-        return nodes.call(post("acknowledge", Map.of("acks", List.of(ack))).timeout(timeout))
-                        .status()
-                == 200;
+        ack.computeIfPresent("reason", (name, reason) -> DeadLetters.shortened(reason.toString()));
+        return ack;
     }
 
-    private static String shortened(String reason) {
-        return reason.codePointCount(0, reason.length()) <= MAX_REASON
-                ? reason
-                : reason.substring(0, reason.offsetByCodePoints(0, MAX_REASON));
+    /** Returns for each acknowledgement whether it has succeeded; if not, the lock is lost. */
+    List<Boolean> acknowledge(List<Map<String, Object>> acks, Duration timeout) {
+        HttpRequest request = post("acknowledge", Map.of("acks", acks)).timeout(timeout);
+        if (!(Json.members(nodes.call(request).body()).get("results") instanceof List<?> results)
+                || results.size() != acks.size()) {
+            throw new DataException("The response lacks the results of the acknowledgements.", null);
+        }
+        return results.stream()
+                .map(result -> !Json.members(result).containsKey("problem"))
+                .toList();
     }
 }

@@ -1,32 +1,37 @@
 package io.jofka.sdk;
 
-import io.jofka.api.batch.LogRecord;
-import io.jofka.api.batch.RecordHeader;
 import io.jofka.api.model.GroupOffset;
 import io.jofka.sdk.admin.Admin;
 import io.jofka.sdk.consume.AssignmentListener;
 import io.jofka.sdk.consume.FetchedRecord;
 import io.jofka.sdk.consume.Fetcher;
 import io.jofka.sdk.consume.GroupAssignment;
+import io.jofka.sdk.consume.LagGauges;
 import io.jofka.sdk.consume.ManualAssignment;
 import io.jofka.sdk.consume.PartitionName;
 import io.jofka.sdk.consume.Poller;
+import io.jofka.sdk.consume.ReadSettings;
 import io.jofka.sdk.consume.UnconfirmedRecords;
-import io.jofka.sdk.error.DataException;
+import io.jofka.sdk.error.JofkaException;
+import io.jofka.sdk.error.UnreadableRecordException;
 import io.jofka.sdk.http.Nodes;
-import io.jofka.sdk.http.TopicLeaders;
 import io.jofka.sdk.metrics.ClientMetrics;
-import java.nio.ByteBuffer;
+import io.jofka.sdk.metrics.TaggedMeter;
+import io.jofka.sdk.runtime.Timeouts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -37,28 +42,52 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
     private final ClientMetrics metrics;
     private final ConsumerConfig config;
     private final ConsumerConfig.Polling polling;
-    private final Serde<K> keys;
-    private final Serde<V> values;
+    private final RecordReader<K, V> reader;
     private final Fetcher fetcher;
     private final Poller poller;
+    private final LagGauges lags;
+    private final boolean commitsItself;
+    /** Lets another thread close the consumer between two calls. */
+    private final ReentrantLock lock = new ReentrantLock();
 
+    /** @param firstUnhandled of a listener: the first offset of a partition that it has polled and not handled */
     RecordConsumer(
-            Nodes nodes,
-            TopicLeaders topics,
-            Admin admin,
-            ClientMetrics metrics,
+            ClientContext context,
             ConsumerConfig config,
+            ConsumerConfig.Polling polling,
             Serde<K> keys,
-            Serde<V> values) {
-        this.nodes = nodes;
-        this.admin = admin;
-        this.metrics = metrics;
+            Serde<V> values,
+            @Nullable Function<PartitionName, OptionalLong> firstUnhandled) {
+        this.nodes = context.nodes();
+        this.admin = context.admin();
+        this.metrics = context.metrics();
         this.config = config;
-        this.polling = config.polling();
-        this.keys = keys;
-        this.values = values;
-        this.fetcher = new Fetcher(nodes, topics, config.reading(), metrics);
-        this.poller = new Poller(fetcher, polling.autoCommit(), this::committed);
+        this.polling = polling;
+        this.reader = new RecordReader<>(context.schemas(), polling.interceptors(), keys, values);
+        this.fetcher = new Fetcher(nodes, context.topics(), config.reading(), metrics);
+        this.poller = new Poller(fetcher, polling.autoCommit(), this::countRead, this::committed);
+        this.commitsItself = polling.autoCommit().isPresent() || firstUnhandled != null;
+        this.lags = new LagGauges(
+                nodes,
+                fetcher,
+                metrics,
+                polling.group(),
+                config.reading().committedOnly(),
+                firstUnhandled == null ? partition -> OptionalLong.empty() : firstUnhandled);
+    }
+
+    private void locked(Runnable call) {
+        lock.lock();
+        try {
+            call.run();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void countRead(PartitionName partition, int records) {
+        metrics.count(
+                TaggedMeter.GROUP_RECORDS_READ, Map.of("group", polling.group(), "topic", partition.topic()), records);
     }
 
     @Override
@@ -78,28 +107,44 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
         AssignmentListener translated = new AssignmentListener() {
             @Override
             public void assigned(Set<PartitionName> names) {
+                lags.track(fetcher.partitions());
                 listener.onAssigned(TopicPartition.of(names));
+                commitStart(names);
             }
 
             @Override
             public void revoked(Set<PartitionName> names) {
                 listener.onRevoked(TopicPartition.of(names));
+                Set<PartitionName> kept = new HashSet<>(fetcher.partitions());
+                kept.removeAll(names);
+                lags.track(kept);
             }
 
             @Override
             public void lost(Set<PartitionName> names) {
+                lags.track(Set.of());
                 listener.onLost(TopicPartition.of(names));
             }
         };
-        poller.use(from -> new GroupAssignment(
-                nodes, fetcher, config.member(topics, pattern), from.committing(translated), metrics));
+        locked(() -> poller.use(from -> new GroupAssignment(
+                nodes, fetcher, config.member(topics, pattern), from.committing(translated), metrics)));
+    }
+
+    /** The end moves on: without this commit, a successor would start at a later end, and skip the records between the two. */
+    private void commitStart(Set<PartitionName> names) {
+        if (commitsItself && config.reading().reset() == ReadSettings.Reset.LATEST) {
+            Map<PartitionName, Long> starts = poller.positions();
+            starts.keySet().retainAll(names);
+            poller.tryCommit(starts);
+        }
     }
 
     @Override
     public void assign(Collection<TopicPartition> partitions) {
         Set<PartitionName> names = names(partitions);
-        poller.useNow(from -> new ManualAssignment(
-                nodes, fetcher, admin, polling.group(), config.reading().reset(), names));
+        locked(() -> poller.useNow(from -> new ManualAssignment(
+                nodes, fetcher, admin, polling.group(), config.reading().reset(), names)));
+        lags.track(names);
     }
 
     private static Set<PartitionName> names(Collection<TopicPartition> partitions) {
@@ -108,21 +153,54 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public List<ConsumerRecord<K, V>> poll(Duration longest) {
-        List<FetchedRecord> fetched = poller.poll(polling.maxRecords(), longest);
+        long endNanos = Timeouts.endNanos(longest);
+        lock.lock();
+        try {
+            return read(poller.poll(polling.maxRecords(), longest), endNanos);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Whatever fails, the next poll starts with the first record that is not returned. */
+    private List<ConsumerRecord<K, V>> read(List<FetchedRecord> fetched, long endNanos) {
+        RecordReader<K, V>.Batch batch = reader.batch(fetched);
         List<ConsumerRecord<K, V>> records = new ArrayList<>(fetched.size());
-        for (FetchedRecord next : fetched) {
-            try {
-                records.add(record(next));
-            } catch (DataException unreadable) {
-                rewind(fetched.subList(records.size(), fetched.size()));
-                if (records.isEmpty()) {
-                    throw unreadable;
+        int done = 0;
+        try {
+            for (; done < fetched.size(); done++) {
+                try {
+                    records.add(batch.read(done));
+                } catch (UnreadableRecordException unreadable) {
+                    polling.onUnreadable().orElseThrow(() -> unreadable).accept(unreadable);
                 }
-                // return the records before it; the next poll fails
-                return records;
+            }
+        } catch (Throwable failure) {
+            rewind(fetched.subList(done, fetched.size()));
+            if (records.isEmpty() && failure instanceof JofkaException request && request.isTransient()) {
+                poller.pauseAfter(request, endNanos);
+            } else if (records.isEmpty()) {
+                throw failure;
             }
         }
         return records;
+    }
+
+    /** For a listener, which deserializes in the threads of its handlers. */
+    List<FetchedRecord> pollStored(Duration longest) {
+        return poller.poll(polling.maxRecords(), longest);
+    }
+
+    RecordReader<K, V> reader() {
+        return reader;
+    }
+
+    Poller poller() {
+        return poller;
+    }
+
+    Fetcher fetcher() {
+        return fetcher;
     }
 
     /** Seeks each partition to its first record in the list. */
@@ -133,72 +211,6 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
         fetcher.seek(offsets);
     }
 
-    private ConsumerRecord<K, V> record(FetchedRecord fetched) {
-        LogRecord read = fetched.record();
-        ByteBuffer key = read.key();
-        ByteBuffer value = read.value();
-        List<Header> headers = headers(read.headers());
-        if (!polling.interceptors().isEmpty()) {
-            ConsumerRecord<byte[], byte[]> raw = record(fetched, bytes(key), bytes(value), headers);
-            for (Interceptor interceptor : polling.interceptors()) {
-                raw = interceptor.afterRead(raw);
-            }
-            byte[] newKey = raw.key();
-            byte[] newValue = raw.value();
-            key = newKey == null ? null : ByteBuffer.wrap(newKey);
-            value = newValue == null ? null : ByteBuffer.wrap(newValue);
-            headers = raw.headers();
-        }
-        return record(fetched, read(fetched, keys, key, "key"), read(fetched, values, value, "value"), headers);
-    }
-
-    private static <A, B> ConsumerRecord<A, B> record(
-            FetchedRecord fetched, @Nullable A key, @Nullable B value, List<Header> headers) {
-        return new ConsumerRecord<>(
-                fetched.partition().topic(),
-                fetched.partition().partition(),
-                fetched.record().offset(),
-                fetched.record().timestampMs(),
-                key,
-                value,
-                headers);
-    }
-
-    private static List<Header> headers(List<RecordHeader> headers) {
-        if (headers.isEmpty()) {
-            return List.of();
-        }
-        List<Header> all = new ArrayList<>(headers.size());
-        headers.forEach(header -> all.add(new Header(header.name(), bytes(header.value()))));
-        return all;
-    }
-
-    private static byte @Nullable [] bytes(@Nullable ByteBuffer buffer) {
-        if (buffer == null) {
-            return null;
-        }
-        byte[] bytes = new byte[buffer.remaining()];
-        buffer.get(buffer.position(), bytes);
-        return bytes;
-    }
-
-    private static <T> @Nullable T read(
-            FetchedRecord fetched, Serde<T> serde, @Nullable ByteBuffer bytes, String what) {
-        if (bytes == null) {
-            return null;
-        }
-        try {
-            return serde.fromBytes(bytes);
-        } catch (RuntimeException e) {
-            throw new DataException(
-                    "Cannot deserialize the " + what + " at offset "
-                            + fetched.record().offset() + " of "
-                            + TopicPartition.of(fetched.partition()) + ": " + e.getMessage()
-                            + ". Seek past the record to continue.",
-                    e);
-        }
-    }
-
     @Override
     public void wakeUp() {
         poller.wakeUp();
@@ -206,19 +218,24 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void commit() {
-        poller.commit(poller.positions());
+        locked(() -> poller.commit(poller.positions()));
     }
 
     @Override
     public void commit(Map<TopicPartition, Long> offsets) {
         Map<PartitionName, Long> names = new HashMap<>();
         offsets.forEach((partition, offset) -> names.put(partition.name(), offset));
-        poller.commit(names);
+        locked(() -> poller.commit(names));
     }
 
     @Override
     public CompletableFuture<Void> commitAsync() {
-        return poller.commitAsync(poller.positions());
+        lock.lock();
+        try {
+            return poller.commitAsync(poller.positions());
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** The offsets that a transaction commits if it covers everything that {@code poll} has returned. */
@@ -283,7 +300,7 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void seek(TopicPartition partition, long offset) {
-        poller.seek(Map.of(partition.name(), offset));
+        locked(() -> poller.seek(Map.of(partition.name(), offset)));
     }
 
     @Override
@@ -309,7 +326,7 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
             offsets.putAll(ManualAssignment.offsets(admin, topic, "latest", names));
             offsets.putAll(ManualAssignment.offsets(admin, topic, to, names));
         });
-        poller.seek(offsets);
+        locked(() -> poller.seek(offsets));
     }
 
     @Override
@@ -329,6 +346,11 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void close() {
-        poller.close();
+        poller.beginClose();
+        try {
+            locked(poller::close);
+        } finally {
+            lags.track(Set.of());
+        }
     }
 }

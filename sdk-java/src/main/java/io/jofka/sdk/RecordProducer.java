@@ -1,20 +1,28 @@
 package io.jofka.sdk;
 
 import io.jofka.api.batch.RecordHeader;
+import io.jofka.api.fault.Fault;
 import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.JofkaException;
+import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.error.UnknownOutcomeException;
-import io.jofka.sdk.metrics.ClientMetrics;
 import io.jofka.sdk.metrics.ClientMetrics.Meter;
+import io.jofka.sdk.metrics.TaggedMeter;
 import io.jofka.sdk.produce.DeliveryCallback;
 import io.jofka.sdk.produce.PendingRecord;
+import io.jofka.sdk.produce.ProduceSettings;
 import io.jofka.sdk.produce.RecordAccumulator;
+import io.jofka.sdk.runtime.Timeouts;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -22,27 +30,41 @@ import org.jspecify.annotations.Nullable;
 /** A producer of typed records. A {@link RecordAccumulator} takes them as bytes. */
 final class RecordProducer<K, V> implements Producer<K, V> {
     private static final Logger LOG = System.getLogger("io.jofka.sdk");
-    private static final Duration EVER = Duration.ofDays(365);
+    /** How long {@code close} waits in an interrupted thread. */
+    private static final Duration INTERRUPTED_TIMEOUT = Duration.ofSeconds(5);
 
+    private final ClientContext context;
+    private final ProduceSettings settings;
     private final Serde<K> keys;
     private final Serde<V> values;
     private final List<Interceptor> interceptors;
-    private final ClientMetrics metrics;
+    private final boolean propagatesTraces;
     private final RecordAccumulator accumulator;
-    private final Duration delivery;
+    private final EncodingQueue encoding;
+    private final FailedSends failures = new FailedSends();
+    private final java.util.function.Consumer<RecordProducer<?, ?>> onClose;
+    private volatile boolean isClosed;
 
     RecordProducer(
-            RecordAccumulator accumulator,
-            ClientMetrics metrics,
+            ClientContext context,
             ProducerConfig config,
+            ProduceSettings settings,
             Serde<K> keys,
-            Serde<V> values) {
+            Serde<V> values,
+            java.util.function.Consumer<RecordProducer<?, ?>> onClose) {
+        this.context = context;
+        this.settings = settings;
         this.keys = keys;
         this.values = values;
         this.interceptors = config.interceptors();
-        this.metrics = metrics;
-        this.accumulator = accumulator;
-        this.delivery = config.settings().delivery();
+        this.propagatesTraces = config.traceContext();
+        this.accumulator = new RecordAccumulator(context.nodes(), context.topics(), settings, context.metrics());
+        this.encoding = new EncodingQueue(context.schemas(), accumulator, settings);
+        this.onClose = onClose;
+    }
+
+    long usedBytes() {
+        return accumulator.usedBytes();
     }
 
     /** The future of a record, completed by the accumulator. */
@@ -65,7 +87,9 @@ final class RecordProducer<K, V> implements Producer<K, V> {
 
         @Override
         public void failed(JofkaException why) {
-            metrics.count(Meter.RECORDS_FAILED, 1);
+            noteFailure(topic, why);
+            // nobody may ever look at the future
+            failures.add(topic, why);
             notifyInterceptors(null, why);
             completeExceptionally(why);
         }
@@ -93,7 +117,7 @@ final class RecordProducer<K, V> implements Producer<K, V> {
 
         @Override
         public void failed(JofkaException why) {
-            metrics.count(Meter.RECORDS_FAILED, 1);
+            noteFailure(topic, why);
             ended(null, why);
         }
 
@@ -105,6 +129,14 @@ final class RecordProducer<K, V> implements Producer<K, V> {
                 // those of the records behind this one have to run
                 LOG.log(Level.WARNING, "A callback failed.", e);
             }
+        }
+    }
+
+    private void noteFailure(String topic, JofkaException why) {
+        context.metrics().count(Meter.RECORDS_FAILED, 1);
+        context.metrics().count(TaggedMeter.TOPIC_RECORDS_FAILED, Map.of("topic", topic), 1);
+        if (why instanceof ProblemException problem && problem.is(Fault.INVALID_RECORD)) {
+            context.schemas().suspect(topic);
         }
     }
 
@@ -139,6 +171,9 @@ final class RecordProducer<K, V> implements Producer<K, V> {
     }
 
     private void send(ProducerRecord<K, V> record, long timestampMs, DeliveryCallback delivery) {
+        if (isClosed) {
+            throw new IllegalStateException("The producer is closed.");
+        }
         try {
             K key = record.key();
             V value = record.value();
@@ -168,11 +203,42 @@ final class RecordProducer<K, V> implements Producer<K, V> {
             byte @Nullable [] key,
             byte @Nullable [] value,
             DeliveryCallback callback) {
-        Integer partition = record.partition();
-        accumulator.append(
-                record.topic(),
-                partition == null ? -1 : partition,
-                new PendingRecord(timestampMs, key, value, headers(record.headers()), callback));
+        String topic = record.topic();
+        int partition = Objects.requireNonNullElse(record.partition(), -1);
+        List<Header> headers = propagatesTraces ? TraceContext.withCurrent(record.headers()) : record.headers();
+        PendingRecord pending = new PendingRecord(timestampMs, key, value, headers(headers), callback);
+        if (!awaitTopic(topic)) {
+            accumulator.append(topic, partition, pending);
+            return;
+        }
+        Map<String, Object> members = new HashMap<>();
+        if (key != null && keys.form().isPlain() && !TypedRequest.namesSchema("key", key, headers)) {
+            members.put(
+                    keys.form() == Serde.Form.TEXT ? "keyText" : "keyJson", new String(key, StandardCharsets.UTF_8));
+        }
+        if (value != null && values.form().isPlain() && !TypedRequest.namesSchema("value", value, headers)) {
+            members.put("valueJson", new String(value, StandardCharsets.UTF_8));
+        }
+        if (members.isEmpty() && encoding.unsettled() == 0) {
+            accumulator.append(topic, partition, pending);
+        } else {
+            encoding.add(topic, partition, pending, members);
+        }
+    }
+
+    /** Waits for a node if the topic is new to the client. Returns whether its records may need encoding. */
+    private boolean awaitTopic(String topic) {
+        return context.topics().isKnown(topic)
+                ? mayNeedEncoding(topic)
+                : new Retries(settings.maxBlock()).call(() -> {
+                    context.topics().of(topic);
+                    return mayNeedEncoding(topic);
+                });
+    }
+
+    private boolean mayNeedEncoding(String topic) {
+        return (keys.form().isPlain() || values.form().isPlain())
+                && context.schemas().isTyped(topic);
     }
 
     private static List<RecordHeader> headers(List<Header> headers) {
@@ -198,20 +264,59 @@ final class RecordProducer<K, V> implements Producer<K, V> {
     @Override
     public void flush() {
         try {
-            accumulator.flush(EVER);
+            flush(Timeouts.endNanos(Timeouts.FOREVER));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new UnknownOutcomeException("Interrupted while records were being sent.", e);
         }
     }
 
+    private boolean flush(long endNanos) throws InterruptedException {
+        return encoding.flush(endNanos) && accumulator.flush(Timeouts.left(endNanos));
+    }
+
+    /** Flushes despite interrupts, which shorten the time. Returns the number of records that have no result yet. */
+    long flushWithin(Duration longest) {
+        long endNanos = Timeouts.endNanos(longest);
+        boolean isInterrupted = false;
+        try {
+            while (true) {
+                try {
+                    return flush(endNanos) ? 0 : encoding.unsettled() + accumulator.unsettled();
+                } catch (InterruptedException hurry) {
+                    isInterrupted = true;
+                    endNanos = Timeouts.endNanos(Timeouts.min(Timeouts.left(endNanos), INTERRUPTED_TIMEOUT));
+                }
+            }
+        } finally {
+            failures.report();
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
     @Override
     public void close() {
-        close(delivery);
+        close(settings.delivery());
     }
 
     @Override
     public void close(Duration longest) {
-        accumulator.close(longest);
+        boolean wasClosed = isClosed;
+        isClosed = true;
+        long left = flushWithin(longest);
+        if (left > 0 && !wasClosed) {
+            LOG.log(Level.WARNING, "A producer was closed before all records were stored. Records given up: " + left);
+        }
+        abandon();
+    }
+
+    /** Closes the producer at once, and fails the records that are not sent yet. */
+    void abandon() {
+        isClosed = true;
+        encoding.close();
+        onClose.accept(this);
+        accumulator.close();
     }
 }

@@ -5,10 +5,6 @@ import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.error.UnknownOutcomeException;
 import io.jofka.sdk.http.Backoff;
-import io.jofka.sdk.http.Nodes;
-import io.jofka.sdk.http.TopicLeaders;
-import io.jofka.sdk.metrics.ClientMetrics;
-import io.jofka.sdk.produce.RecordAccumulator;
 import io.jofka.sdk.produce.TransactionOwner;
 import java.util.EnumSet;
 import java.util.NavigableSet;
@@ -36,9 +32,7 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
             Fault.ILLEGAL_GENERATION,
             Fault.REBALANCE_IN_PROGRESS);
 
-    private final Nodes nodes;
-    private final TopicLeaders topics;
-    private final ClientMetrics metrics;
+    private final ClientContext context;
     private final ProducerConfig config;
     private final Serde<K> keys;
     private final Serde<V> values;
@@ -47,21 +41,12 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
     private @Nullable OpenTransaction<K, V> latest;
     private boolean isClosed;
 
-    RecordTransactions(
-            Nodes nodes,
-            TopicLeaders topics,
-            ClientMetrics metrics,
-            String id,
-            ProducerConfig config,
-            Serde<K> keys,
-            Serde<V> values) {
-        this.nodes = nodes;
-        this.topics = topics;
-        this.metrics = metrics;
+    RecordTransactions(ClientContext context, String id, ProducerConfig config, Serde<K> keys, Serde<V> values) {
+        this.context = context;
         this.config = config;
         this.keys = keys;
         this.values = values;
-        this.owner = new TransactionOwner(nodes, id, config.transactionTimeout());
+        this.owner = new TransactionOwner(context.nodes(), id, config.transactionTimeout());
     }
 
     @Override
@@ -89,10 +74,9 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
         if (before != null && !before.isOver()) {
             throw new IllegalStateException("The previous transaction is still open.");
         }
-        RecordAccumulator accumulator =
-                new RecordAccumulator(nodes, topics, config.settings().in(owner.mark()), metrics);
-        OpenTransaction<K, V> next =
-                new OpenTransaction<>(owner, new RecordProducer<>(accumulator, metrics, config, keys, values), aborts);
+        RecordProducer<K, V> producer =
+                new RecordProducer<>(context, config, config.settings().in(owner.mark()), keys, values, closed -> {});
+        OpenTransaction<K, V> next = new OpenTransaction<>(owner, producer, aborts);
         latest = next;
         return next;
     }
@@ -132,7 +116,7 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
                     transaction.rewind();
                     return false;
                 }
-                if (!mayPass(why) || !pause(backoff, end)) {
+                if (!isWorthRepeating(why) || !pause(backoff, end)) {
                     transaction.rewind();
                     throw why;
                 }
@@ -158,7 +142,7 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
                 return transaction.abortForRepeat();
             } catch (JofkaException failed) {
                 failed.addSuppressed(why);
-                if (transaction.isOver() || (!failed.isRetriable() && !failed.isOutcomeUnknown())) {
+                if (transaction.isOver() || !failed.isTransient()) {
                     throw failed;
                 }
                 if (!pause(backoff, end)) {
@@ -189,8 +173,8 @@ final class RecordTransactions<K, V> implements Transactions<K, V> {
                 && problem.fault().filter(faults::contains).isPresent();
     }
 
-    private static boolean mayPass(JofkaException why) {
-        return why.isRetriable() || why.isOutcomeUnknown() || isOneOf(why, ABORTABLE);
+    private static boolean isWorthRepeating(JofkaException why) {
+        return why.isTransient() || isOneOf(why, ABORTABLE);
     }
 
     @Override

@@ -12,8 +12,8 @@ import java.util.stream.IntStream;
  * other serde comes from your Avro, Protobuf or JSON library.
  */
 public final class SchemaSerde<T> implements Serde<T> {
-    private static final int ID_BYTES = 5;
-    private static final int GUID_BYTES = 17;
+    static final int ID_BYTES = 5;
+    static final int GUID_BYTES = 17;
     private static final int MAX_VARINT_BYTES = 5;
 
     private final byte[] prefix;
@@ -98,6 +98,11 @@ public final class SchemaSerde<T> implements Serde<T> {
         int first = bytes.hasRemaining() ? bytes.get(bytes.position()) : -1;
         int size = first == 0 ? ID_BYTES : first == 1 ? GUID_BYTES : 0;
         return size <= bytes.remaining() ? size : 0;
+    }
+
+    @Override
+    public Form form() {
+        return Form.SCHEMA_ID;
     }
 
     @Override

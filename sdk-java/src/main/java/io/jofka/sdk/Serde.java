@@ -6,7 +6,9 @@ import java.util.function.Function;
 
 /**
  * Converts keys or values to bytes and back. Null values are never passed to it. Must be thread-safe. Exceptions reach
- * the caller as the cause of a {@link io.jofka.sdk.error.DataException}. For JSON, see {@link JsonSerde}.
+ * the caller as the cause of a {@link io.jofka.sdk.error.DataException}.
+ *
+ * <p>{@link #text} and {@link #json} also work with typed topics: the nodes encode and decode them.
  */
 public interface Serde<T> {
     byte[] toBytes(T value);
@@ -14,9 +16,53 @@ public interface Serde<T> {
     /** Reads {@code bytes} from position to limit. The buffer is valid only during the call. */
     T fromBytes(ByteBuffer bytes);
 
+    /** What the bytes of a serde are, which decides what happens to them in a typed topic. */
+    enum Form {
+        /** They are stored and read as they are. */
+        BYTES,
+        /** UTF-8 text. In a typed topic, a value is plain JSON, and so is a key, except that a string has no quotes. */
+        TEXT,
+        /** JSON in UTF-8, which the nodes encode and decode. */
+        JSON,
+        /** Byte 0, a schema id and the data. An id in a header and a GUID are brought to this form before they are read. */
+        SCHEMA_ID;
+
+        boolean isPlain() {
+            return this == TEXT || this == JSON;
+        }
+    }
+
+    default Form form() {
+        return Form.BYTES;
+    }
+
+    /**
+     * Objects as JSON, with the library that the application has: JSON-B, or Jackson if there is no JSON-B or the class has
+     * Jackson's annotations. Unknown members are ignored, nulls are written, times are ISO 8601 and bytes are base64.
+     *
+     * @throws IllegalStateException if the application has neither
+     */
+    static <T> Serde<T> json(Class<T> type) {
+        return JsonMapping.of(type);
+    }
+
+    /**
+     * Objects as JSON, with the application's own settings.
+     *
+     * @param mapper a {@code Jsonb}, or an {@code ObjectMapper} of Jackson 2 or 3
+     */
+    static <T> Serde<T> json(Object mapper, Class<T> type) {
+        return JsonMapping.of(mapper, type);
+    }
+
     /** UTF-8 text. */
     static Serde<String> text() {
         return new Serde<>() {
+            @Override
+            public Form form() {
+                return Form.TEXT;
+            }
+
             @Override
             public byte[] toBytes(String value) {
                 return value.getBytes(StandardCharsets.UTF_8);

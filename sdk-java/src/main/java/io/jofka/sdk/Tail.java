@@ -1,5 +1,6 @@
 package io.jofka.sdk;
 
+import io.jofka.sdk.runtime.Timeouts;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
@@ -11,8 +12,10 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Tail<K, V> extends AutoCloseable {
     /**
-     * Returns the next record; null if none arrives within {@code longest} or the tail is closed.
+     * Returns the next record; null if none arrives within {@code longest} or the tail is closed. While no node responds,
+     * the tail warns and waits.
      *
+     * @throws io.jofka.sdk.error.UnreadableRecordException if a record cannot be deserialized; the next call continues after it
      * @throws io.jofka.sdk.error.JofkaException if the topic can no longer be followed
      */
     @Nullable
@@ -32,7 +35,7 @@ public interface Tail<K, V> extends AutoCloseable {
             @Override
             public boolean hasNext() {
                 if (ahead == null) {
-                    ahead = Tail.this.next(Duration.ofDays(365));
+                    ahead = Tail.this.next(Timeouts.FOREVER);
                 }
                 return ahead != null;
             }

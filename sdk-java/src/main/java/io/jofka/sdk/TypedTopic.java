@@ -59,7 +59,7 @@ public final class TypedTopic {
      */
     public RecordMetadata send(@Nullable String key, @Nullable String json) {
         RecordResult result = send(List.of(new ProducerRecord<>(topic, utf8(key), utf8(json))), JsonEncoding.DEFAULT)
-                .getFirst();
+                .get(0);
         return new RecordMetadata(
                 topic,
                 Objects.requireNonNull(result.partition()),

@@ -2,16 +2,17 @@ package io.jofka.sdk;
 
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.ProblemException;
+import io.jofka.sdk.http.CloseActions;
+import io.jofka.sdk.runtime.Threads;
+import io.jofka.sdk.runtime.Timeouts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,51 +22,60 @@ import org.jspecify.annotations.Nullable;
 public final class Worker implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Worker.class.getName());
     private static final int PAUSE_MS = 1_000;
-    private static final int ABORT_TIMEOUT_S = 10;
+    private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(10);
+    /** Platform threads share the processors fairly even if all jobs compute, but many of them take much memory. */
+    private static final int MAX_PLATFORM_THREADS = 256;
 
     private final QueueCalls calls;
     private final int concurrency;
     private final JobRunner<?, ?> jobs;
+    private final LockKeeper locks;
+    private final ExecutorService threads;
     private final Semaphore slots;
     private final CountDownLatch closing = new CountDownLatch(1);
-    private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    private final Completion completion = new Completion();
     private final Runnable onClientClose = this::abort;
 
-    Worker(QueueCalls calls, int concurrency, JobRunner<?, ?> jobs) {
+    Worker(QueueCalls calls, int concurrency, Duration maxJobTime, JobRunner<?, ?> jobs) {
         this.calls = calls;
         this.concurrency = concurrency;
         this.jobs = jobs;
+        this.locks = new LockKeeper(calls, maxJobTime);
+        this.threads = Executors.newCachedThreadPool(task -> concurrency <= MAX_PLATFORM_THREADS
+                ? Threads.platform("jofka-job", task)
+                : Threads.virtual("jofka-job", task));
         this.slots = new Semaphore(concurrency);
-        calls.nodes().closeActions().add(onClientClose);
-        // not a daemon: a program that has started a worker goes on running
-        Thread.ofPlatform().name("jofka-worker").daemon(false).start(this::run);
+        calls.nodes().closeActions().add(CloseActions.Stage.HANDLERS, onClientClose);
+        Thread receiving = Threads.platform("jofka-worker", this::run);
+        // a program that has started a worker goes on running
+        receiving.setDaemon(false);
+        receiving.start();
     }
 
     private void run() {
-        RuntimeException failure = null;
         try {
-            while (closing.getCount() > 0) {
+            while (isRunning()) {
                 if (slots.tryAcquire(PAUSE_MS, TimeUnit.MILLISECONDS)) {
                     receive(1 + slots.drainPermits());
                 }
             }
         } catch (RuntimeException fatal) {
             // a client that is closed while no node responds ends the last request
-            if (closing.getCount() > 0 || !calls.nodes().isClosed()) {
+            if (isRunning() || !calls.nodes().isClosed()) {
                 LOG.log(
                         System.Logger.Level.ERROR,
                         "The worker of queue " + calls.queue() + " stops: " + fatal.getMessage());
-                failure = fatal;
+                completion.fail(fatal);
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-        }
-        slots.acquireUninterruptibly(concurrency);
-        calls.nodes().closeActions().remove(onClientClose);
-        if (failure == null) {
-            ended.complete(true);
-        } else {
-            ended.completeExceptionally(failure);
+        } finally {
+            closing.countDown();
+            slots.acquireUninterruptibly(concurrency);
+            threads.shutdown();
+            locks.close();
+            calls.nodes().closeActions().remove(onClientClose);
+            completion.end();
         }
     }
 
@@ -73,13 +83,17 @@ public final class Worker implements AutoCloseable {
         int unused = free;
         try {
             for (Map<String, @Nullable Object> record :
-                    closing.getCount() > 0 ? calls.receive(free) : List.<Map<String, @Nullable Object>>of()) {
-                if (Boolean.TRUE.equals(record.get("runAlone"))) {
-                    runAlone(record, concurrency - unused);
-                } else {
-                    Thread.startVirtualThread(() -> runJob(record));
-                    unused--;
+                    isRunning() ? calls.receive(free) : List.<Map<String, @Nullable Object>>of()) {
+                LockedJob job = locks.add(String.valueOf(record.get("receipt")));
+                // the record may crash this process, so the other jobs end first, and it takes all slots
+                boolean runsAlone = Boolean.TRUE.equals(record.get("runAlone"));
+                if (runsAlone) {
+                    slots.acquire(concurrency - unused);
+                    unused = concurrency;
                 }
+                int taken = runsAlone ? concurrency : 1;
+                threads.execute(() -> run(record, job, taken));
+                unused -= taken;
             }
         } catch (JofkaException failure) {
             if (calls.nodes().isClosed()
@@ -88,38 +102,30 @@ public final class Worker implements AutoCloseable {
                             && !refusal.isRetriable())) {
                 throw failure;
             }
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "Cannot receive from queue " + calls.queue() + "; retrying: " + failure.getMessage());
+            jobs.outages().warn("Cannot receive from queue " + calls.queue() + "; retrying: " + failure.getMessage());
             closing.await(PAUSE_MS, TimeUnit.MILLISECONDS);
         } finally {
             slots.release(unused);
         }
     }
 
-    /** Waits for the other jobs first, and receives nothing meanwhile: the record may crash this process. */
-    private void runAlone(Map<String, @Nullable Object> record, int otherJobs) throws InterruptedException {
-        Duration step = calls.lockTime().dividedBy(3);
-        while (!slots.tryAcquire(otherJobs, step.toNanos(), TimeUnit.NANOSECONDS)) {
-            if (!jobs.extend(String.valueOf(record.get("receipt")), step.multipliedBy(2))) {
-                return;
-            }
-        }
+    private void run(Map<String, @Nullable Object> record, LockedJob job, int takenSlots) {
         try {
-            jobs.run(record);
+            jobs.run(record, job, () -> !isRunning());
         } finally {
-            slots.release(otherJobs);
+            locks.remove(job);
+            slots.release(takenSlots);
         }
     }
 
-    private void runJob(Map<String, @Nullable Object> record) {
-        try {
-            jobs.run(record);
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-        } finally {
-            slots.release();
-        }
+    /** False once the worker has been closed or has stopped by itself. */
+    public boolean isRunning() {
+        return closing.getCount() > 0;
+    }
+
+    /** Like {@link #await(Duration)}, without a time limit. */
+    public void await() throws InterruptedException {
+        await(Timeouts.FOREVER);
     }
 
     /**
@@ -128,43 +134,27 @@ public final class Worker implements AutoCloseable {
      * @throws JofkaException if it has stopped by itself, for example because the queue does not exist
      */
     public boolean await(Duration longest) throws InterruptedException {
-        try {
-            return ended.get(longest.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException running) {
-            return false;
-        } catch (ExecutionException failed) {
-            throw (RuntimeException) Objects.requireNonNull(failed.getCause());
-        }
+        return completion.await(longest);
     }
 
     /**
      * Stops receiving, and waits until the running jobs have ended and are acknowledged. If the calling thread is interrupted,
-     * the jobs are interrupted and their records are released. Do not call it from a handler.
+     * the jobs are interrupted and their records are given back. Do not call it from a handler.
      */
     @Override
     public void close() {
         closing.countDown();
-        try {
-            ended.get();
-        } catch (ExecutionException logged) {
-            // the worker had stopped by itself
-        } catch (InterruptedException e) {
-            abort();
-            Thread.currentThread().interrupt();
-        }
+        completion.awaitOr(this::abort);
     }
 
-    /** Interrupts the running jobs, and waits some seconds until their records are released. */
+    /** Interrupts the running jobs, and waits some seconds until their records are given back. */
     private void abort() {
         closing.countDown();
-        jobs.running().abort();
-        boolean hasEnded = ended.exceptionally(failure -> true)
-                .completeOnTimeout(false, ABORT_TIMEOUT_S, TimeUnit.SECONDS)
-                .join();
-        if (!hasEnded) {
+        locks.abort();
+        if (!completion.hasEndedWithin(ABORT_TIMEOUT)) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "The worker of queue " + calls.queue() + " has not stopped within " + ABORT_TIMEOUT_S
+                    "The worker of queue " + calls.queue() + " has not stopped within " + ABORT_TIMEOUT.toSeconds()
                             + " s: a job ignores its interrupt, or no node responds");
         }
     }

@@ -1,28 +1,27 @@
 package io.jofka.sdk;
 
-import io.jofka.sdk.http.Nodes;
+import io.jofka.sdk.runtime.RateLimitedLog;
+import io.jofka.sdk.runtime.Timeouts;
 import java.time.Duration;
 
 /** The settings of a {@link Worker}. Not thread-safe. */
 public final class WorkerBuilder<K, V> {
     private static final int MAX_CONCURRENCY = 10_000;
 
-    private final Nodes nodes;
+    private final ClientContext context;
     private final String queue;
-    private final Serde<K> keys;
-    private final Serde<V> values;
+    private final RecordReader<K, V> reader;
     private int concurrency = 1;
     private Duration lockTime = Duration.ofSeconds(30);
     private Duration maxJobTime = Duration.ofHours(1);
 
-    WorkerBuilder(Nodes nodes, String queue, Serde<K> keys, Serde<V> values) {
-        this.nodes = nodes;
+    WorkerBuilder(ClientContext context, String queue, RecordReader<K, V> reader) {
+        this.context = context;
         this.queue = queue;
-        this.keys = keys;
-        this.values = values;
+        this.reader = reader;
     }
 
-    /** How many jobs run at the same time, each on a virtual thread. Default: 1. */
+    /** How many jobs run at the same time: up to 256 on platform threads, more on virtual ones. Default: 1. */
     public WorkerBuilder<K, V> concurrency(int jobs) {
         require(jobs >= 1 && jobs <= MAX_CONCURRENCY, "the concurrency must be from 1 to " + MAX_CONCURRENCY);
         concurrency = jobs;
@@ -40,10 +39,8 @@ public final class WorkerBuilder<K, V> {
 
     /** After this time, a job is interrupted and its record is released. Default: 1 hour. */
     public WorkerBuilder<K, V> maxJobTime(Duration time) {
-        require(
-                time.isPositive() && time.toDays() <= 366,
-                "the maximum time of a job must be positive and at most a year");
-        maxJobTime = time;
+        require(time.compareTo(Duration.ZERO) > 0, "the maximum time of a job must be positive");
+        maxJobTime = Timeouts.bounded(time);
         return this;
     }
 
@@ -55,8 +52,8 @@ public final class WorkerBuilder<K, V> {
 
     /** Starts to receive records. */
     public Worker start(Job.Handler<K, V> handler) {
-        QueueCalls calls = new QueueCalls(nodes, queue, lockTime);
+        QueueCalls calls = new QueueCalls(context.nodes(), queue, lockTime);
         return new Worker(
-                calls, concurrency, new JobRunner<>(calls, keys, values, handler, maxJobTime, new RunningJobs()));
+                calls, concurrency, maxJobTime, new JobRunner<>(context, calls, reader, handler, new RateLimitedLog()));
     }
 }

@@ -50,6 +50,9 @@ final class SimulatedTransactions implements Transport {
         if (path.startsWith("/api/v1/transactions/")) {
             return request.method().equals("PUT") ? takeOver() : end(path, request);
         }
+        if (path.endsWith("/schemas")) {
+            return ok("{\"key\":{\"validation\":\"off\"},\"value\":{\"validation\":\"off\"}}");
+        }
         if (path.contains("/batches")) {
             Fault fault = produceFaults.poll();
             return fault == null ? append(request) : refused(fault);

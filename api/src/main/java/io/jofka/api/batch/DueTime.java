@@ -19,7 +19,8 @@ public final class DueTime {
 
     /** Reads the last such header; 0 if there is none or it is not a number. */
     public static long of(LogRecord record) {
-        for (RecordHeader header : record.headers().reversed()) {
+        for (int i = record.headers().size() - 1; i >= 0; i--) {
+            RecordHeader header = record.headers().get(i);
             if (header.name().equals(HEADER)) {
                 ByteBuffer text = header.value();
                 return text == null ? 0 : parse(text);

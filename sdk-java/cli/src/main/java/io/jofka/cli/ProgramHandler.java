@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,8 @@ final class ProgramHandler implements Job.Handler<byte[], byte[]> {
 
     /** Systems limit the size of an environment variable. */
     private static final int MAX_KEY = 10_000;
+
+    private static final int TERMINATION_S = 5;
 
     /** Replaces bytes that are not UTF-8. */
     private static final int NOT_TEXT = 0xFFFD;
@@ -134,11 +138,20 @@ final class ProgramHandler implements Job.Handler<byte[], byte[]> {
                 job.release("The program exited with " + exit + ".");
             }
         } catch (InterruptedException stopped) {
-            Stream.concat(Stream.of(process.toHandle()), process.descendants())
-                    .toList()
-                    .forEach(ProcessHandle::destroyForcibly);
+            terminate(process);
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Sends SIGTERM to the program and its children, and SIGKILL to those that have not ended in time. */
+    private static void terminate(Process process) {
+        List<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), process.descendants())
+                .toList();
+        all.forEach(ProcessHandle::destroy);
+        CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture[]::new))
+                .completeOnTimeout(null, TERMINATION_S, TimeUnit.SECONDS)
+                .join();
+        Stream.concat(all.stream(), process.descendants()).toList().forEach(ProcessHandle::destroyForcibly);
     }
 
     private static void feed(Process process, byte @Nullable [] value) {

@@ -2,8 +2,11 @@ package io.jofka.examples;
 
 import io.jofka.sdk.JofkaClient;
 import io.jofka.sdk.Producer;
-import io.jofka.sdk.ProducerRecord;
+import io.jofka.sdk.RecordMetadata;
 import io.jofka.sdk.Serde;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** Sends 100 orders. Orders of the same customer have the same key, so they stay in order. */
 public final class SendOrders {
@@ -15,15 +18,14 @@ public final class SendOrders {
         try (JofkaClient client = JofkaClient.connect(address)) {
             client.admin().topics().createIfAbsent("orders", 6);
             try (Producer<String, String> producer = client.producer(Serde.text(), Serde.text())) {
+                List<CompletableFuture<RecordMetadata>> sent = new ArrayList<>();
                 for (int order = 1; order <= 100; order++) {
                     String json = "{\"order\":" + order + ",\"total\":" + order * 5 + "}";
-                    // returns immediately; the callbacks run later, in order for each customer
-                    producer.send(new ProducerRecord<>("orders", "customer-" + order % 10, json), (stored, failure) -> {
-                        if (failure != null) {
-                            System.err.println("not stored: " + json + ": " + failure.getMessage());
-                        }
-                    });
+                    // returns immediately, so that the orders are sent in batches
+                    sent.add(producer.send("orders", "customer-" + order % 10, json));
                 }
+                // throws if an order was not stored
+                sent.forEach(CompletableFuture::join);
             }
             System.out.println("100 orders are stored");
         }

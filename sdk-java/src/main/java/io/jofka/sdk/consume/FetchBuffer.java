@@ -45,6 +45,8 @@ final class FetchBuffer {
         private boolean isFetching;
         /** Whether a transaction may still change the committed offset at which reading starts. */
         private boolean awaitsOffset;
+        /** Whether the application has to seek before there is a position. */
+        private boolean awaitsSeek;
         /** Incremented by every change that makes a fetch in progress obsolete. */
         private int version;
 
@@ -69,6 +71,7 @@ final class FetchBuffer {
         private void moveTo(long offset) {
             next = offset;
             awaitsOffset = false;
+            awaitsSeek = false;
             clear();
             fail(null, false);
         }
@@ -96,6 +99,15 @@ final class FetchBuffer {
 
     Set<PartitionName> partitions() {
         return Set.copyOf(spots.keySet());
+    }
+
+    boolean has(PartitionName partition) {
+        return spots.containsKey(partition);
+    }
+
+    /** The end of what could be returned at the last fetch; -1 before the first. */
+    long end(PartitionName partition) {
+        return spot(partition).end;
     }
 
     void add(PartitionName partition, long offset) {
@@ -165,7 +177,7 @@ final class FetchBuffer {
     Map<PartitionName, Long> positions() {
         Map<PartitionName, Long> positions = new LinkedHashMap<>();
         spots.values().stream()
-                .filter(spot -> !spot.awaitsOffset)
+                .filter(spot -> !spot.awaitsOffset && !spot.awaitsSeek)
                 .forEach(spot -> positions.put(spot.partition, spot.next));
         return positions;
     }
@@ -266,8 +278,9 @@ final class FetchBuffer {
         fail(order, why, true);
     }
 
-    /** Makes {@link #take} throw this error. The partition is not fetched until a seek. */
+    /** Makes {@link #take} throw this error. The partition is not fetched until a seek, and has no position to commit. */
     void refuse(PartitionName partition, JofkaException why) {
+        spot(partition).awaitsSeek = true;
         spot(partition).fail(why, false);
     }
 

@@ -13,6 +13,8 @@ import io.jofka.sdk.http.NotSent;
 import io.jofka.sdk.http.TopicLeaders;
 import io.jofka.sdk.metrics.ClientMetrics;
 import io.jofka.sdk.metrics.ClientMetrics.Meter;
+import io.jofka.sdk.runtime.RateLimitedLog;
+import io.jofka.sdk.runtime.Threads;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,6 +33,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches ahead into a {@link FetchBuffer} and returns records from it. Each fetch is one request to a leader, on its
@@ -49,7 +53,8 @@ public final class Fetcher implements AutoCloseable {
 
     private static final Duration GRACE = Duration.ofSeconds(5);
     private static final long PAUSE_MS = 100;
-    private static final long WARNING_NANOS = TimeUnit.SECONDS.toNanos(30);
+    /** Shorter failures are usual when leaders change. */
+    private static final long WARN_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final Nodes nodes;
     private final TopicLeaders topics;
@@ -59,11 +64,13 @@ public final class Fetcher implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Set<Thread> fetching = ConcurrentHashMap.newKeySet();
+    private final RateLimitedLog warnings = new RateLimitedLog();
     /** This and all fields below are guarded by the lock. */
     private final FetchBuffer buffer;
 
     private final Map<FetchLane, Integer> running = new HashMap<>();
-    private long nextWarningNanos = System.nanoTime();
+    private boolean isFailing;
+    private long failingSinceNanos;
     private boolean isWokenUp;
     private boolean isClosed;
 
@@ -177,9 +184,22 @@ public final class Fetcher implements AutoCloseable {
         }
     }
 
+    /** Like {@link #poll}, but takes no records. */
+    void awaitWakeUp(long endNanos) throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            while (!isWokenUp && endNanos - System.nanoTime() > 0) {
+                changed.awaitNanos(endNanos - System.nanoTime());
+            }
+            isWokenUp = false;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Starts all fetches that are needed and not yet in progress. Call with the lock held. */
     private void refill() {
-        if (isClosed) {
+        if (isClosed || nodes.isClosed()) {
             return;
         }
         Map<FetchLane, List<Order>> lanes = new HashMap<>();
@@ -191,7 +211,7 @@ public final class Fetcher implements AutoCloseable {
             for (int from = 0; from < orders.size(); from += MAX_POSITIONS) {
                 List<Order> batch = orders.subList(from, Math.min(orders.size(), from + MAX_POSITIONS));
                 running.merge(lane, 1, Integer::sum);
-                Thread thread = Thread.ofVirtual().name("jofka-fetch").unstarted(() -> fetch(lane, batch));
+                Thread thread = Threads.virtual("jofka-fetch", () -> fetch(lane, batch));
                 fetching.add(thread);
                 thread.start();
             }
@@ -216,6 +236,7 @@ public final class Fetcher implements AutoCloseable {
     private void fetch(FetchLane lane, List<Order> orders) {
         List<FetchedPartition> parts = List.of();
         Instant sent = Instant.now();
+        String failure = null;
         try {
             parts = partsOf(lane.node(), orders);
             if (parts.stream().anyMatch(part -> part.problem().isPresent())
@@ -226,7 +247,7 @@ public final class Fetcher implements AutoCloseable {
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
             }
         } catch (IOException | RuntimeException e) {
-            LOG.log(Level.DEBUG, "A fetch failed and will be retried: {0}", e.toString());
+            failure = Objects.requireNonNullElse(e.getMessage(), e.toString());
             orders.forEach(order -> topics.suspect(order.partition().topic()));
             pause();
         } catch (InterruptedException closed) {
@@ -234,6 +255,7 @@ public final class Fetcher implements AutoCloseable {
         }
         lock.lock();
         try {
+            noteResult(failure);
             boolean isChanged = false;
             for (int i = 0; i < orders.size(); i++) {
                 if (i < parts.size()) {
@@ -250,6 +272,15 @@ public final class Fetcher implements AutoCloseable {
         } finally {
             lock.unlock();
             fetching.remove(Thread.currentThread());
+        }
+    }
+
+    /** Warns if all fetches have failed for a while. Call with the lock held. */
+    private void noteResult(@Nullable String failure) {
+        failingSinceNanos = isFailing ? failingSinceNanos : System.nanoTime();
+        isFailing = failure != null;
+        if (isFailing && !isClosed && System.nanoTime() - failingSinceNanos > WARN_AFTER_NANOS) {
+            warnings.warn("Cannot fetch records; retrying. " + failure);
         }
     }
 
@@ -325,12 +356,8 @@ public final class Fetcher implements AutoCloseable {
             return true;
         }
         // a missing object blocks the partition until an operator acts
-        if (problem.code().equals(Fault.REMOTE_UNAVAILABLE.name()) && System.nanoTime() - nextWarningNanos >= 0) {
-            nextWarningNanos = System.nanoTime() + WARNING_NANOS;
-            LOG.log(
-                    Level.WARNING,
-                    "Retrying " + order.partition().topic() + "-"
-                            + order.partition().partition() + " at offset " + order.offset() + ". " + problem.detail());
+        if (problem.code().equals(Fault.REMOTE_UNAVAILABLE.name())) {
+            warnings.warn("Retrying " + order.partition() + " at offset " + order.offset() + ". " + problem.detail());
         }
         if (!problem.code().equals(Fault.OFFSET_OUT_OF_RANGE.name())) {
             topics.suspect(order.partition().topic());
@@ -343,6 +370,12 @@ public final class Fetcher implements AutoCloseable {
         }
         long to = settings.reset() == Reset.EARLIEST ? part.logStart() : part.highWatermark();
         if (to >= 0) {
+            if (buffer.isCurrent(order) && to > order.offset()) {
+                LOG.log(
+                        Level.WARNING,
+                        "Offset " + order.offset() + " of " + order.partition()
+                                + " was deleted before it was read. Reading continues at offset " + to + ".");
+            }
             buffer.moveTo(order, to);
         } else {
             buffer.giveUp(order);

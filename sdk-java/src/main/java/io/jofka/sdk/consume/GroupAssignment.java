@@ -8,18 +8,30 @@ import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.http.Nodes;
 import io.jofka.sdk.metrics.ClientMetrics;
 import io.jofka.sdk.metrics.ClientMetrics.Meter;
+import io.jofka.sdk.runtime.RateLimitedLog;
+import io.jofka.sdk.runtime.Threads;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The partitions that a group assigns to this member. Revoked partitions are released after the listener has returned.
+ * Joining and releasing run in the background, so that a poll keeps to its time while no node responds.
  */
 public final class GroupAssignment implements PartitionAssignment {
+    /** For so long, a poll waits for a join that nodes respond to: programs seek after a first, short poll. */
+    private static final long JOIN_WAIT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
     private final Nodes nodes;
     private final Fetcher fetcher;
     private final MemberSettings settings;
@@ -29,6 +41,13 @@ public final class GroupAssignment implements PartitionAssignment {
     private final Set<PartitionName> owned = new HashSet<>();
     /** The last response that {@link #assign} has applied. */
     private @Nullable Membership applied;
+
+    private final RateLimitedLog warnings = new RateLimitedLog();
+    /** The join or release that is running, or whose result {@link #prepare} has yet to see. */
+    private @Nullable CompletableFuture<Void> call;
+
+    private boolean isJoining;
+    private long joinStartNanos;
 
     public GroupAssignment(
             Nodes nodes, Fetcher fetcher, MemberSettings settings, AssignmentListener listener, ClientMetrics metrics) {
@@ -41,21 +60,68 @@ public final class GroupAssignment implements PartitionAssignment {
     }
 
     @Override
-    public void prepare() {
+    public boolean prepare() {
         member.polled();
+        if (!hasCallEnded()) {
+            return false;
+        }
         Membership membership = member.latest();
         if (membership == null) {
             lose();
-            membership = member.join();
+            joinStartNanos = isJoining ? joinStartNanos : System.nanoTime();
+            isJoining = true;
+            start(member::join);
+            return false;
         }
-        while (membership != null && (revoke(membership) || member.mustRelease())) {
-            member.settle();
-            membership = member.latest();
+        isJoining = false;
+        if (revoke(membership) || member.mustRelease()) {
+            start(() -> member.settle(Objects.requireNonNullElse(membership.revoked(), List.of())));
+            return false;
         }
-        if (membership != null && !membership.equals(applied)) {
+        if (!membership.equals(applied)) {
             assign(membership);
             applied = membership;
         }
+        return true;
+    }
+
+    /** Throws the failure of the call, once. */
+    private boolean hasCallEnded() {
+        CompletableFuture<Void> running = call;
+        if (running == null) {
+            return true;
+        }
+        if (!running.isDone()) {
+            nodes.outage().ifPresent(why -> warnings.warn("Group '" + settings.group() + "' waits for a node. " + why));
+            return false;
+        }
+        call = null;
+        try {
+            running.join();
+            return true;
+        } catch (CompletionException failed) {
+            joinStartNanos -= JOIN_WAIT_NANOS;
+            throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
+        }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored")
+    private void start(Runnable request) {
+        call = CompletableFuture.runAsync(request, Threads.platformExecutor("jofka-group"));
+        call.whenComplete((done, failed) -> fetcher.wakeUp());
+    }
+
+    @Override
+    public boolean isJoining() {
+        return isJoining
+                && System.nanoTime() - joinStartNanos < JOIN_WAIT_NANOS
+                && nodes.outage().isEmpty();
+    }
+
+    @Override
+    public long waitUntil(long endNanos) {
+        long checkNanos = System.nanoTime() + CHECK_NANOS;
+        return call != null && (isJoining() || checkNanos - endNanos < 0) ? checkNanos : endNanos;
     }
 
     private void lose() {

@@ -3,11 +3,14 @@ package io.jofka.sdk.consume;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.FetchPosition;
 import io.jofka.api.model.Membership;
+import io.jofka.api.model.TopicPartitions;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.ProblemException;
+import io.jofka.sdk.http.CloseActions;
 import io.jofka.sdk.http.HttpRequest;
 import io.jofka.sdk.http.Nodes;
 import io.jofka.sdk.json.Problems;
+import io.jofka.sdk.runtime.Threads;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +25,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Membership in a group. A virtual thread keeps the session alive with heartbeats, which the coordinator answers when
+ * Membership in a group. A platform thread keeps the session alive with heartbeats, which the coordinator answers when
  * something changes, or after a while. Thread-safe; calls block.
  *
  * <p>Every response carries a cursor for the next call. Calls may overlap: a response counts only if no other arrived
@@ -70,7 +73,7 @@ final class GroupMember implements AutoCloseable {
         if (state().phase() == MemberState.Phase.CLOSED) {
             throw new IllegalStateException("The client is closed.");
         }
-        nodes.closeActions().add(onClientClose);
+        nodes.closeActions().add(CloseActions.Stage.MEMBERS, onClientClose);
         polled();
         HttpRequest join =
                 HttpRequest.of("PUT", address).asRepeatable().timeout(TIMEOUT).json(settings.spec());
@@ -86,13 +89,23 @@ final class GroupMember implements AutoCloseable {
                 }
             }
         }
+        if (!start(membership)) {
+            // closed meanwhile, perhaps before the coordinator knew the member
+            closeAndLeave();
+        }
+        return membership;
+    }
+
+    /** Returns false if the member is closed. */
+    private boolean start(Membership membership) {
         lock.lock();
         try {
             change(state.answered(membership));
             if (heartbeats == null) {
-                heartbeats = Thread.ofVirtual().name("jofka-heart").start(this::beat);
+                heartbeats = Threads.platform("jofka-heart", this::beat);
+                heartbeats.start();
             }
-            return membership;
+            return state.phase() != MemberState.Phase.CLOSED;
         } finally {
             lock.unlock();
         }
@@ -132,25 +145,36 @@ final class GroupMember implements AutoCloseable {
     }
 
     /**
-     * Reports that no revoked partition is being processed any more, so that other members get them immediately. A
+     * Reports that these revoked partitions are not being processed any more, so that other members get them immediately. A
      * heartbeat in progress reports the opposite, so its response must not count.
      */
-    void settle() {
+    void settle(List<TopicPartitions> released) {
         Membership before = update(MemberState::settling).membership();
         if (before == null) {
             return;
         }
         try {
-            Map<String, Object> body = Map.of("cursor", before.cursor(), "positions", true, "settled", true);
-            Membership now = post("/heartbeat", body, TIMEOUT);
+            Membership now = release(before.cursor(), released);
             update(latest -> latest.settled(now));
         } catch (ProblemException e) {
-            if (e.isRetriable()) {
+            if (e.isTransient()) {
                 throw e;
             }
             update(MemberState::ended);
         } finally {
             update(MemberState::unsettled);
+        }
+    }
+
+    private Membership release(String cursor, List<TopicPartitions> released) {
+        try {
+            return post("/heartbeat", Map.of("cursor", cursor, "positions", true, "released", released), TIMEOUT);
+        } catch (ProblemException e) {
+            if (!e.is(Fault.INVALID_BODY)) {
+                throw e;
+            }
+            // older nodes can only release all revoked partitions, even those that this member does not know of yet
+            return post("/heartbeat", Map.of("cursor", cursor, "positions", true, "settled", true), TIMEOUT);
         }
     }
 
@@ -329,7 +353,8 @@ final class GroupMember implements AutoCloseable {
     /** Closes the member. A static one keeps its partitions for its next start. */
     void closeAndLeave() {
         close();
-        if (!settings.isStatic() && !nodes.isClosed()) {
+        boolean isUnknown = latest() == null && nodes.outage().isPresent();
+        if (!settings.isStatic() && !nodes.isClosed() && !isUnknown) {
             leave();
         }
     }

@@ -46,10 +46,10 @@ public final class ManualAssignment implements PartitionAssignment {
     }
 
     @Override
-    public void prepare() {
+    public boolean prepare() {
         Set<PartitionName> open = isAdded ? fetcher.with(FetchBuffer::awaitingOffsets) : partitions;
         if (open.isEmpty() || (isAdded && System.nanoTime() - askedNanos < RETRY_NANOS)) {
-            return;
+            return true;
         }
         CommittedPositions stored = CommittedPositions.of(nodes, group);
         askedNanos = System.nanoTime();
@@ -79,6 +79,7 @@ public final class ManualAssignment implements PartitionAssignment {
             }
         });
         isAdded = true;
+        return true;
     }
 
     @Override

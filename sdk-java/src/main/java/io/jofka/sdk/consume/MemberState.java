@@ -61,9 +61,9 @@ final class MemberState {
         return sendsHeartbeats() ? new MemberState(Phase.SETTLING, membership) : this;
     }
 
-    /** When the coordinator has taken that report. */
+    /** When the coordinator has taken that report. It may have revoked further partitions. */
     MemberState settled(Membership now) {
-        return new MemberState(phase == Phase.CLOSED ? phase : Phase.JOINED, now);
+        return phase == Phase.CLOSED ? new MemberState(phase, now) : ABSENT.answered(now);
     }
 
     /** When the coordinator may not have taken that report: the next poll repeats it. */

@@ -5,8 +5,13 @@ import java.util.function.Consumer;
 
 /** Supplies the partitions of a consumer and commits its offsets. For one thread, except for commits. */
 public sealed interface PartitionAssignment permits GroupAssignment, ManualAssignment {
-    /** Updates the assignment. Every poll calls this before it reads. */
-    void prepare();
+    /** Updates the assignment. Every poll calls this before it reads. Returns whether records may be returned. */
+    boolean prepare();
+
+    /** Whether a poll should go on after its time, because the assignment is about to be known. */
+    default boolean isJoining() {
+        return false;
+    }
 
     /** Until when a poll that ends at {@code endNanos} may wait for records before it calls {@link #prepare} again. */
     default long waitUntil(long endNanos) {

@@ -1,4 +1,9 @@
 package io.jofka.sdk.consume;
 
 /** A partition, identified by topic name and number. */
-public record PartitionName(String topic, int partition) {}
+public record PartitionName(String topic, int partition) {
+    @Override
+    public String toString() {
+        return topic + "-" + partition;
+    }
+}

@@ -1,8 +1,9 @@
 package io.jofka.sdk.consume;
 
 import io.jofka.sdk.error.JofkaException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
+import io.jofka.sdk.runtime.RateLimitedLog;
+import io.jofka.sdk.runtime.Threads;
+import io.jofka.sdk.runtime.Timeouts;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -14,34 +15,53 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@code poll}: commits the records from earlier polls, updates the assignment and reads. For one thread,
- * except for {@link #wakeUp}. Commits are sent one after the other, in order, so that an older one never overwrites a
- * newer one.
+ * except for {@link #wakeUp} and {@link #beginClose}. Commits are sent one after the other, in order, so that an older one never overwrites a
+ * newer one. Only a later poll, a commit or a seek confirms records: a consumer may be closed because handling them has failed.
  */
 public final class Poller implements AutoCloseable {
-    private static final Logger LOG = System.getLogger("io.jofka.sdk");
-    private static final Executor COMMIT_THREAD =
-            task -> Thread.ofVirtual().name("jofka-commit").start(task);
+    private static final Executor COMMIT_THREAD = Threads.platformExecutor("jofka-commit");
+    private static final long RETRY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final Fetcher fetcher;
     private final Optional<Duration> autoCommit;
+    private final ObjIntConsumer<PartitionName> onRead;
     private final Consumer<Map<PartitionName, Long>> onCommit;
     private final Map<PartitionName, Long> committed = new ConcurrentHashMap<>();
     private final UnconfirmedRecords unconfirmed = new UnconfirmedRecords();
 
+    /** In each partition, the first offset of the last poll that no commit or seek has confirmed. */
+    private final Map<PartitionName, Long> lastPoll = new HashMap<>();
+
+    private final RateLimitedLog outages = new RateLimitedLog();
+    private final RateLimitedLog failedCommits = new RateLimitedLog();
+
     private volatile boolean isWoken;
+    /** While the partitions are given up, also commits of the application leave out the last poll. */
+    private boolean isLeaving;
+
     private @Nullable PartitionAssignment source;
     private long committedNanos = System.nanoTime();
     private CompletableFuture<Void> commits = CompletableFuture.completedFuture(null);
-    private boolean isClosed;
+    private volatile boolean isClosed;
 
-    /** {@code onCommit} is called with offsets that were committed. */
-    public Poller(Fetcher fetcher, Optional<Duration> autoCommit, Consumer<Map<PartitionName, Long>> onCommit) {
+    /**
+     * @param onRead is called with the number of records that a poll returns from a partition
+     * @param onCommit is called with offsets that were committed
+     */
+    public Poller(
+            Fetcher fetcher,
+            Optional<Duration> autoCommit,
+            ObjIntConsumer<PartitionName> onRead,
+            Consumer<Map<PartitionName, Long>> onCommit) {
+        this.onRead = onRead;
         this.fetcher = fetcher;
         this.autoCommit = autoCommit;
         this.onCommit = onCommit;
@@ -97,30 +117,82 @@ public final class Poller implements AutoCloseable {
         if (from == null) {
             throw new IllegalStateException("The consumer has no subscription and no assignment.");
         }
+        if (Thread.currentThread().isInterrupted()) {
+            // the interrupt may have cut the handling of the last records short
+            throw interrupted();
+        }
         unconfirmed.polling();
-        long end = System.nanoTime() + longest.toNanos();
+        lastPoll.clear();
+        long end = Timeouts.endNanos(longest);
         if (autoCommit.isPresent()
                 && commits.isDone()
                 && System.nanoTime() - committedNanos >= autoCommit.get().toNanos()) {
             committedNanos = System.nanoTime();
-            commitAsync(uncommitted()).exceptionally(Poller::logFailure);
+            commitAsync(uncommitted()).exceptionally(this::logFailure);
         }
         try {
             do {
-                from.prepare();
-                List<FetchedRecord> records = fetcher.poll(max, from.waitUntil(end));
+                List<FetchedRecord> records = next(from, max, end);
                 if (!records.isEmpty()) {
-                    if (autoCommit.isEmpty()) {
-                        unconfirmed.returned(records);
-                    }
+                    noteReturned(records);
                     return records;
                 }
-            } while (!isWoken && end - System.nanoTime() > 0);
+            } while (!isWoken && !isClosed && (end - System.nanoTime() > 0 || from.isJoining()));
             isWoken = false;
             return List.of();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CancellationException("interrupted while polling");
+            throw interrupted();
+        }
+    }
+
+    private List<FetchedRecord> next(PartitionAssignment from, int max, long endNanos) throws InterruptedException {
+        boolean isReady;
+        try {
+            isReady = from.prepare();
+        } catch (JofkaException failure) {
+            if (!failure.isTransient()) {
+                throw failure;
+            }
+            pauseAfter(failure, endNanos);
+            return List.of();
+        }
+        if (isReady) {
+            return fetcher.poll(max, from.waitUntil(endNanos));
+        }
+        fetcher.awaitWakeUp(from.waitUntil(endNanos));
+        return List.of();
+    }
+
+    /** Warns of a transient failure, and pauses briefly, at most until {@code endNanos}. */
+    public void pauseAfter(JofkaException failure, long endNanos) {
+        outages.warn("A consumer cannot continue yet; retrying. " + failure.getMessage());
+        long now = System.nanoTime();
+        try {
+            fetcher.awaitWakeUp(now + Math.min(RETRY_PAUSE_NANOS, endNanos - now));
+        } catch (InterruptedException e) {
+            throw interrupted();
+        }
+    }
+
+    private static CancellationException interrupted() {
+        Thread.currentThread().interrupt();
+        return new CancellationException("interrupted while polling");
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private void noteReturned(List<FetchedRecord> records) {
+        int from = 0;
+        for (int i = 1; i <= records.size(); i++) {
+            FetchedRecord first = records.get(from);
+            // the records of a partition follow each other, and share the object of its name
+            if (i == records.size() || records.get(i).partition() != first.partition()) {
+                lastPoll.putIfAbsent(first.partition(), first.record().offset());
+                onRead.accept(first.partition(), i - from);
+                from = i;
+            }
+        }
+        if (autoCommit.isEmpty()) {
+            unconfirmed.returned(lastPoll);
         }
     }
 
@@ -129,9 +201,13 @@ public final class Poller implements AutoCloseable {
         fetcher.wakeUp();
     }
 
-    /** The offset after the last record returned from each partition. */
+    /** The offsets to commit now: in each partition the one after the last record returned, unless the consumer is leaving. */
     public Map<PartitionName, Long> positions() {
-        return fetcher.positions();
+        Map<PartitionName, Long> positions = fetcher.positions();
+        if (isLeaving) {
+            lastPoll.forEach((partition, first) -> positions.computeIfPresent(partition, (same, at) -> first));
+        }
+        return positions;
     }
 
     private void forget(Set<PartitionName> partitions) {
@@ -147,6 +223,7 @@ public final class Poller implements AutoCloseable {
     /** Continues at these offsets. */
     public void seek(Map<PartitionName, Long> offsets) {
         fetcher.seek(offsets);
+        lastPoll.keySet().removeAll(offsets.keySet());
         offsets.forEach((partition, offset) -> {
             Long done = committed.remove(partition);
             if (done != null) {
@@ -180,6 +257,7 @@ public final class Poller implements AutoCloseable {
     public void confirm(Map<PartitionName, Long> offsets) {
         offsets.forEach((partition, offset) -> {
             committed.put(partition, offset);
+            lastPoll.replace(partition, offset);
             unconfirmed.confirm(
                     partition,
                     offset,
@@ -197,7 +275,7 @@ public final class Poller implements AutoCloseable {
     }
 
     private Map<PartitionName, Long> uncommitted() {
-        Map<PartitionName, Long> positions = new HashMap<>(fetcher.positions());
+        Map<PartitionName, Long> positions = positions();
         positions.entrySet().removeIf(at -> at.getValue().equals(committed.get(at.getKey())));
         return positions;
     }
@@ -217,6 +295,7 @@ public final class Poller implements AutoCloseable {
             throw new IllegalStateException("The consumer has no subscription and no assignment.");
         }
         Map<PartitionName, Long> copy = Map.copyOf(offsets);
+        copy.forEach(lastPoll::replace);
         CompletableFuture<Void> next = commits.handle((done, failed) -> failed)
                 .thenAcceptAsync(
                         before -> {
@@ -229,7 +308,8 @@ public final class Poller implements AutoCloseable {
         return next;
     }
 
-    private void tryCommit(Map<PartitionName, Long> offsets) {
+    /** Commits, and only warns if that fails. */
+    public void tryCommit(Map<PartitionName, Long> offsets) {
         if (offsets.isEmpty()) {
             return;
         }
@@ -237,18 +317,28 @@ public final class Poller implements AutoCloseable {
             commit(offsets);
         } catch (JofkaException e) {
             logFailure(e);
+        } catch (CompletionException e) {
+            if (!(e.getCause() instanceof IllegalStateException)) {
+                throw e;
+            }
+            // the client was closed first
+            logFailure(e);
         }
     }
 
     /** Logs a failed commit. Whichever consumer gets the partition next reads the records again. */
-    private static @Nullable Void logFailure(Throwable why) {
-        LOG.log(Level.DEBUG, "Offsets were not committed: {0}", why.getMessage());
+    public @Nullable Void logFailure(Throwable why) {
+        Throwable cause = why instanceof CompletionException && why.getCause() != null ? why.getCause() : why;
+        failedCommits.warn("Offsets were not committed, so records may be read again. " + cause.getMessage());
         return null;
     }
 
     private void leave() {
         PartitionAssignment from = source;
-        if (from != null) {
+        if (from != null && !isLeaving) {
+            isLeaving = true;
+            // an interrupt would cut the requests short
+            boolean isInterrupted = Thread.interrupted();
             if (autoCommit.isPresent()) {
                 Map<PartitionName, Long> positions = uncommitted();
                 tryCommit(positions);
@@ -261,7 +351,12 @@ public final class Poller implements AutoCloseable {
                 forget(fetcher.partitions());
                 fetcher.clear();
                 committed.clear();
+                lastPoll.clear();
                 source = null;
+                isLeaving = false;
+                if (isInterrupted) {
+                    Thread.currentThread().interrupt();
+                }
             }
         }
     }
@@ -272,15 +367,19 @@ public final class Poller implements AutoCloseable {
         }
     }
 
+    /** Ends a poll that is in progress, and rejects further ones. */
+    public void beginClose() {
+        isClosed = true;
+        wakeUp();
+    }
+
     @Override
     public void close() {
-        if (!isClosed) {
-            isClosed = true;
-            try {
-                leave();
-            } finally {
-                fetcher.close();
-            }
+        isClosed = true;
+        try {
+            leave();
+        } finally {
+            fetcher.close();
         }
     }
 }

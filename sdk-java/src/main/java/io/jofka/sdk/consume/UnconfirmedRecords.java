@@ -1,7 +1,6 @@
 package io.jofka.sdk.consume;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -33,12 +32,12 @@ public final class UnconfirmedRecords {
         isRewound = false;
     }
 
-    void returned(List<FetchedRecord> records) {
+    /** A poll has returned records, which start at these offsets. */
+    void returned(Map<PartitionName, Long> starts) {
         if (firstOffsets.isEmpty()) {
             oldestPoll = latestPoll;
         }
-        records.forEach(
-                one -> firstOffsets.putIfAbsent(one.partition(), one.record().offset()));
+        starts.forEach(firstOffsets::putIfAbsent);
     }
 
     Set<PartitionName> partitions() {

@@ -20,4 +20,9 @@ public abstract sealed class JofkaException extends RuntimeException
     public boolean isOutcomeUnknown() {
         return false;
     }
+
+    /** Whether repeating the call may succeed, provided that it does no harm if it takes effect twice. */
+    public final boolean isTransient() {
+        return isRetriable() || isOutcomeUnknown();
+    }
 }

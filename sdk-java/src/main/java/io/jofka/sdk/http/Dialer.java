@@ -31,7 +31,7 @@ final class Dialer {
 
     /** {@code tls} is null for the JVM's default. */
     Dialer(Duration connectTimeout, @Nullable SSLContext tls, Names names) {
-        this.connectMs = (int) connectTimeout.toMillis();
+        this.connectMs = (int) Math.min(Integer.MAX_VALUE, connectTimeout.toMillis());
         this.tls = tls;
         this.names = names;
     }
@@ -66,7 +66,7 @@ final class Dialer {
         List<InetAddress> addresses = new ArrayList<>(Arrays.asList(names.of(host)));
         InetAddress last = answered.get(host);
         if (last != null && addresses.remove(last)) {
-            addresses.addFirst(last);
+            addresses.add(0, last);
         }
         return addresses;
     }

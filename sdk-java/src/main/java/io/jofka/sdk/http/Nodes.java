@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends calls to the nodes of a cluster. Every node serves every operation, so a call goes to the node that responded
@@ -51,6 +52,9 @@ public final class Nodes implements AutoCloseable {
     private volatile List<URI> all;
     /** Index in {@code all} of the node to try next. */
     private volatile int nextIndex;
+
+    /** Why no node has responded to the last calls; null if one has. */
+    private volatile @Nullable String outage;
 
     private volatile boolean closed;
 
@@ -109,6 +113,7 @@ public final class Nodes implements AutoCloseable {
             try {
                 T exchanged = exchange.with(node, attempt(request, end));
                 HttpResponse answer = answered.of(exchanged);
+                outage = null;
                 if (answer.isOk() || isExpected.test(answer.problem())) {
                     noteIndex(answer);
                     return exchanged;
@@ -138,6 +143,9 @@ public final class Nodes implements AutoCloseable {
                 pause = ++failedInARow % nodes.size() == 0 ? backoff.nextNanos() : 0;
             } catch (InterruptedException e) {
                 throw interrupted(request);
+            }
+            if (failedInARow >= nodes.size() && !(failure instanceof ProblemException)) {
+                outage = failure.getMessage();
             }
             isPerhapsDone |= failure.isOutcomeUnknown() && !request.method().equals("GET");
             pause(pause, end, failure, request);
@@ -206,7 +214,7 @@ public final class Nodes implements AutoCloseable {
     /** Looks up the nodes of the cluster and their REST addresses. */
     public void learn() {
         Map<Integer, URI> byId = new HashMap<>();
-        String scheme = bootstrap.getFirst().getScheme();
+        String scheme = bootstrap.get(0).getScheme();
         for (Node node : call(HttpRequest.get("/api/v1/nodes?limit=1000"))
                 .as(NodePage.class)
                 .items()) {
@@ -235,6 +243,11 @@ public final class Nodes implements AutoCloseable {
         } catch (URISyntaxException e) {
             return Optional.empty();
         }
+    }
+
+    /** Says why if no node has responded to the latest attempts of {@link #call}. */
+    public Optional<String> outage() {
+        return Optional.ofNullable(outage);
     }
 
     public boolean isClosed() {

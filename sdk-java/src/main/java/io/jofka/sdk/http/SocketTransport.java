@@ -1,5 +1,6 @@
 package io.jofka.sdk.http;
 
+import io.jofka.sdk.runtime.Threads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -48,12 +49,7 @@ public final class SocketTransport implements Transport {
                 dialer,
                 patience,
                 authorization,
-                new ScheduledThreadPoolExecutor(
-                        1,
-                        task -> Thread.ofPlatform()
-                                .daemon()
-                                .name("jofka-deadlines")
-                                .unstarted(task)));
+                new ScheduledThreadPoolExecutor(1, task -> Threads.platform("jofka-deadlines", task)));
     }
 
     /** @param deadlines closes connections whose time is over; shut down with this transport */

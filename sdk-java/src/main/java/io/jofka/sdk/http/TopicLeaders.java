@@ -5,6 +5,7 @@ import io.jofka.api.model.Partition;
 import io.jofka.api.model.PartitionPage;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.ProblemException;
+import io.jofka.sdk.runtime.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +52,11 @@ public final class TopicLeaders {
         return entry.leaders();
     }
 
+    /** Whether {@link #of} returns without a request. */
+    public boolean isKnown(String topic) {
+        return topics.containsKey(topic);
+    }
+
     /** Like {@link #of}, but looks the topic up again if the partition may have been added since. */
     public PartitionLeaders including(String topic, int partition) {
         PartitionLeaders known = of(topic);
@@ -76,7 +82,7 @@ public final class TopicLeaders {
 
     private void lookUpInBackground(String topic) {
         if (lookingUp.add(topic)) {
-            Thread.ofVirtual().name("jofka-topics").start(() -> {
+            Threads.virtualExecutor("jofka-topics").execute(() -> {
                 try {
                     lookUp(topic);
                 } catch (ProblemException e) {

@@ -18,30 +18,28 @@ final class JsonWriter {
     }
 
     private void value(@Nullable Object value) {
-        switch (value) {
-            case null -> out.append("null");
-            case Number number -> out.append(number);
-            case Boolean flag -> out.append(flag);
-            case Map<?, ?> map -> {
-                String comma = "{";
-                for (Map.Entry<?, ?> entry : map.entrySet()) {
-                    member(comma, String.valueOf(entry.getKey()), entry.getValue());
-                    comma = ",";
-                }
-                out.append(map.isEmpty() ? "{}" : "}");
+        if (value == null || value instanceof Number || value instanceof Boolean) {
+            out.append(value);
+        } else if (value instanceof Map<?, ?> map) {
+            String comma = "{";
+            for (Map.Entry<?, ?> entry : map.entrySet()) {
+                member(comma, String.valueOf(entry.getKey()), entry.getValue());
+                comma = ",";
             }
-            case Iterable<?> items -> {
-                out.append('[');
-                String comma = "";
-                for (Object item : items) {
-                    out.append(comma);
-                    value(item);
-                    comma = ",";
-                }
-                out.append(']');
+            out.append(map.isEmpty() ? "{}" : "}");
+        } else if (value instanceof Iterable<?> items) {
+            out.append('[');
+            String comma = "";
+            for (Object item : items) {
+                out.append(comma);
+                value(item);
+                comma = ",";
             }
-            case Record whole -> fields(whole);
-            default -> string(value.toString());
+            out.append(']');
+        } else if (value instanceof Record whole) {
+            fields(whole);
+        } else {
+            string(value.toString());
         }
     }
 

@@ -96,14 +96,24 @@ final class Records {
         if (plain.isRecord()) {
             return record(plain, tree);
         }
-        return switch (tree) {
-            case Number number when plain == int.class || plain == Integer.class -> number.intValue();
-            case Number number when plain == long.class || plain == Long.class -> number.longValue();
-            case Number number when plain == double.class || plain == Double.class -> number.doubleValue();
-            case Boolean flag when plain == boolean.class || plain == Boolean.class -> flag;
-            case String text -> text(plain, text);
-            default -> throw wrong(plain.getSimpleName(), tree);
-        };
+        if (tree instanceof Number number) {
+            if (plain == int.class || plain == Integer.class) {
+                return number.intValue();
+            }
+            if (plain == long.class || plain == Long.class) {
+                return number.longValue();
+            }
+            if (plain == double.class || plain == Double.class) {
+                return number.doubleValue();
+            }
+        }
+        if (tree instanceof Boolean && (plain == boolean.class || plain == Boolean.class)) {
+            return tree;
+        }
+        if (tree instanceof String text) {
+            return text(plain, text);
+        }
+        throw wrong(plain.getSimpleName(), tree);
     }
 
     private static Object text(Class<?> type, String text) {

@@ -1,10 +1,12 @@
 package io.jofka.sdk.metrics;
 
+import java.util.Map;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 
 /**
  * Receives the metrics of the SDK; {@link MicrometerMetrics} passes them to Micrometer. Methods are called often and
- * from many threads, and must not block. {@link Meter} has the names.
+ * from many threads, and must not block. {@link Meter} and {@link TaggedMeter} have the names.
  */
 public interface ClientMetrics {
     /** Ignores all metrics. */
@@ -17,7 +19,14 @@ public interface ClientMetrics {
     /** Registers a value that can be read at any time until the client is closed. */
     default void gauge(Meter gauge, LongSupplier value) {}
 
-    /** All metrics of the SDK. The names are stable. */
+    default void count(TaggedMeter counter, Map<String, String> tags, long amount) {}
+
+    /** Registers a value, which is NaN while it is unknown. Returns the action that removes it again. */
+    default Runnable gauge(TaggedMeter gauge, Map<String, String> tags, DoubleSupplier value) {
+        return () -> {};
+    }
+
+    /** The metrics of a whole client. The names are stable. */
     enum Meter {
         /** Records acknowledged by a node. */
         RECORDS_SENT("jofka.client.records.sent"),

@@ -7,14 +7,14 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** Limits the memory for unacknowledged records. Thread-safe. */
-final class BufferSpace {
+public final class BufferSpace {
     private final long size;
     private final AtomicLong free;
     private final ReentrantLock lock = new ReentrantLock(true);
     private final Condition freed = lock.newCondition();
     private final AtomicInteger waiting = new AtomicInteger();
 
-    BufferSpace(long size) {
+    public BufferSpace(long size) {
         this.size = size;
         this.free = new AtomicLong(size);
     }
@@ -28,7 +28,7 @@ final class BufferSpace {
      *
      * @throws LimitException if there is no room within {@code maxNanos}
      */
-    void take(long bytes, long maxNanos) {
+    public void take(long bytes, long maxNanos) {
         if (bytes > size) {
             throw new LimitException(
                     "A record of " + bytes + " bytes exceeds the producer's buffer of " + size + " bytes.", false);
@@ -67,7 +67,7 @@ final class BufferSpace {
         return false;
     }
 
-    void giveBack(long bytes) {
+    public void giveBack(long bytes) {
         free.addAndGet(bytes);
         if (waiting.get() > 0) {
             lock.lock();

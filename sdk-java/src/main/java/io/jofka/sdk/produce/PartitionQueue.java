@@ -127,13 +127,11 @@ final class PartitionQueue {
             throw new IllegalStateException("no batch is in flight");
         }
         out = null;
-        return switch (outcome) {
-            case SendOutcome.Stored stored -> {
-                backoff.reset();
-                yield new RetryDecision.Done(stored.baseOffset(), stored.appendTimeMs());
-            }
-            case SendOutcome.Failed(JofkaException why) -> failed(batch, why, nowNanos);
-        };
+        if (outcome instanceof SendOutcome.Stored stored) {
+            backoff.reset();
+            return new RetryDecision.Done(stored.baseOffset(), stored.appendTimeMs());
+        }
+        return failed(batch, ((SendOutcome.Failed) outcome).why(), nowNanos);
     }
 
     private RetryDecision failed(PendingBatch batch, JofkaException why, long nowNanos) {
@@ -163,8 +161,8 @@ final class PartitionQueue {
         }
         boolean isSafe = settings.idempotent() || !why.isOutcomeUnknown();
         // a retry finds out whether the batch was stored, whatever the error was
-        boolean mayPass = why.isRetriable() || why.isOutcomeUnknown() || isNewTopic(why, batch, nowNanos);
-        if (mayPass && isSafe && nowNanos - batch.createdNanos() < deliveryNanos) {
+        boolean isTransient = why.isTransient() || isNewTopic(why, batch, nowNanos);
+        if (isTransient && isSafe && nowNanos - batch.createdNanos() < deliveryNanos) {
             return again(batch, nowNanos);
         }
         return new RetryDecision.GivenUp(giveUp(batch, why));

@@ -3,6 +3,7 @@ package io.jofka.sdk.produce;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.UnknownOutcomeException;
 import io.jofka.sdk.error.UnreachableException;
+import io.jofka.sdk.runtime.Threads;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -15,8 +16,7 @@ import org.jspecify.annotations.Nullable;
  * thread, in the order of the records, so that they do not delay the next batch. Thread-safe.
  */
 final class PartitionSender implements Runnable {
-    private static final Executor CALLBACK_THREAD =
-            task -> Thread.ofVirtual().name("jofka-receipts").start(task);
+    private static final Executor CALLBACK_THREAD = Threads.virtualExecutor("jofka-receipts");
 
     private final String topic;
     private final int partition;
@@ -57,7 +57,8 @@ final class PartitionSender implements Runnable {
             appended++;
             isOpen = true;
             if (runner == null) {
-                runner = Thread.ofVirtual().name("jofka-lane").start(this);
+                runner = Threads.virtual("jofka-lane", this);
+                runner.start();
             } else if (isNews) {
                 changed.signal();
             }
@@ -122,18 +123,14 @@ final class PartitionSender implements Runnable {
         lock.lock();
         try {
             long now = System.nanoTime();
-            switch (queue.handle(outcome, now)) {
-                case RetryDecision.Done done ->
-                    runCallbacks(batch, () -> batch.stored(partition, done.baseOffset(), done.appendTimeMs()));
-                case RetryDecision.GivenUp(JofkaException why) -> {
-                    runCallbacks(batch, () -> batch.givenUp(why));
-                    giveUp(queue.expired(now), why);
-                }
-                case RetryDecision.Again again -> {
-                    if (isClosed) {
-                        giveUp(queue.clear(), new UnreachableException("The producer was closed.", null));
-                    }
-                }
+            RetryDecision decision = queue.handle(outcome, now);
+            if (decision instanceof RetryDecision.Done done) {
+                runCallbacks(batch, () -> batch.stored(partition, done.baseOffset(), done.appendTimeMs()));
+            } else if (decision instanceof RetryDecision.GivenUp failed) {
+                runCallbacks(batch, () -> batch.givenUp(failed.why()));
+                giveUp(queue.expired(now), failed.why());
+            } else if (isClosed) {
+                giveUp(queue.clear(), new UnreachableException("The producer was closed.", null));
             }
         } finally {
             lock.unlock();
@@ -203,6 +200,16 @@ final class PartitionSender implements Runnable {
                 }
             }
             return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** The number of records whose callbacks have not run. */
+    long unsettled() {
+        lock.lock();
+        try {
+            return appended - settled;
         } finally {
             lock.unlock();
         }

@@ -8,6 +8,7 @@ import io.jofka.sdk.http.PartitionLeaders;
 import io.jofka.sdk.http.TopicLeaders;
 import io.jofka.sdk.json.Problems;
 import io.jofka.sdk.metrics.ClientMetrics;
+import io.jofka.sdk.runtime.Timeouts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -116,7 +117,7 @@ public final class RecordAccumulator {
 
     /** Sends everything queued without delay. Returns whether the callbacks of all earlier records have run in time. */
     public boolean flush(Duration longest) throws InterruptedException {
-        long end = System.nanoTime() + longest.toNanos();
+        long end = Timeouts.endNanos(longest);
         List<PartitionSender> senders = all();
         long[] marks = new long[senders.size()];
         for (int i = 0; i < marks.length; i++) {
@@ -133,19 +134,15 @@ public final class RecordAccumulator {
         }
     }
 
-    /**
-     * Rejects new records, sends the queued ones, and fails those whose callbacks have not run when the time is over.
-     */
-    public void close(Duration longest) {
+    /** The number of records whose callbacks have not run. */
+    public long unsettled() {
+        return all().stream().mapToLong(PartitionSender::unsettled).sum();
+    }
+
+    /** Rejects new records, and fails those that are not sent yet. */
+    public void close() {
         isClosed = true;
-        try {
-            if (!flush(longest)) {
-                all().forEach(PartitionSender::close);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            all().forEach(PartitionSender::close);
-        }
+        all().forEach(PartitionSender::close);
     }
 
     private List<PartitionSender> all() {

@@ -14,6 +14,7 @@ import io.jofka.sdk.http.TopicLeaders;
 import io.jofka.sdk.json.Json;
 import io.jofka.sdk.metrics.ClientMetrics;
 import io.jofka.sdk.metrics.ClientMetrics.Meter;
+import io.jofka.sdk.metrics.TaggedMeter;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
@@ -41,7 +42,7 @@ final class Sender {
         this.settings = settings;
         this.permits = new Semaphore(settings.inFlight());
         this.parameters = "/batches?acks=" + settings.acks() + "&timeoutMs="
-                + Math.clamp(settings.attempt().toMillis() - GRACE_MS, 1, 60_000);
+                + Math.max(1, Math.min(settings.attempt().toMillis() - GRACE_MS, 60_000));
     }
 
     /** Waits until another request is allowed; the next batch grows meanwhile. */
@@ -90,10 +91,11 @@ final class Sender {
             metrics.count(Meter.BYTES_SENT, request.body().remaining());
             SendOutcome outcome =
                     answer.isOk() ? stored(answer) : new SendOutcome.Failed(new ProblemException(answer.problem()));
-            if (outcome instanceof SendOutcome.Failed(JofkaException why)) {
-                suspect(topic, why);
+            if (outcome instanceof SendOutcome.Failed failed) {
+                suspect(topic, failed.why());
             } else {
                 metrics.count(Meter.RECORDS_SENT, records);
+                metrics.count(TaggedMeter.TOPIC_RECORDS_SENT, Map.of("topic", topic), records);
             }
             return outcome;
         } catch (NotSent e) {

@@ -84,19 +84,22 @@ final class GroupAssignmentTest {
     }
 
     /** Joins the group and leaves it again. */
-    private void visit(AssignmentListener listener) {
+    private void visit(AssignmentListener listener) throws InterruptedException {
         Nodes nodes = new Nodes(new Coordinator(), List.of(URI.create("http://n")), Duration.ofSeconds(5));
         ReadSettings reading = new ReadSettings(
                 4 << 20, 1 << 20, 64 << 20, Duration.ofMillis(500), ReadSettings.Reset.EARLIEST, false, false);
         try (Fetcher reader = new Fetcher(nodes, new TopicLeaders(nodes), reading, ClientMetrics.NONE)) {
             GroupAssignment group = new GroupAssignment(nodes, reader, SETTINGS, listener, ClientMetrics.NONE);
-            group.prepare();
+            while (!group.prepare()) {
+                reader.awaitWakeUp(group.waitUntil(
+                        System.nanoTime() + Duration.ofMinutes(1).toNanos()));
+            }
             group.close();
         }
     }
 
     @Test
-    void partitionsAreRevokedBeforeTheMemberLeaves() {
+    void partitionsAreRevokedBeforeTheMemberLeaves() throws InterruptedException {
         visit(new Listener());
         assertThat(told, contains("assigned 1", "revoked 1", "left"));
     }

@@ -45,7 +45,7 @@ class GroupMemberTest {
             byte[] body = new byte[request.body().remaining()];
             request.body().get(request.body().position(), body);
             Map<String, ?> members = Json.members(body);
-            if (members.containsKey("settled")) {
+            if (members.containsKey("released")) {
                 settling.countDown();
                 // the answer to the heartbeat is taken first
                 answered.await(200, TimeUnit.MILLISECONDS);
@@ -59,13 +59,15 @@ class GroupMemberTest {
             }
             if (members.containsKey("waitMs")) {
                 later.add(String.valueOf(members.get("cursor")));
+                return membership("settled");
             }
             return membership("joined");
         }
 
         private static HttpResponse membership(String cursor) {
-            String body = "{\"memberEpoch\":1,\"assignment\":[],\"positions\":[],"
-                    + "\"revoked\":[{\"topic\":\"t\",\"partitions\":[1]}],\"cursor\":\"" + cursor + "\"}";
+            String revoked = cursor.equals("settled") ? "" : "{\"topic\":\"t\",\"partitions\":[1]}";
+            String body = "{\"memberEpoch\":1,\"assignment\":[],\"positions\":[],\"revoked\":[" + revoked
+                    + "],\"cursor\":\"" + cursor + "\"}";
             return new HttpResponse(200, name -> Optional.empty(), body.getBytes(StandardCharsets.UTF_8));
         }
 
@@ -126,7 +128,7 @@ class GroupMemberTest {
             member.join();
             assertThat("others came while it joined", member.mustRelease(), is(true));
             coordinator.holding.await();
-            member.settle();
+            member.settle(List.of());
             assertThat(member.mustRelease(), is(false));
             assertThat(coordinator.later.poll(10, TimeUnit.SECONDS), is("settled"));
         }

@@ -25,7 +25,8 @@ final class MemberStateTest {
         assertThat(owing.phase(), is(Phase.RELEASING));
         assertThat(owing.settling().phase(), is(Phase.SETTLING));
         assertThat("the report was lost", owing.settling().unsettled().phase(), is(Phase.RELEASING));
-        assertThat(owing.settling().settled(REVOKED).phase(), is(Phase.JOINED));
+        assertThat("more was revoked", owing.settling().settled(REVOKED).phase(), is(Phase.RELEASING));
+        assertThat(owing.settling().settled(WHOLE).phase(), is(Phase.JOINED));
     }
 
     @Test

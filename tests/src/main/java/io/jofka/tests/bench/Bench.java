@@ -256,6 +256,7 @@ public final class Bench {
                     figures.recording(run >= 0);
                     kafka.consume(target, topic, size, partitions);
                     target.rest().ifPresent(rest -> sdk.consume(target, rest, topic, size, partitions));
+                    target.rest().ifPresent(rest -> sdk.listen(target, rest, topic, size, partitions));
                 }
                 target.deleteTopic(topic);
             }

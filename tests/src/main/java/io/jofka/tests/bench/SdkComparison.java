@@ -48,6 +48,13 @@ final class SdkComparison {
                 List.of("consume", rest.toString(), topic, Integer.toString(partitions)));
     }
 
+    /** Reads as a group, with a loop and with a listener. */
+    void listen(BenchTarget target, URI rest, String topic, int size, int partitions) {
+        for (String way : List.of("loop", "listener")) {
+            run(target, way, "size=" + size + ",parts=" + partitions, List.of("group-" + way, rest.toString(), topic));
+        }
+    }
+
     private void run(BenchTarget target, String what, String config, List<String> arguments) {
         List<String> command = new ArrayList<>(List.of(
                 KafkaLoad.java(),

@@ -4,6 +4,7 @@ import io.jofka.sdk.Consumer;
 import io.jofka.sdk.ConsumerConfig;
 import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.JofkaClient;
+import io.jofka.sdk.Listener;
 import io.jofka.sdk.Producer;
 import io.jofka.sdk.ProducerConfig;
 import io.jofka.sdk.ProducerRecord;
@@ -15,6 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
@@ -23,16 +26,19 @@ import java.util.stream.IntStream;
  * bytes and seconds.
  *
  * <p>usage: SdkProgram produce ADDRESS TOPIC RECORDS WARM PAYLOADS ACKS | SdkProgram consume ADDRESS TOPIC PARTITIONS
+ * | SdkProgram group-loop ADDRESS TOPIC | SdkProgram group-listener ADDRESS TOPIC
  */
 public final class SdkProgram {
     private static final long LONGEST_NANOS = Duration.ofMinutes(4).toNanos();
 
     private SdkProgram() {}
 
-    public static void main(String[] args) throws IOException {
+    public static void main(String[] args) throws IOException, InterruptedException {
         try (JofkaClient client = JofkaClient.connect(args[1])) {
             if (args[0].equals("produce")) {
                 produce(client, args);
+            } else if (args[0].startsWith("group-")) {
+                readAsGroup(client, args[2], args[0].equals("group-listener"));
             } else {
                 consume(client, args[2], Integer.parseInt(args[3]));
             }
@@ -75,9 +81,7 @@ public final class SdkProgram {
         List<TopicPartition> all = IntStream.range(0, partitions)
                 .mapToObj(partition -> new TopicPartition(topic, partition))
                 .toList();
-        long end = client.admin().topics().offsets(topic, "latest").offsets().stream()
-                .mapToLong(at -> at.offset() == null ? 0 : at.offset())
-                .sum();
+        long end = records(client, topic);
         try (Consumer<byte[], byte[]> consumer = client.consumer(new ConsumerConfig(), Serde.bytes(), Serde.bytes())) {
             consumer.assign(all);
             long records = 0;
@@ -94,6 +98,53 @@ public final class SdkProgram {
                 }
             }
             print(records, bytes, started);
+        }
+    }
+
+    private static long records(JofkaClient client, String topic) {
+        return client.admin().topics().offsets(topic, "latest").offsets().stream()
+                .mapToLong(at -> at.offset() == null ? 0 : at.offset())
+                .sum();
+    }
+
+    /** A handler that only counts, from its first record on. For one thread at a time. */
+    private static final class Counter {
+        private final long end;
+        private final CountDownLatch done = new CountDownLatch(1);
+        private long records;
+        private long bytes;
+        private long started;
+
+        Counter(long end) {
+            this.end = end;
+        }
+
+        void count(ConsumerRecord<byte[], byte[]> record) {
+            started = records == 0 ? System.nanoTime() : started;
+            bytes += record.value() == null ? 0 : record.value().length;
+            if (++records == end) {
+                print(records, bytes, started);
+                done.countDown();
+            }
+        }
+    }
+
+    private static void readAsGroup(JofkaClient client, String topic, boolean listens) throws InterruptedException {
+        Counter counter = new Counter(records(client, topic));
+        String group = UUID.randomUUID().toString();
+        if (listens) {
+            try (Listener _ = client.listener(group, Serde.bytes(), Serde.bytes())
+                    .topics(topic)
+                    .start(counter::count)) {
+                counter.done.await();
+            }
+            return;
+        }
+        try (Consumer<byte[], byte[]> consumer = client.consumer(group, Serde.bytes(), Serde.bytes())) {
+            consumer.subscribe(topic);
+            while (counter.done.getCount() > 0) {
+                consumer.poll(Duration.ofSeconds(1)).forEach(counter::count);
+            }
         }
     }
 

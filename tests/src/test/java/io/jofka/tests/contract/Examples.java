@@ -107,6 +107,8 @@ final class Examples {
         byte[] stored = fuzz.expectSuccess(call("readBatches", "offset=0", "")).body();
         fuzz.expectSuccess(batches.withBody("application/vnd.jofka.record-batches", stored));
         send("readLatest", "key=k timeoutMs=60000", "");
+        send("encodeRecords", "", "{'records':[{'keyText':'k','valueJson':'1'}]}");
+        send("decodeRecords", "", "{'records':[{'valueBase64':'AAAAAAEC'}]}");
         send("readTopic", "from=earliest", "");
         send("readPartition", "offset=0", "");
         send("fetchRecords", "", "{'positions':[{'topic':'box','partition':0,'offset':0}]}");

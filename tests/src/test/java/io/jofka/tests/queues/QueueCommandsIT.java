@@ -21,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code jofka queue}, and queues in backups. */
 class QueueCommandsIT {
+    private static final String SLOW_JOB = "bye() { touch terminated; exit 1; }; trap bye TERM; sleep 600 & wait";
+
     @SuppressWarnings("NullAway.Init")
     private static TestNode node;
 
@@ -46,12 +48,13 @@ class QueueCommandsIT {
                                         "touch first; until [ -f second ]; do sleep 0.1; done",
                                         "touch second; exit 65",
                                         "exit 3",
-                                        "sleep 600")
+                                        SLOW_JOB)
                                 .get(i)
                         + "'}");
         assertThat(shell.run("jofka queue work jobs -- no-such-program").exit(), is(2));
         shell.run("jofka queue work jobs --end --concurrency 2 --max-job-time 5 -- sh")
                 .orFail();
+        shell.run("test -f terminated").orFail();
         assertThat(
                 shell.run("jofka queue peek jobs --state dead").orFail(),
                 stringContainsInOrder(
@@ -64,7 +67,7 @@ class QueueCommandsIT {
         TestQueue copy = new TestQueue(node.api(), "copy.jobs");
         assertThat(copy.describe().path("configs"), is(queue.describe().path("configs")));
         List<JsonNode> records = copy.receive(10);
-        assertThat(TestQueue.valuesOf(records), contains("exit 3", "sleep 600"));
+        assertThat(TestQueue.valuesOf(records), contains("exit 3", SLOW_JOB));
         copy.acknowledge(records, "").orFail();
         shell.run("jofka restore saved --prefix copy.").orFail();
         assertThat("a second restore leaves the queue as it is", copy.receive(10, 0), empty());

@@ -8,27 +8,33 @@ import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.jofka.sdk.ClientConfig;
 import io.jofka.sdk.Job;
 import io.jofka.sdk.JofkaClient;
 import io.jofka.sdk.ProducerRecord;
 import io.jofka.sdk.Serde;
 import io.jofka.sdk.Worker;
 import io.jofka.sdk.error.ProblemException;
+import io.jofka.sdk.error.UnreachableException;
 import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.TestNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The worker of the SDK. */
@@ -96,8 +102,8 @@ class WorkerIT {
     }
 
     @Test
-    void anInterruptOfCloseEndsTheJobsAndReleasesTheirRecords() {
-        TestQueue queue = TestQueue.create(node.api(), "interrupted", 1, "'queue.backoff.ms':''");
+    void anInterruptOfCloseEndsTheJobsAndGivesTheirRecordsBack() {
+        TestQueue queue = TestQueue.create(node.api(), "interrupted", 1, "'share.delivery.count.limit':1");
         queue.produce(1);
         try (Worker _ = client.worker("interrupted", Serde.text(), Serde.text())
                 .lockTime(Duration.ofHours(1))
@@ -129,6 +135,85 @@ class WorkerIT {
             }
         }
         assertThat(queue.describe().at("/partitions/0/lag").asInt(), is(0));
+    }
+
+    @Test
+    @Tag("share-2")
+    void jobsThatComputeOnAllCoresKeepTheirLocks() {
+        int cores = Runtime.getRuntime().availableProcessors();
+        TestQueue queue = TestQueue.create(node.api(), "busy", 1, "'queue.backoff.ms':''");
+        queue.produce(cores);
+        // in a process of its own, whose virtual threads cannot starve those of this node
+        List<String> command = Commands.java(List.of(
+                "-cp",
+                System.getProperty("java.class.path"),
+                BusyWorker.class.getName(),
+                node.rest().toString()));
+        assertThat(
+                Commands.run(Duration.ofMinutes(3), command).orFail().lines().toList(),
+                is(Collections.nCopies(cores, "1")));
+        assertThat(queue.describe().at("/partitions/0/lag").asInt(), is(0));
+    }
+
+    /** Prints the delivery counts of jobs that compute for longer than their lock time, with a virtual thread for each core. */
+    public static final class BusyWorker {
+        private BusyWorker() {}
+
+        public static void main(String[] args) throws InterruptedException {
+            int cores = Runtime.getRuntime().availableProcessors();
+            CountDownLatch done = new CountDownLatch(cores);
+            try (JofkaClient own = JofkaClient.connect(args[0]);
+                    Worker _ = own.worker("busy", Serde.text(), Serde.text())
+                            .concurrency(1_000)
+                            .lockTime(Duration.ofSeconds(6))
+                            .start(job -> {
+                                long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(7);
+                                while (System.nanoTime() - end < 0) {
+                                    Thread.onSpinWait();
+                                }
+                                System.out.println(job.deliveryCount());
+                                done.countDown();
+                            })) {
+                done.await();
+            }
+        }
+    }
+
+    @Test
+    void jobsKeepTheirAttemptWhenTheNodeIsAwayOrASchemaCannotBeLookedUp() {
+        TestQueue queue = TestQueue.create(node.api(), "outage", 1, "'share.delivery.count.limit':1");
+        queue.produce(1);
+        AtomicInteger lookups = new AtomicInteger();
+        Serde<byte[]> values = Serde.of(bytes -> bytes, bytes -> {
+            if (lookups.getAndIncrement() == 0) {
+                throw new UnreachableException("No node is reachable.", null);
+            }
+            return bytes;
+        });
+        CountDownLatch isAway = new CountDownLatch(1);
+        AtomicInteger started = new AtomicInteger();
+        AtomicInteger ended = new AtomicInteger();
+        ClientConfig impatient = ClientConfig.of(node.rest().toString()).timeout(Duration.ofMillis(300));
+        try (JofkaClient own = new JofkaClient(impatient);
+                Worker _ = own.worker("outage", Serde.text(), values)
+                        .lockTime(Duration.ofHours(1))
+                        .start(_ -> {
+                            started.incrementAndGet();
+                            isAway.await();
+                            ended.incrementAndGet();
+                        })) {
+            Await.until(TestQueue.DEADLINE, "the job", () -> started.get() == 1);
+            node.stop();
+            isAway.countDown();
+            Await.until(TestQueue.DEADLINE, "its end", () -> ended.get() == 1);
+            node = node.again();
+            Await.until(
+                    TestQueue.DEADLINE,
+                    "its accept",
+                    () -> client.admin().queues().get("outage").locked() == 0);
+        }
+        assertThat(client.admin().queues().get("outage").dead(), is(0L));
+        assertThat(started.get(), is(1));
     }
 
     @Test

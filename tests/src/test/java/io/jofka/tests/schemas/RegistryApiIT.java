@@ -54,7 +54,7 @@ class RegistryApiIT {
         String content = "'guid':'" + guid + "','schemaType':'AVRO','schema':'\\'int\\''}";
         String version = "{'subject':'eq-a','version':1,'id':" + id + "," + content;
         expect("{" + content, "GET /schemas/ids/" + id + "?subject=other&unknown=1");
-        expect("{" + content, "GET /schemas/guids/" + guid);
+        expect("{" + content.replace("}", ",'id':" + id + "}"), "GET /schemas/guids/" + guid);
         expect(version, "GET /subjects/eq-a/versions/-1");
         expect(version, "POST /subjects/eq-a?normalize=False&deleted=False", schema("'int'"));
         expect("[" + version + "]", "GET /schemas?subjectPrefix=eq-&limit=1&latestOnly=true");

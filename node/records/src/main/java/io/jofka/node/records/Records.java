@@ -2,6 +2,7 @@ package io.jofka.node.records;
 
 import io.helidon.http.Method;
 import io.jofka.node.broker.PartitionServices;
+import io.jofka.node.records.convert.ConversionRoutes;
 import io.jofka.node.records.idempotency.IdempotencyConfig;
 import io.jofka.node.records.idempotency.IdempotencyService;
 import io.jofka.node.records.kafka.RecordApis;
@@ -87,6 +88,7 @@ public final class Records implements NodeFeature {
                         TOPIC + "records/latest",
                         "readLatest",
                         (in, out, at) -> search.latest(in, out, at.topic()));
+        register(extensions.routes(), new ConversionRoutes(platform.data(), platform.images()));
         extensions.kafkaApis(RecordApis.of(platform));
     }
 
@@ -112,6 +114,19 @@ public final class Records implements NodeFeature {
                         "produceBatches",
                         (in, out, at) -> produce.batches(in, out, at.topic(), at.partition()))
                 .add(Method.POST, "producers", "createProducer", (in, out, _) -> produce.producers(in, out));
+    }
+
+    private static void register(RouteTable routes, ConversionRoutes convert) {
+        routes.add(
+                        Method.POST,
+                        TOPIC + "schemas/encode",
+                        "encodeRecords",
+                        (in, out, at) -> convert.encode(in, out, at.topic()))
+                .add(
+                        Method.POST,
+                        TOPIC + "schemas/decode",
+                        "decodeRecords",
+                        (in, out, at) -> convert.decode(in, out, at.topic()));
     }
 
     private static void register(RouteTable routes, ReadRoutes read) {

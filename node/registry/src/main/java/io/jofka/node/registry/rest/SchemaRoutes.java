@@ -65,7 +65,9 @@ record SchemaRoutes(RegistryReads reads, SchemaParsing parsing, RegistryChanges 
             if (ids.isEmpty()) {
                 throw RegistryError.noSchema(guid);
             }
-            return view(state, call, ids);
+            Map<String, Object> view = view(state, call, ids);
+            view.put("id", ids.getFirst());
+            return view;
         });
     }
 

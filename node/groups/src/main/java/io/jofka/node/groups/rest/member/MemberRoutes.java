@@ -131,6 +131,7 @@ public final class MemberRoutes {
         HeartbeatBody body = body(request, HeartbeatBody.class);
         int waitMs = BodyFields.whole("waitMs", body.waitMs(), 0, ReadOptions.MAX_WAIT_MS, 0);
         MemberSession session = session(memberId, body.cursor());
+        BodyFields.list("released", body.released(), limits.maxFetchPositions()).forEach(session::release);
         admission.reads(waitMs).admit(() -> {
             List<Unavailable> withoutPosition =
                     Boolean.TRUE.equals(body.settled()) ? calls.settle(session) : calls.keepAlive(session, waitMs);

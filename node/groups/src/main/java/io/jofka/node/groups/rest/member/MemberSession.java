@@ -1,5 +1,6 @@
 package io.jofka.node.groups.rest.member;
 
+import io.jofka.api.model.TopicPartitions;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.groups.message.GroupRequest.NewOffset;
 import io.jofka.node.groups.rest.member.MemberCursor.At;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 
 /** The state of a member during one of its requests. Created from a cursor and returned as one. Not thread-safe. */
 final class MemberSession {
@@ -96,6 +98,14 @@ final class MemberSession {
     /** Removes positions in partitions that are no longer assigned. */
     void dropRevoked() {
         spots.keySet().retainAll(assigned.toList());
+    }
+
+    /** Gives these partitions up, so that the next heartbeat does not report them. */
+    void release(TopicPartitions released) {
+        Set<Integer> numbers = Set.copyOf(released.partitions());
+        spots.values()
+                .removeIf(spot -> spot.position.topic().equals(released.topic())
+                        && numbers.contains(spot.position.partition().partition()));
     }
 
     /** Partitions with a position. */

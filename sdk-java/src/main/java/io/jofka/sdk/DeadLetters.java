@@ -1,0 +1,67 @@
+package io.jofka.sdk;
+
+import io.jofka.api.batch.Compression;
+import io.jofka.sdk.consume.FetchedRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+
+/** Copies the records that a listener gives up to its dead-letter topic, with the headers that queues use. Thread-safe. */
+final class DeadLetters {
+    private static final String PREFIX = "__dlq.errors.";
+    /** Tells the nodes whose schemas decode the copy. */
+    static final String ORIGIN = PREFIX + "topic";
+
+    private static final int MAX_REASON = 1_000;
+
+    private final String group;
+    private final String topic;
+    private final RecordProducer<byte[], byte[]> producer;
+
+    DeadLetters(ClientContext context, String group, String topic) {
+        this.group = group;
+        this.topic = topic;
+        // the original may have fitted its topic only because it was compressed
+        ProducerConfig config = new ProducerConfig().compression(Compression.GZIP);
+        this.producer =
+                new RecordProducer<>(context, config, config.settings(), Serde.bytes(), Serde.bytes(), closed -> {});
+    }
+
+    String topic() {
+        return topic;
+    }
+
+    /** Returns when the copy is stored. */
+    void copy(FetchedRecord stored, int attempts, Throwable why) throws InterruptedException, ExecutionException {
+        ConsumerRecord<byte[], byte[]> record = RecordReader.asBytes(stored);
+        List<Header> headers = new ArrayList<>(record.headers());
+        headers.add(Header.of(ORIGIN, record.topic()));
+        headers.add(Header.of(PREFIX + "partition", Integer.toString(record.partition())));
+        headers.add(Header.of(PREFIX + "offset", Long.toString(record.offset())));
+        headers.add(Header.of(PREFIX + "group", group));
+        headers.add(Header.of(PREFIX + "delivery.count", Integer.toString(attempts)));
+        headers.add(Header.of(PREFIX + "message", shortened(why.toString())));
+        CompletableFuture<Boolean> copied = new CompletableFuture<>();
+        producer.send(
+                new ProducerRecord<>(topic, null, null, record.key(), record.value(), headers), (place, failure) -> {
+                    if (failure == null) {
+                        copied.complete(true);
+                    } else {
+                        copied.completeExceptionally(failure);
+                    }
+                });
+        copied.get();
+    }
+
+    static String shortened(String reason) {
+        return reason.codePointCount(0, reason.length()) <= MAX_REASON
+                ? reason
+                : reason.substring(0, reason.offsetByCodePoints(0, MAX_REASON));
+    }
+
+    /** Copies that are not stored by now belong to records that stay uncommitted. */
+    void close() {
+        producer.abandon();
+    }
+}

@@ -1,0 +1,220 @@
+package io.jofka.sdk;
+
+import io.jofka.api.model.ConvertedRecord;
+import io.jofka.sdk.error.DataException;
+import io.jofka.sdk.error.JofkaException;
+import io.jofka.sdk.error.UnreachableException;
+import io.jofka.sdk.produce.BufferSpace;
+import io.jofka.sdk.produce.PendingRecord;
+import io.jofka.sdk.produce.ProduceSettings;
+import io.jofka.sdk.produce.RecordAccumulator;
+import io.jofka.sdk.runtime.Threads;
+import io.jofka.sdk.runtime.Timeouts;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records for typed topics that wait for a node to encode them, many in one request. They reach the accumulator in their order,
+ * and one that does not fit its schema fails alone. Thread-safe.
+ */
+final class EncodingQueue {
+    private final SchemaConversions schemas;
+    private final RecordAccumulator accumulator;
+    private final ProduceSettings settings;
+    private final BufferSpace space;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition progress = lock.newCondition();
+    /** This and all fields below are guarded by the lock. Records leave it when their request has ended. */
+    private final Deque<Entry> waiting = new ArrayDeque<>();
+
+    private long added;
+    private long passed;
+    private boolean isRunning;
+    private boolean isClosed;
+
+    /** @param members the parts to encode, as in the request */
+    private record Entry(
+            String topic, int partition, PendingRecord record, Map<String, Object> members, long endNanos) {
+        /** The record is held both as bytes and as text. */
+        long heldBytes() {
+            return 3 * record.maxBytes();
+        }
+    }
+
+    EncodingQueue(SchemaConversions schemas, RecordAccumulator accumulator, ProduceSettings settings) {
+        this.schemas = schemas;
+        this.accumulator = accumulator;
+        this.settings = settings;
+        this.space = new BufferSpace(settings.bufferBytes());
+    }
+
+    void add(String topic, int partition, PendingRecord record, Map<String, Object> members) {
+        Entry entry = new Entry(topic, partition, record, members, Timeouts.endNanos(settings.delivery()));
+        space.take(entry.heldBytes(), settings.maxBlock().toNanos());
+        lock.lock();
+        try {
+            if (isClosed) {
+                throw new IllegalStateException("The producer is closed.");
+            }
+            waiting.add(entry);
+            added++;
+            if (!isRunning) {
+                isRunning = true;
+                Threads.virtual("jofka-encode", this::run).start();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void run() {
+        for (List<Entry> entries = next(); !entries.isEmpty(); entries = next()) {
+            try {
+                List<ConvertedRecord> results = encode(entries);
+                for (int i = 0; i < Math.min(results.size(), entries.size()); i++) {
+                    ConvertedRecord result = results.get(i);
+                    take(entry -> append(entry, result));
+                }
+            } catch (RuntimeException e) {
+                entries.forEach(same -> take(entry -> entry.record().callback().failed(notSent(e))));
+            }
+        }
+    }
+
+    /** The first records as far as they have the same topic; empty if the thread has to end. */
+    private List<Entry> next() {
+        lock.lock();
+        try {
+            List<Entry> entries = new ArrayList<>();
+            long bytes = 0;
+            for (Entry entry : waiting) {
+                bytes += entry.record().maxBytes();
+                if (!entries.isEmpty()
+                        && (!entry.topic().equals(entries.get(0).topic())
+                                || bytes > SchemaConversions.MAX_BYTES
+                                || entries.size() == SchemaConversions.MAX_RECORDS)) {
+                    break;
+                }
+                entries.add(entry);
+            }
+            isRunning = !entries.isEmpty();
+            return entries;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private List<ConvertedRecord> encode(List<Entry> entries) {
+        Retries retries =
+                new Retries(Timeouts.left(entries.get(entries.size() - 1).endNanos()));
+        return retries.call(() -> unsettled() == 0
+                ? List.of()
+                : schemas.encode(
+                        entries.get(0).topic(),
+                        entries.stream().map(Entry::members).toList()));
+    }
+
+    private void append(Entry entry, ConvertedRecord result) {
+        PendingRecord plain = entry.record();
+        try {
+            if (result.error() != null) {
+                throw new DataException(
+                        "The record does not fit the schema of topic '" + entry.topic() + "'. " + result.error(), null);
+            }
+            accumulator.append(
+                    entry.topic(),
+                    entry.partition(),
+                    new PendingRecord(
+                            plain.timestampMs(),
+                            encoded(result.keyBase64(), plain.key()),
+                            encoded(result.valueBase64(), plain.value()),
+                            plain.headers(),
+                            plain.callback()));
+        } catch (RuntimeException e) {
+            plain.callback().failed(notSent(e));
+        }
+    }
+
+    private static byte @Nullable [] encoded(@Nullable String base64, byte @Nullable [] otherwise) {
+        return base64 == null ? otherwise : Base64.getDecoder().decode(base64);
+    }
+
+    private static JofkaException notSent(RuntimeException why) {
+        return why instanceof JofkaException known && !known.isOutcomeUnknown()
+                ? known
+                : new UnreachableException("The record was not sent. " + why.getMessage(), why);
+    }
+
+    /** Passes the first record to the action, unless {@link #close} has taken it. */
+    private void take(java.util.function.Consumer<Entry> action) {
+        Entry entry;
+        lock.lock();
+        try {
+            entry = waiting.poll();
+        } finally {
+            lock.unlock();
+        }
+        if (entry != null) {
+            action.accept(entry);
+            settle(entry);
+        }
+    }
+
+    private void settle(Entry entry) {
+        space.giveBack(entry.heldBytes());
+        lock.lock();
+        try {
+            passed++;
+            progress.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Waits until all earlier records have reached the accumulator or failed; returns false after a timeout. */
+    boolean flush(long endNanos) throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            long mark = added;
+            while (passed < mark && endNanos - System.nanoTime() > 0) {
+                progress.awaitNanos(endNanos - System.nanoTime());
+            }
+            return passed >= mark;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    long unsettled() {
+        lock.lock();
+        try {
+            return added - passed;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Rejects new records, and fails those that wait. */
+    void close() {
+        List<Entry> rest;
+        lock.lock();
+        try {
+            isClosed = true;
+            rest = List.copyOf(waiting);
+            waiting.clear();
+        } finally {
+            lock.unlock();
+        }
+        for (Entry entry : rest) {
+            entry.record().callback().failed(new UnreachableException("The producer was closed.", null));
+            settle(entry);
+        }
+    }
+}

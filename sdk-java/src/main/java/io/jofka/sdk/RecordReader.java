@@ -1,0 +1,292 @@
+package io.jofka.sdk;
+
+import io.jofka.api.batch.LogRecord;
+import io.jofka.api.batch.RecordHeader;
+import io.jofka.api.model.ConvertedRecord;
+import io.jofka.sdk.consume.FetchedRecord;
+import io.jofka.sdk.error.DataException;
+import io.jofka.sdk.error.JofkaException;
+import io.jofka.sdk.error.ProblemException;
+import io.jofka.sdk.error.UnreachableException;
+import io.jofka.sdk.error.UnreadableRecordException;
+import io.jofka.sdk.json.Json;
+import java.io.InterruptedIOException;
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Turns stored records into those of the application: runs the interceptors, has schemas decoded, and deserializes. Thread-safe. */
+record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> interceptors, Serde<K> keys, Serde<V> values) {
+    private static final String KEY_ID = "__key_schema_id";
+    private static final String VALUE_ID = "__value_schema_id";
+    private static final int MAX_CAUSES = 20;
+
+    /** A record after the interceptors. */
+    private record Parts(@Nullable ByteBuffer key, @Nullable ByteBuffer value, List<Header> headers) {}
+
+    Batch batch(List<FetchedRecord> records) {
+        return new Batch(records);
+    }
+
+    /** Records that are read in order, so that one request decodes many. Not thread-safe. */
+    final class Batch {
+        private final List<FetchedRecord> records;
+        private final Map<Integer, Parts> ahead = new HashMap<>();
+        private final Map<Integer, ConvertedRecord> decoded = new HashMap<>();
+
+        private Batch(List<FetchedRecord> records) {
+            this.records = records;
+        }
+
+        /**
+         * @throws UnreadableRecordException if the record is at fault
+         * @throws JofkaException of another kind if a request has failed, which says nothing about the record
+         */
+        ConsumerRecord<K, V> read(int index) {
+            FetchedRecord stored = records.get(index);
+            Parts known = ahead.isEmpty() ? null : ahead.remove(index);
+            Parts parts = known == null ? intercepted(stored) : known;
+            if (needsDecoding(parts)) {
+                if (!decoded.containsKey(index)) {
+                    decodeFrom(index, parts);
+                }
+                parts = plain(stored, parts, Objects.requireNonNull(decoded.remove(index)));
+            }
+            K key = deserialize(stored, keys, parts.key(), parts.headers(), KEY_ID);
+            V value = deserialize(stored, values, parts.value(), parts.headers(), VALUE_ID);
+            List<Header> headers = parts.headers();
+            headers = keys.form() == Serde.Form.SCHEMA_ID ? without(headers, KEY_ID) : headers;
+            headers = values.form() == Serde.Form.SCHEMA_ID ? without(headers, VALUE_ID) : headers;
+            return record(stored, key, value, headers);
+        }
+
+        private void decodeFrom(int first, Parts parts) {
+            String topic = records.get(first).partition().topic();
+            List<Integer> indexes = new ArrayList<>(List.of(first));
+            List<Map<String, Object>> request = new ArrayList<>(List.of(members(parts)));
+            long bytes = size(parts);
+            for (int i = first + 1; i < records.size() && indexes.size() < SchemaConversions.MAX_RECORDS; i++) {
+                Parts next = records.get(i).partition().topic().equals(topic) ? peek(i) : null;
+                bytes += next == null ? 0 : size(next);
+                if (next == null || bytes > SchemaConversions.MAX_BYTES) {
+                    break;
+                }
+                if (needsDecoding(next)) {
+                    indexes.add(i);
+                    request.add(members(next));
+                }
+            }
+            List<ConvertedRecord> results =
+                    schemas.decode(topic, request, keys.form() == Serde.Form.JSON || values.form() == Serde.Form.JSON);
+            for (int i = 0; i < Math.min(results.size(), indexes.size()); i++) {
+                decoded.put(indexes.get(i), results.get(i));
+            }
+        }
+
+        /** Null if an interceptor fails, which it does again when the record is read. */
+        private @Nullable Parts peek(int index) {
+            try {
+                return ahead.computeIfAbsent(index, same -> intercepted(records.get(index)));
+            } catch (RuntimeException later) {
+                return null;
+            }
+        }
+    }
+
+    private Parts intercepted(FetchedRecord stored) {
+        LogRecord read = stored.record();
+        if (interceptors.isEmpty()) {
+            return new Parts(read.key(), read.value(), headers(read.headers()));
+        }
+        ConsumerRecord<byte[], byte[]> raw = asBytes(stored);
+        for (Interceptor interceptor : interceptors) {
+            raw = interceptor.afterRead(raw);
+        }
+        return new Parts(buffer(raw.key()), buffer(raw.value()), raw.headers());
+    }
+
+    static ConsumerRecord<byte[], byte[]> asBytes(FetchedRecord stored) {
+        LogRecord read = stored.record();
+        return record(stored, bytes(read.key()), bytes(read.value()), headers(read.headers()));
+    }
+
+    private boolean needsDecoding(Parts parts) {
+        return needsDecoding(keys, parts.key(), parts.headers(), KEY_ID)
+                || needsDecoding(values, parts.value(), parts.headers(), VALUE_ID);
+    }
+
+    private static boolean needsDecoding(Serde<?> serde, @Nullable ByteBuffer data, List<Header> headers, String id) {
+        return data != null
+                && serde.form().isPlain()
+                && (SchemaSerde.prefixBytes(data) > 0 || last(headers, id) != null);
+    }
+
+    private Map<String, Object> members(Parts parts) {
+        Map<String, Object> members = new HashMap<>();
+        if (needsDecoding(keys, parts.key(), parts.headers(), KEY_ID)) {
+            members.put("keyBase64", base64(bytes(parts.key())));
+        }
+        if (needsDecoding(values, parts.value(), parts.headers(), VALUE_ID)) {
+            members.put("valueBase64", base64(bytes(parts.value())));
+        }
+        members.put(
+                "headers",
+                parts.headers().stream()
+                        .filter(header -> header.value() != null
+                                && List.of(KEY_ID, VALUE_ID, DeadLetters.ORIGIN).contains(header.name()))
+                        .map(header -> Map.of("name", header.name(), "valueBase64", base64(header.value())))
+                        .distinct()
+                        .toList());
+        return members;
+    }
+
+    /** With the header of its schema, plain JSON that is sent again would be taken for encoded data. */
+    private Parts plain(FetchedRecord stored, Parts parts, ConvertedRecord decoded) {
+        if (decoded.error() != null) {
+            throw unreadable(stored, "Cannot deserialize the record", decoded.error(), null);
+        }
+        String key = decoded.keyJson();
+        String value = decoded.valueJson();
+        if (key != null && keys.form() == Serde.Form.TEXT && Json.value(key) instanceof String text) {
+            key = text;
+        }
+        List<Header> headers = key == null ? parts.headers() : without(parts.headers(), KEY_ID);
+        return new Parts(
+                key == null ? parts.key() : StandardCharsets.UTF_8.encode(key),
+                value == null ? parts.value() : StandardCharsets.UTF_8.encode(value),
+                value == null ? headers : without(headers, VALUE_ID));
+    }
+
+    private <T> @Nullable T deserialize(
+            FetchedRecord stored, Serde<T> serde, @Nullable ByteBuffer data, List<Header> headers, String id) {
+        if (data == null) {
+            return null;
+        }
+        try {
+            return serde.fromBytes(
+                    serde.form() == Serde.Form.SCHEMA_ID ? withIdFirst(data, last(headers, id)) : data.duplicate());
+        } catch (RuntimeException | StackOverflowError e) {
+            throwIfRecordIsNotAtFault(e);
+            String what = "Cannot deserialize the " + (id.equals(KEY_ID) ? "key" : "value");
+            throw unreadable(stored, what, e.getMessage() == null ? e.toString() : e.getMessage(), e);
+        }
+    }
+
+    /** Brings all forms that a typed topic accepts to one: byte 0, the id, and the data. */
+    private ByteBuffer withIdFirst(ByteBuffer data, byte @Nullable [] header) {
+        ByteBuffer whole = header == null
+                ? data.duplicate()
+                : ByteBuffer.allocate(header.length + data.remaining())
+                        .put(header)
+                        .put(data.duplicate())
+                        .flip();
+        if (SchemaSerde.prefixBytes(whole) != SchemaSerde.GUID_BYTES) {
+            return whole;
+        }
+        whole.get();
+        int id = schemas.idOf(new UUID(whole.getLong(), whole.getLong()));
+        return ByteBuffer.allocate(SchemaSerde.ID_BYTES + whole.remaining())
+                .put((byte) 0)
+                .putInt(id)
+                .put(whole)
+                .flip();
+    }
+
+    /** A serde may look its schema up, at a node or elsewhere. Only an unknown schema is the fault of the record. */
+    private static void throwIfRecordIsNotAtFault(Throwable failure) {
+        Throwable cause = failure;
+        for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++, cause = cause.getCause()) {
+            boolean isUnknown = cause instanceof ProblemException problem
+                    && problem.problem().status() == 404;
+            if (cause instanceof JofkaException request && !(cause instanceof DataException) && !isUnknown) {
+                throw request;
+            }
+            if (cause instanceof SocketException
+                    || cause instanceof InterruptedIOException
+                    || cause instanceof UnknownHostException
+                    || cause.getClass().getName().startsWith("java.net.http.")) {
+                throw new UnreachableException("A serde cannot reach a server: " + cause, failure);
+            }
+        }
+    }
+
+    private static UnreadableRecordException unreadable(
+            FetchedRecord stored, String what, String reason, @Nullable Throwable cause) {
+        LogRecord record = stored.record();
+        return new UnreadableRecordException(
+                what + " at offset " + record.offset() + " of " + stored.partition() + ": " + reason,
+                stored.partition().topic(),
+                stored.partition().partition(),
+                record.offset(),
+                bytes(record.key()),
+                bytes(record.value()),
+                cause);
+    }
+
+    private static <A, B> ConsumerRecord<A, B> record(
+            FetchedRecord stored, @Nullable A key, @Nullable B value, List<Header> headers) {
+        return new ConsumerRecord<>(
+                stored.partition().topic(),
+                stored.partition().partition(),
+                stored.record().offset(),
+                stored.record().timestampMs(),
+                key,
+                value,
+                headers);
+    }
+
+    private static List<Header> headers(List<RecordHeader> headers) {
+        if (headers.isEmpty()) {
+            return List.of();
+        }
+        List<Header> all = new ArrayList<>(headers.size());
+        headers.forEach(header -> all.add(new Header(header.name(), bytes(header.value()))));
+        return all;
+    }
+
+    private static byte @Nullable [] last(List<Header> headers, String name) {
+        for (int i = headers.size() - 1; i >= 0; i--) {
+            if (headers.get(i).name().equals(name)) {
+                return headers.get(i).value();
+            }
+        }
+        return null;
+    }
+
+    private static List<Header> without(List<Header> headers, String name) {
+        return last(headers, name) == null
+                ? headers
+                : headers.stream().filter(header -> !header.name().equals(name)).toList();
+    }
+
+    private static long size(Parts parts) {
+        return (parts.key() == null ? 0L : parts.key().remaining())
+                + (parts.value() == null ? 0 : parts.value().remaining());
+    }
+
+    private static String base64(byte @Nullable [] bytes) {
+        return bytes == null ? "" : Base64.getEncoder().encodeToString(bytes);
+    }
+
+    private static @Nullable ByteBuffer buffer(byte @Nullable [] bytes) {
+        return bytes == null ? null : ByteBuffer.wrap(bytes);
+    }
+
+    private static byte @Nullable [] bytes(@Nullable ByteBuffer buffer) {
+        if (buffer == null) {
+            return null;
+        }
+        byte[] bytes = new byte[buffer.remaining()];
+        buffer.get(buffer.position(), bytes);
+        return bytes;
+    }
+}

@@ -1,0 +1,106 @@
+package io.jofka.sdk;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.allOf;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.is;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import jakarta.json.bind.JsonbBuilder;
+import java.io.IOException;
+import java.io.InputStream;
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+public class JsonMappingTest {
+    private static final String JSON = "{\"id\":1712238412889623555,\"item\":\"Müsli\",\"total\":19.90,"
+            + "\"at\":\"2026-01-31T12:30:00Z\",\"note\":null,\"picture\":\"/+8=\",\"added\":[1]}";
+
+    public record Order(
+            long id,
+            String item,
+            BigDecimal total,
+            Instant at,
+            @Nullable String note,
+            byte[] picture) {}
+
+    public record Renamed(@JsonProperty("order_id") long id) {}
+
+    /** Loads {@link Order} as an application would that lacks some libraries. */
+    private static final class Application extends ClassLoader {
+        private final List<String> hidden;
+
+        Application(String... hidden) {
+            super(JsonMappingTest.class.getClassLoader());
+            this.hidden = List.of(hidden);
+        }
+
+        @Override
+        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            if (hidden.stream().anyMatch(name::startsWith)) {
+                throw new ClassNotFoundException(name);
+            }
+            return super.loadClass(name, resolve);
+        }
+
+        Class<?> order() throws IOException {
+            String name = Order.class.getName();
+            try (InputStream in = getResourceAsStream(name.replace('.', '/') + ".class")) {
+                byte[] bytes = Objects.requireNonNull(in).readAllBytes();
+                return defineClass(name, bytes, 0, bytes.length);
+            }
+        }
+    }
+
+    private static <T> String readAndWrite(Serde<T> serde, String json) {
+        T read = serde.fromBytes(ByteBuffer.wrap(json.getBytes(StandardCharsets.UTF_8)));
+        return new String(serde.toBytes(read), StandardCharsets.UTF_8);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tools.jackson com.fasterxml", "jakarta.json tools.jackson", "jakarta.json"})
+    void everyLibraryKeepsAllDigitsNullsAndBytesAndIgnoresUnknownMembers(String absent) throws IOException {
+        Serde<?> serde = Serde.json(new Application(absent.split(" ", -1)).order());
+        assertThat(
+                readAndWrite(serde, JSON),
+                allOf(
+                        containsString("\"id\":1712238412889623555"),
+                        containsString("\"item\":\"Müsli\""),
+                        containsString("\"total\":19.90"),
+                        containsString("\"at\":\"2026-01-31T12:30:00Z\""),
+                        containsString("\"note\":null"),
+                        containsString("\"picture\":\"/+8=\"")));
+        for (String wrong : List.of("{\"id\":\"one\"}", "{\"id\":", "text")) {
+            assertThrows(RuntimeException.class, () -> readAndWrite(serde, wrong), wrong);
+        }
+    }
+
+    @Test
+    void anApplicationWithoutALibraryIsToldWhichToAdd() throws IOException {
+        Class<?> order = new Application("jakarta.json", "tools.jackson", "com.fasterxml").order();
+        assertThat(
+                assertThrows(IllegalStateException.class, () -> Serde.json(order))
+                        .getMessage(),
+                containsString("jackson-databind"));
+    }
+
+    @Test
+    void annotationsOfJacksonSelectIt() {
+        assertThat(readAndWrite(Serde.json(Renamed.class), "{\"order_id\":7}"), is("{\"order_id\":7}"));
+    }
+
+    @Test
+    void theMapperOfTheApplicationIsUsed() {
+        assertThat(readAndWrite(JsonSerde.of(JsonbBuilder.create(), Renamed.class), "{\"id\":7}"), is("{\"id\":7}"));
+        assertThrows(IllegalArgumentException.class, () -> Serde.json("a mapper", Order.class));
+    }
+}
