@@ -30,7 +30,7 @@ public final class KafkaProgram implements AutoCloseable {
         return Files.exists(LIBRARIES.resolve(".complete"));
     }
 
-    private static List<String> command(String... program) {
+    static List<String> command(String... program) {
         return Commands.java(Stream.concat(Stream.of("-Xmx256m", "-cp", LIBRARIES + "/*"), Stream.of(program))
                 .toList());
     }

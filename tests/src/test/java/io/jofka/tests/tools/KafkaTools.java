@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -132,6 +133,10 @@ final class KafkaTools implements AutoCloseable {
         return new Exit(status);
     }
 
+    static String mainClass(String tool) {
+        return Objects.requireNonNull(CLASSES.get(tool), tool);
+    }
+
     private static void printTo(OutputStream out) {
         System.setOut(new PrintStream(out, true, StandardCharsets.UTF_8));
         System.setErr(System.out);
@@ -179,7 +184,7 @@ final class KafkaTools implements AutoCloseable {
             printTo(run.printed());
             System.setIn(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)));
             self.setContextClassLoader(libraries);
-            main(java.util.Objects.requireNonNull(CLASSES.get(tool), tool), words);
+            main(mainClass(tool), words);
             printTo(run.printed());
             hooks.forEach(Runnable::run);
         } finally {

@@ -1,28 +1,28 @@
 package io.jofka.tests.tools;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.containsInAnyOrder;
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jofka.tests.harness.Await;
-import io.jofka.tests.harness.Background;
-import io.jofka.tests.harness.Folders;
+import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.KafkaNode;
 import io.jofka.tests.harness.NumberedRecords;
 import io.jofka.tests.harness.TestNode;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -33,228 +33,259 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** MirrorMaker 2 between a real Kafka and a node, both ways at once, with the file that docs/use/moving.md tells to use. */
+/** Follows docs/use/moving.md from a real Kafka to a node and back, with aborted transactions and a compacted topic. */
 @Tag("cluster")
 @Tag("share-5")
 class MirrorMakerIT {
-    private static final Duration DEADLINE = Duration.ofMinutes(2);
-    private static final int PARTITIONS = 2;
-    private static final int RECORDS = 200;
+    private static final Duration DEADLINE = Duration.ofMinutes(3);
+    private static final String GROUP = "billing";
+    private static final ConfigResource ORDERS = new ConfigResource(ConfigResource.Type.TOPIC, "orders");
+    private static final List<TopicPartition> PARTITIONS = Stream.of("orders", "prices")
+            .flatMap(topic -> Stream.of(new TopicPartition(topic, 0), new TopicPartition(topic, 1)))
+            .toList();
 
-    private static final Pattern FILE = Pattern.compile("```properties\n(.*?)```", Pattern.DOTALL);
+    private static final int BATCH = 10;
+    private static final int TRANSACTIONS = 8;
 
-    @SuppressWarnings("NullAway.Init")
-    private static Path scratch;
+    /** Half of the transactions, and what compaction leaves of the prices. */
+    private static final int COMMITTED = TRANSACTIONS / 2 * BATCH + BATCH + 1;
 
-    @SuppressWarnings("NullAway.Init")
-    private static KafkaNode kafka;
-
-    @SuppressWarnings("NullAway.Init")
-    private static TestNode jofka;
-
-    @SuppressWarnings("NullAway.Init")
-    private static KafkaProgram mirror;
-
-    @BeforeAll
-    static void start() throws Exception {
+    @Test
+    void everyCommittedRecordMovesOnceAndGroupsResumeExactlyThereAndBack(@TempDir Path folder) throws Exception {
         assumeTrue(
                 KafkaProgram.isThere() && KafkaNode.prepared(),
                 "Kafka is not there (tests/bench/prepare): MirrorMaker is not run");
-        scratch = Folders.temporary("mirror");
-        kafka = KafkaNode.startQuickly(
-                Map.of("group.initial.rebalance.delay.ms", "0", "offsets.topic.num.partitions", "3"));
-        jofka = TestNode.start("mirror");
-        create(kafka.kafka(), "orders", Map.of("retention.ms", "100000000"));
-        create(jofka.kafka(), "bills", Map.of("retention.ms", "100000000", "durability", "forced"));
-        Path logging = Files.write(
-                scratch.resolve("log4j2.properties"),
-                List.of(
-                        "appender.out.type=Console",
-                        "appender.out.name=out",
-                        "appender.out.layout.type=PatternLayout",
-                        "appender.out.layout.pattern=[%d] %p %m (%c)%n",
-                        "rootLogger.level=INFO",
-                        "rootLogger.appenderRef.out.ref=out"));
-        mirror = KafkaProgram.start(
-                "mirror-maker",
-                "-Dlog4j2.configurationFile=" + logging,
-                "org.apache.kafka.connect.mirror.MirrorMaker",
-                properties().toString());
+        assumeTrue(Commands.find("kcat").isPresent(), "kcat is not installed: MirrorMaker is not run");
+        try (KafkaNode kafka = KafkaNode.startQuickly(Map.of(
+                        "offsets.topic.num.partitions", "3",
+                        "transaction.state.log.num.partitions", "3",
+                        "log.cleaner.backoff.ms", "200",
+                        "log.cleaner.dedupe.buffer.size", "4000000"));
+                TestNode jofka = TestNode.start("mirror")) {
+            MovingGuide guide = new MovingGuide(folder, kafka.kafka(), jofka.kafka());
+            fill(kafka.kafka());
+            moveThere(guide, kafka.kafka(), jofka.kafka());
+            moveBack(guide, kafka.kafka(), jofka.kafka());
+        }
     }
 
-    private static Path properties() throws IOException {
-        Matcher file = FILE.matcher(Files.readString(Folders.root().resolve("docs/use/moving.md")));
-        assertThat("the page has the file", file.find());
-        return Files.writeString(
-                scratch.resolve("mirror.properties"),
-                file.group(1).replace("kafka-1:9092", kafka.kafka()).replace("jofka-1:9092", jofka.kafka())
-                        // scanning all classes for plugins takes many seconds
-                        + "kafka.plugin.discovery=service_load\njofka.plugin.discovery=service_load\n");
-    }
-
-    @AfterAll
-    static void stop() {
-        Stream.of(mirror, jofka, kafka).filter(java.util.Objects::nonNull).forEach(one -> {
-            try {
-                one.close();
-            } catch (Exception e) {
-                throw new AssertionError(e);
+    private static void moveThere(MovingGuide guide, String kafka, String jofka) throws Exception {
+        try (KafkaProgram mirror = guide.startMirrorMaker("mirror-maker-there")) {
+            configure(kafka, "retention.ms", "200000000");
+            awaitCopy(mirror, kafka, jofka, "200000000");
+            try (KafkaProducer<String, String> producer = transactional(kafka)) {
+                producer.beginTransaction();
+                send(producer, "orders", 2, "open", 1, System.currentTimeMillis());
+                isRefused(guide.runSwitch("kafka", "jofka"), "orders-0 has an open transaction");
+                producer.abortTransaction();
             }
-        });
-        if (scratch != null) {
-            Folders.delete(scratch);
+            consume(kafka, 3);
+            isRefused(guide.switchWhenCopied("kafka", "jofka"), "Group billing has not read offset 3 of orders-0");
+            consume(kafka, Integer.MAX_VALUE);
+            assertThat(guide.switchWhenCopied("kafka", "jofka").orFail(), containsString("Switched."));
+            assertThat(faults(mirror), empty());
         }
+        assertThat(texts(read(jofka, "nobody")), is(texts(read(kafka, "nobody"))));
+        assertThat(read(jofka, "nobody"), hasSize(COMMITTED));
+        isRefused(guide.runSwitch("kafka", "jofka"), "does not copy from kafka to jofka");
+        resumesExactly(jofka, "new");
     }
 
-    private static void create(String at, String topic, Map<String, String> configs) throws Exception {
+    private static void moveBack(MovingGuide guide, String kafka, String jofka) throws Exception {
+        isRefused(guide.runSwitch("jofka", "kafka"), "MirrorMaker has not read");
+        configure(jofka, "durability", "forced");
+        configure(jofka, "retention.ms", "300000000");
+        try (KafkaProducer<String, String> producer = transactional(jofka)) {
+            producer.beginTransaction();
+            send(producer, "orders", 2, "aborted-in-jofka", BATCH, System.currentTimeMillis());
+            producer.abortTransaction();
+        }
+        try (KafkaProgram mirror = guide.startMirrorMaker("mirror-maker-back")) {
+            awaitCopy(mirror, jofka, kafka, "300000000");
+            assertThat(guide.switchWhenCopied("jofka", "kafka").orFail(), containsString("Switched."));
+            assertThat(faults(mirror), empty());
+        }
+        assertThat(texts(read(kafka, "nobody")), is(texts(read(jofka, "nobody"))));
+        assertThat(read(kafka, "nobody"), hasSize(COMMITTED + 2 * BATCH));
+        resumesExactly(kafka, "back");
+    }
+
+    /** The orders end with an aborted transaction, and one partition of the prices stays empty. */
+    private static void fill(String at) throws Exception {
+        Map<String, String> compacted =
+                Map.of("cleanup.policy", "compact", "segment.ms", "60000", "min.cleanable.dirty.ratio", "0.01");
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", at))) {
-            admin.createTopics(List.of(new NewTopic(topic, PARTITIONS, (short) 1).configs(configs)))
+            admin.createTopics(List.of(
+                            new NewTopic("orders", 2, (short) 1),
+                            new NewTopic("prices", 2, (short) 1).configs(compacted)))
                     .all()
-                    .get(1, TimeUnit.MINUTES);
+                    .get();
         }
+        long now = System.currentTimeMillis();
+        try (KafkaProducer<String, String> producer = transactional(at)) {
+            for (int i = 0; i < TRANSACTIONS; i++) {
+                producer.beginTransaction();
+                send(producer, "orders", 2, (i % 2 == 0 ? "paid" : "aborted") + i, BATCH, now);
+                if (i % 2 == 0) {
+                    producer.commitTransaction();
+                } else {
+                    producer.abortTransaction();
+                }
+            }
+        }
+        try (KafkaProducer<String, String> producer = producer(Map.of("bootstrap.servers", at))) {
+            long earlier = now - Duration.ofMinutes(5).toMillis();
+            send(producer, "prices", 1, "price", BATCH, earlier);
+            send(producer, "prices", 1, "price", BATCH, earlier + 1);
+            send(producer, "prices", 1, "next-segment", 1, now);
+        }
+        Await.until(
+                DEADLINE,
+                "Kafka has compacted the prices",
+                () -> read(at, "nobody").size() == COMMITTED);
     }
 
-    @Test
-    void recordsConfigurationsAndOffsetsAreMirroredBothWays() {
-        try (Background both = new Background()) {
-            both.start("from Kafka", () -> isMirrored("orders", kafka.kafka(), jofka.kafka()));
-            both.start("to Kafka", () -> isMirrored("bills", jofka.kafka(), kafka.kafka()));
-            both.finish();
-        }
+    private static void isRefused(Commands.Result result, String reason) {
+        assertThat(result.err(), containsString(reason));
+        assertThat(result.exit(), is(1));
     }
 
-    private static void isMirrored(String topic, String source, String target) throws Exception {
-        produce(source, topic);
-        List<String> records = read(source, topic, true);
-        assertThat(read(target, topic, false), is(records));
-        try (Admin from = Admin.create(Map.of("bootstrap.servers", source));
-                Admin to = Admin.create(Map.of("bootstrap.servers", target))) {
-            awaitRetention(to, topic, "100000000");
-            ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-            from.incrementalAlterConfigs(Map.of(
-                            resource,
-                            List.of(new AlterConfigOp(
-                                    new ConfigEntry("retention.ms", "200000000"), AlterConfigOp.OpType.SET))))
-                    .all()
-                    .get(1, TimeUnit.MINUTES);
-            awaitRetention(to, topic, "200000000");
-            Map<TopicPartition, Long> committed = committed(from, topic);
-            assertThat(
-                    "the group has read all",
-                    committed.values().stream().mapToLong(offset -> offset).sum(),
-                    is((long) RECORDS));
+    /** After the move, the group gets what is produced from then on, and nothing else. */
+    private static void resumesExactly(String at, String name) throws Exception {
+        List<String> keys = new ArrayList<>();
+        try (KafkaProducer<String, String> producer = producer(Map.of("bootstrap.servers", at))) {
+            for (String topic : List.of("orders", "prices")) {
+                keys.addAll(send(producer, topic, 2, name + "-" + topic, BATCH, System.currentTimeMillis()));
+            }
+        }
+        assertThat(
+                consume(at, Integer.MAX_VALUE).stream().map(ConsumerRecord::key).toList(),
+                containsInAnyOrder(keys.toArray(String[]::new)));
+    }
+
+    private static void awaitCopy(KafkaProgram mirror, String source, String target, String retention) {
+        List<String> records = texts(read(source, "nobody"));
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", target))) {
             Await.until(
                     DEADLINE,
-                    () -> "offsets of the group are " + committed + ", not " + committed(to, topic) + tail(),
-                    () -> committed(to, topic).equals(committed));
+                    () -> "records and configurations are copied\n" + faults(mirror) + "\n" + mirror.tail(),
+                    () -> hasTopics(admin, retention)
+                            && texts(read(target, "nobody")).containsAll(records));
         }
-        assertThat(faults(), empty());
+    }
+
+    private static boolean hasTopics(Admin admin, String retention) {
+        try {
+            return admin.listTopics().names().get().containsAll(List.of("orders", "prices"))
+                    && admin.describeConfigs(List.of(ORDERS)).all().get().values().stream()
+                            .anyMatch(config ->
+                                    retention.equals(config.get("retention.ms").value()));
+        } catch (ExecutionException | InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private static void configure(String at, String key, String value) throws Exception {
+        AlterConfigOp set = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", at))) {
+            admin.incrementalAlterConfigs(Map.of(ORDERS, List.of(set))).all().get();
+        }
     }
 
     /**
      * Errors, and what MirrorMaker itself could not do, which it only warns of. Harmless are the other warnings: that plugins have
      * manifests, that metadata of a topic that was just made is missing, that a worker's close timed out.
      */
-    private static List<String> faults() {
+    private static List<String> faults(KafkaProgram mirror) {
         return mirror.lines().stream()
                 .filter(line -> line.contains("] ERROR ")
                         || (line.contains("] WARN ") && line.contains("(org.apache.kafka.connect.mirror.")))
                 .toList();
     }
 
-    private static String tail() {
-        return "\n" + String.join("\n", faults()) + "\n" + mirror.tail();
+    private static KafkaProducer<String, String> producer(Map<String, Object> settings) {
+        return new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
     }
 
-    private static void produce(String at, String topic) throws Exception {
-        List<Future<RecordMetadata>> sent = new ArrayList<>();
-        try (var producer =
-                new KafkaProducer<>(Map.of("bootstrap.servers", at), new StringSerializer(), new StringSerializer())) {
-            for (int i = 0; i < RECORDS; i++) {
-                var record = new ProducerRecord<>(topic, "key " + i, "value " + i);
-                record.headers().add("number", Integer.toString(i).getBytes(StandardCharsets.UTF_8));
-                sent.add(producer.send(record));
-            }
-        }
-        NumberedRecords.await(sent);
+    private static KafkaProducer<String, String> transactional(String at) {
+        KafkaProducer<String, String> producer = producer(
+                Map.of("bootstrap.servers", at, "transactional.id", "shop", "transaction.timeout.ms", 600_000));
+        producer.initTransactions();
+        return producer;
     }
 
-    /** All records with all that is to arrive with them; as the group that has the name of the topic. */
-    private static List<String> read(String at, String topic, boolean commit) {
-        List<String> records = new ArrayList<>();
-        List<TopicPartition> all =
-                Stream.of(0, 1).map(i -> new TopicPartition(topic, i)).toList();
-        try (var consumer = new KafkaConsumer<>(
+    /** Returns the keys, once the records are stored. */
+    private static List<String> send(
+            KafkaProducer<String, String> producer, String topic, int partitions, String name, int count, long time)
+            throws Exception {
+        List<String> keys =
+                IntStream.range(0, count).mapToObj(i -> name + "-" + i).toList();
+        NumberedRecords.await(IntStream.range(0, count)
+                .mapToObj(i -> {
+                    var record = new ProducerRecord<>(topic, i % partitions, time, keys.get(i), "value " + i);
+                    record.headers().add("number", Integer.toString(i).getBytes(UTF_8));
+                    return producer.send(record);
+                })
+                .toList());
+        return keys;
+    }
+
+    private static KafkaConsumer<String, String> consumer(String at, String group) {
+        return new KafkaConsumer<>(
                 Map.of(
-                        "bootstrap.servers",
-                        at,
-                        "group.id",
-                        topic,
-                        "enable.auto.commit",
-                        "false",
-                        "allow.auto.create.topics",
-                        "false"),
+                        "bootstrap.servers", at,
+                        "group.id", group,
+                        "isolation.level", "read_committed",
+                        "auto.offset.reset", "earliest",
+                        "fetch.max.wait.ms", "50",
+                        "enable.auto.commit", "false",
+                        "allow.auto.create.topics", "false"),
                 new StringDeserializer(),
-                new StringDeserializer())) {
-            consumer.assign(all);
-            consumer.seekToBeginning(all);
-            Await.until(DEADLINE, () -> records.size() + " of " + topic + " at " + at + tail(), () -> {
-                consumer.poll(Duration.ofMillis(100)).forEach(one -> records.add(text(one)));
-                return records.size() >= RECORDS;
+                new StringDeserializer());
+    }
+
+    /** The committed records that the group has not read, in the order of their partitions. */
+    private static List<ConsumerRecord<String, String>> read(String at, String group) {
+        List<ConsumerRecord<String, String>> records = new ArrayList<>();
+        try (KafkaConsumer<String, String> consumer = consumer(at, group)) {
+            consumer.assign(PARTITIONS);
+            Map<TopicPartition, Long> ends = consumer.endOffsets(PARTITIONS);
+            Await.until(DEADLINE, "the end of the topics at " + at, () -> {
+                consumer.poll(Duration.ofMillis(100)).forEach(records::add);
+                return ends.entrySet().stream().allMatch(end -> consumer.position(end.getKey()) >= end.getValue());
             });
-            if (commit) {
-                consumer.commitSync();
-            }
         }
-        return records.stream().sorted().toList();
+        records.sort(Comparator.comparing(record -> record.topic() + record.partition()));
+        return records;
     }
 
-    private static String text(ConsumerRecord<String, String> record) {
-        return record.partition() + ":" + record.offset() + " " + record.timestamp() + " " + record.key() + "="
-                + record.value() + " "
-                + new String(record.headers().lastHeader("number").value(), StandardCharsets.UTF_8);
-    }
-
-    private static void awaitRetention(Admin at, String topic, String wanted) {
-        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        Await.until(DEADLINE, () -> "retention.ms of " + topic + " is " + wanted + tail(), () -> {
-            try {
-                var configs = at.describeConfigs(List.of(resource)).all().get(1, TimeUnit.MINUTES);
-                return configs.values().stream()
-                        .anyMatch(one -> one.entries().stream()
-                                .anyMatch(
-                                        entry -> entry.name().equals("retention.ms") && wanted.equals(entry.value())));
-            } catch (Exception e) {
-                throw new AssertionError(e);
-            }
-        });
-    }
-
-    private static Map<TopicPartition, Long> committed(Admin at, String group) {
-        try {
-            return at
-                    .listConsumerGroupOffsets(group)
-                    .partitionsToOffsetAndMetadata()
-                    .get(1, TimeUnit.MINUTES)
-                    .entrySet()
-                    .stream()
-                    .collect(java.util.stream.Collectors.toMap(Map.Entry::getKey, one -> offset(one.getValue())));
-        } catch (Exception e) {
-            throw new AssertionError(e);
+    /** Commits right after the last record that it takes, so markers and aborted records still count as lag. */
+    private static List<ConsumerRecord<String, String>> consume(String at, int limit) {
+        List<ConsumerRecord<String, String>> records =
+                read(at, GROUP).stream().limit(limit).toList();
+        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+        records.forEach(record -> offsets.put(
+                new TopicPartition(record.topic(), record.partition()), new OffsetAndMetadata(record.offset() + 1)));
+        try (KafkaConsumer<String, String> consumer = consumer(at, GROUP)) {
+            consumer.commitSync(offsets);
         }
+        return records;
     }
 
-    private static long offset(OffsetAndMetadata committed) {
-        return committed.offset();
+    /** All that must arrive with the records. */
+    private static List<String> texts(List<ConsumerRecord<String, String>> records) {
+        return records.stream()
+                .map(record -> record.topic() + "-" + record.partition() + " " + record.timestamp() + " " + record.key()
+                        + "=" + record.value() + " "
+                        + new String(record.headers().lastHeader("number").value(), UTF_8))
+                .toList();
     }
 }
