@@ -24,6 +24,7 @@
     <module>openapi</module>
     <module>web-console</module>
     <module>sdk-java</module>
+    <module>sdk-java/slim</module>
     <module>sdk-java/streams</module>
     <module>sdk-java/cli</module>
     <module>sdk-java/examples</module>
@@ -42,6 +43,7 @@
     <module>node/observe</module>
     <module>node</module>
     <module>sdk-java/test</module>
+    <module>sdk-java/messaging</module>
     <module>tests</module>
     <module>tests/runner</module>
   </modules>
@@ -85,6 +87,8 @@
     <version.awssdk>2.59.7</version.awssdk>
     <version.wire>7.2.2</version.wire>
     <version.cel>0.15.0</version.cel>
+    <version.smallrye-messaging>4.36.0</version.smallrye-messaging>
+    <version.mutiny>3.1.0</version.mutiny>
     <version.jmh>1.37</version.jmh>
     <version.slf4j>2.0.17</version.slf4j>
 

@@ -15,4 +15,22 @@
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-streams</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
   </dependencies>
+  <profiles>
+    <profile>
+      <!-- also formats the applications, which are no modules of this build -->
+      <id>format</id>
+      <activation><jdk>[25,)</jdk></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <configuration>
+              <java><includes combine.children="append"><include>*/src/*/java/**/*.java</include></includes></java>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -1,6 +1,7 @@
 package io.jofka.sdk;
 
 import io.jofka.api.batch.Compression;
+import io.jofka.api.batch.MissingCodec;
 import io.jofka.sdk.produce.ProduceSettings;
 import io.jofka.sdk.runtime.Timeouts;
 import java.time.Duration;
@@ -68,8 +69,15 @@ public final class ProducerConfig {
 
     /**
      * {@code codecLevel} is 1 to 9 for gzip, 1 to 17 for lz4, -131072 to 22 for zstd, and -1 for the codec's default.
+     *
+     * @throws IllegalArgumentException if the library of the codec is not on the class path, or cannot be loaded
      */
     public ProducerConfig compression(Compression codec, int codecLevel) {
+        try {
+            codec.requireAvailable();
+        } catch (MissingCodec missing) {
+            throw new IllegalArgumentException(missing.getMessage(), missing);
+        }
         compression = codec;
         level = codecLevel;
         return this;

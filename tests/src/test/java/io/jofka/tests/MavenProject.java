@@ -1,9 +1,11 @@
 package io.jofka.tests;
 
+import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -20,7 +22,7 @@ public record MavenProject(Path folder, Map<String, String> environment) {
         return in(scratch, "-o");
     }
 
-    /** The same with jofka-test, for a project whose other libraries Maven may download. */
+    /** The same with jofka-test and jofka-sdk-slim, for a project whose other libraries Maven may download. */
     public static MavenProject forTests(Path scratch) throws IOException {
         MavenProject project = in(scratch, "-ntp");
         install(
@@ -28,7 +30,18 @@ public record MavenProject(Path folder, Map<String, String> environment) {
                 "jofka-test",
                 "sdk-java/test/pom.xml",
                 "sdk-java/test/target/jofka-test-" + VERSION + ".jar");
+        install(
+                scratch.resolve("repository/io/jofka"),
+                "jofka-sdk-slim",
+                "sdk-java/slim/pom.xml",
+                "sdk-java/slim/target/jofka-sdk-slim-" + VERSION + ".jar");
         return project;
+    }
+
+    /** Runs a command in the project, and returns its output. Fails if the command does. */
+    public String run(List<String> command) {
+        return Commands.run(Duration.ofMinutes(10), command, new byte[0], environment, folder)
+                .orFail();
     }
 
     private static MavenProject in(Path scratch, String option) throws IOException {

@@ -6,7 +6,7 @@ import io.jofka.api.fault.Fault;
  * Thrown by the readers if bytes violate the format or inflate beyond the limits. The message is a sentence for the
  * sender. There is no stack trace, so that rejecting hostile bytes stays cheap.
  */
-public final class BadBatch extends RuntimeException {
+public sealed class BadBatch extends RuntimeException permits MissingCodec {
     private static final long serialVersionUID = 1L;
 
     private final Fault fault;

@@ -5,15 +5,24 @@ sealed interface Codec permits GzipCodec, SnappyCodec, Lz4Codec, ZstdCodec {
     /**
      * Returns the codec of any compression except {@code NONE}.
      *
-     * @throws BadBatch if the codec needs a native library that cannot be loaded
+     * @throws MissingCodec if the library of the codec is absent or cannot be loaded
      */
     static Codec of(Compression compression) {
         return switch (compression) {
             case NONE -> throw new IllegalArgumentException("no codec for uncompressed records");
             case GZIP -> GzipCodec.INSTANCE;
-            case SNAPPY -> SnappyCodec.loaded();
-            case LZ4 -> Lz4Codec.INSTANCE;
-            case ZSTD -> ZstdCodec.loaded();
+            case SNAPPY -> {
+                CodecLibrary.SNAPPY.require();
+                yield SnappyCodec.loaded();
+            }
+            case LZ4 -> {
+                CodecLibrary.LZ4.require();
+                yield Lz4Codec.INSTANCE;
+            }
+            case ZSTD -> {
+                CodecLibrary.ZSTD.require();
+                yield ZstdCodec.loaded();
+            }
         };
     }
 

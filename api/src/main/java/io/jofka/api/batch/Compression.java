@@ -28,6 +28,17 @@ public enum Compression {
         return name().toLowerCase(Locale.ROOT);
     }
 
+    /**
+     * Checks that this JVM can write and read the codec, and loads its library.
+     *
+     * @throws MissingCodec if it cannot
+     */
+    public void requireAvailable() {
+        if (this != NONE) {
+            Codec.of(this);
+        }
+    }
+
     public static Optional<Compression> byId(int id) {
         return id >= 0 && id < ALL.length ? Optional.of(ALL[id]) : Optional.empty();
     }

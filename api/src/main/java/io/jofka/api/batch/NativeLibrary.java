@@ -1,8 +1,6 @@
 package io.jofka.api.batch;
 
-import io.jofka.api.fault.Fault;
 import org.jspecify.annotations.Nullable;
-import org.xerial.snappy.SnappyError;
 
 /**
  * The native library of a codec. Its first use unpacks it into the temporary folder and loads it, which fails if that
@@ -22,17 +20,16 @@ final class NativeLibrary {
         try {
             call.run();
             return new NativeLibrary(codec, null);
-        } catch (LinkageError | SnappyError e) {
+        } catch (LinkageError e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             return new NativeLibrary(codec, String.valueOf(cause.getMessage()));
         }
     }
 
-    /** Throws {@code UNSUPPORTED_COMPRESSION} if the library could not be loaded. */
+    /** Throws {@link MissingCodec} if the library could not be loaded. */
     void require() {
         if (failure != null) {
-            throw new BadBatch(
-                    Fault.UNSUPPORTED_COMPRESSION,
+            throw new MissingCodec(
                     "The library for " + codec.configName() + " cannot be loaded on this machine: " + failure + ".");
         }
     }

@@ -3,6 +3,7 @@ package io.jofka.api.batch;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.xerial.snappy.Snappy;
+import org.xerial.snappy.SnappyError;
 
 /**
  * Snappy in the frame format of snappy-java, which Kafka's own clients write: a header of 16 bytes, then blocks, each
@@ -21,7 +22,18 @@ final class SnappyCodec implements Codec {
 
     /** Loads the library when the codec is used for the first time. */
     private static final class Library {
-        static final NativeLibrary LOADED = NativeLibrary.load(Compression.SNAPPY, () -> Snappy.maxCompressedLength(1));
+        static final NativeLibrary LOADED = load(() -> Snappy.maxCompressedLength(1));
+    }
+
+    /** Snappy reports a library that cannot be loaded with an error of its own, which only this class may name. */
+    static NativeLibrary load(Runnable call) {
+        return NativeLibrary.load(Compression.SNAPPY, () -> {
+            try {
+                call.run();
+            } catch (SnappyError e) {
+                throw new LinkageError(e.getMessage(), e);
+            }
+        });
     }
 
     static SnappyCodec loaded() {

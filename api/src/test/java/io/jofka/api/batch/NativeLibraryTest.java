@@ -16,16 +16,16 @@ class NativeLibraryTest {
         NativeLibrary library = NativeLibrary.load(Compression.ZSTD, () -> {
             throw new UnsatisfiedLinkError("/tmp/libzstd.so: failed to map segment from shared object");
         });
-        BadBatch rejected = assertThrows(BadBatch.class, library::require);
+        BadBatch rejected = assertThrows(MissingCodec.class, library::require);
         assertThat(rejected.fault(), is(Fault.UNSUPPORTED_COMPRESSION));
         assertThat(rejected.detail(), containsString("zstd cannot be loaded on this machine: /tmp/libzstd.so: failed"));
     }
 
     @Test
     void snappysOwnErrorIsOneOfThem() {
-        NativeLibrary library = NativeLibrary.load(Compression.SNAPPY, () -> {
+        NativeLibrary library = SnappyCodec.load(() -> {
             throw new SnappyError(SnappyErrorCode.FAILED_TO_LOAD_NATIVE_LIBRARY, "no folder");
         });
-        assertThat(assertThrows(BadBatch.class, library::require).detail(), containsString("no folder"));
+        assertThat(assertThrows(MissingCodec.class, library::require).detail(), containsString("no folder"));
     }
 }

@@ -5,6 +5,7 @@ import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.BatchSequence;
 import io.jofka.api.batch.InflationLimits;
 import io.jofka.api.batch.LogRecord;
+import io.jofka.api.batch.MissingCodec;
 import io.jofka.sdk.error.DataException;
 import java.nio.ByteBuffer;
 import java.util.Collections;
@@ -52,6 +53,9 @@ final class FetchedBatches {
                     records = batch.iterator();
                 }
             }
+        } catch (MissingCodec missing) {
+            throw new DataException(
+                    "Cannot read the batch at or after offset " + from + ": " + missing.getMessage(), missing);
         } catch (BadBatch damaged) {
             throw new DataException(
                     "Cannot read the batch at or after offset " + from + ": " + damaged.getMessage()

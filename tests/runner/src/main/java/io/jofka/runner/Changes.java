@@ -43,6 +43,8 @@ record Changes(List<MavenModule> modules, Set<String> blackBoxTests) {
             files.addAll(git.testsWith("class ScenarioCoverageIT"));
         } else if (file.startsWith("node/src/test/java/io/jofka/node/counters/")) {
             files.addAll(git.testsWith("class ExampleFeatureIT"));
+        } else if (file.matches("sdk-java/examples/(helidon-mp|spring-boot)/.*")) {
+            files.addAll(git.testsWith("class FrameworkExamplesIT"));
         }
         return files;
     }

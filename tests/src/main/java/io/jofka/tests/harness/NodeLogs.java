@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The log files of servers, in {@code tests/target/nodes}. */
-final class NodeLogs {
+public final class NodeLogs {
     private static final int TAIL_LINES = 60;
     private static final AtomicInteger COUNT = new AtomicInteger();
 
@@ -21,7 +21,7 @@ final class NodeLogs {
     }
 
     /** The path of a log and its last lines. */
-    static String tail(Path log) {
+    public static String tail(Path log) {
         try {
             List<String> lines = Files.exists(log) ? Files.readAllLines(log) : List.of();
             return log + ":\n" + String.join("\n", lines.subList(Math.max(0, lines.size() - TAIL_LINES), lines.size()));

@@ -1,7 +1,10 @@
 package io.jofka.tests.packages;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.allOf;
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.endsWith;
+import static org.hamcrest.Matchers.not;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jofka.tests.harness.Commands;
@@ -124,6 +127,29 @@ class SdkProjectsIT {
         writePom(project);
         Files.writeString(project.resolve("src/main/java/First.java"), program("maven"));
         run(project, COMPILE + " -Dmaven.repo.local=" + scratch.resolve("maven-home"));
+        assertThat(run(project, JAVA + "/bin/java -cp 'target/classes:target/dependency/*' First"), endsWith(RECORD));
+    }
+
+    @Test
+    void aProjectWithTheSlimSdkAndTheConnectorGetsNoLibraryOfACodec() throws IOException {
+        Path project = project("slim");
+        writePom(project);
+        Path pom = project.resolve("pom.xml");
+        String connector = "<dependency><groupId>io.jofka</groupId><artifactId>jofka-messaging</artifactId><version>"
+                + version + "</version></dependency>";
+        Files.writeString(
+                pom,
+                Files.readString(pom)
+                        .replace(">jofka-sdk<", ">jofka-sdk-slim<")
+                        .replace("</dependencies>", connector + "</dependencies>"));
+        Files.writeString(project.resolve("src/main/java/First.java"), program("slim"));
+        run(project, COMPILE + " -Dmaven.repo.local=" + scratch.resolve("maven-home"));
+        assertThat(
+                run(project, "ls target/dependency"),
+                allOf(
+                        containsString("jofka-messaging-"),
+                        not(containsString("zstd")),
+                        not(containsString("smallrye"))));
         assertThat(run(project, JAVA + "/bin/java -cp 'target/classes:target/dependency/*' First"), endsWith(RECORD));
     }
 

@@ -1,0 +1,13 @@
+package example.shop;
+
+import java.net.URI;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+
+/** The settings {@code shop.*} of application.properties. */
+@ConfigurationProperties("shop")
+record ShopProperties(
+        String jofkaServer,
+        String topic,
+        String deadLetterTopic,
+        @Nullable URI paymentUrl) {}

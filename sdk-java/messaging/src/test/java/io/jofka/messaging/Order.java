@@ -1,0 +1,3 @@
+package io.jofka.messaging;
+
+public record Order(long id, String customer, String item) {}
