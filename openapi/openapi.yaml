@@ -29,7 +29,8 @@ info:
 servers:
   - url: /
     description: The node that serves this document
-security: [{bearerAuth: []}, {basicAuth: []}, {}]
+# Bearer follows Basic, since the client of Hey API sends a plain token with the last scheme.
+security: [{basicAuth: []}, {bearerAuth: []}, {}]
 tags:
   - {name: Topics, description: "Topics, their configuration and their partitions"}
   - {name: Records, description: "Produce and read records"}

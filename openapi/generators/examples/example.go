@@ -1,4 +1,5 @@
 // What an application does with the generated client. Arguments: the node's address, a topic to make.
+// It logs in with JOFKA_TOKEN, or with JOFKA_USER and JOFKA_PASSWORD, if they are set.
 package main
 
 import (
@@ -20,11 +21,18 @@ func must[T any](value T, response any, err error) T {
 
 func main() {
 	ctx := context.Background()
+	if token, ok := os.LookupEnv("JOFKA_TOKEN"); ok {
+		ctx = context.WithValue(ctx, jofka.ContextAccessToken, token)
+	} else if user, ok := os.LookupEnv("JOFKA_USER"); ok {
+		login := jofka.BasicAuth{UserName: user, Password: os.Getenv("JOFKA_PASSWORD")}
+		ctx = context.WithValue(ctx, jofka.ContextBasicAuth, login)
+	}
 	configuration := jofka.NewConfiguration()
 	configuration.Servers = jofka.ServerConfigurations{{URL: os.Args[1]}}
 	client := jofka.NewAPIClient(configuration)
-	topic := os.Args[2]
+	fmt.Println("user", must(client.SecurityAPI.GetWhoami(ctx).Execute()).Name)
 
+	topic := os.Args[2]
 	spec := jofka.NewTopicSpec(topic)
 	spec.SetPartitions(1)
 	must(client.TopicsAPI.CreateTopic(ctx).TopicSpec(*spec).Execute())
@@ -56,7 +64,20 @@ func main() {
 		panic(err)
 	}
 
-	_, _, err := client.TopicsAPI.GetTopic(ctx, "no-such-topic").Execute()
+	typed := topic + "-ids"
+	schema := jofka.NewSchemaSpec(`"long"`)
+	must(client.SchemasAPI.RegisterSchema(ctx, typed+"-value").SchemaSpec(*schema).Execute())
+	spec = jofka.NewTopicSpec(typed)
+	spec.SetConfigs(map[string]any{"schema.value": "full"})
+	must(client.TopicsAPI.CreateTopic(ctx).TopicSpec(*spec).Execute())
+	ids := []jofka.RecordInput{{Value: int64(1712238412889623555)}}
+	must(client.RecordsAPI.ProduceRecords(ctx, typed).ProduceRequest(*jofka.NewProduceRequest(ids)).Execute())
+	// numbers in keys and values become float64, which would round this one
+	page = must(client.RecordsAPI.ReadTopic(ctx, typed).Longs("string").Execute())
+	fmt.Println("long", page.Records[0].Value)
+	must(client.TopicsAPI.DeleteTopic(ctx, typed).Execute())
+
+	_, _, err := client.TopicsAPI.GetTopic(ctx, typed).Execute()
 	var problem *jofka.GenericOpenAPIError
 	if errors.As(err, &problem) {
 		var body jofka.Problem

@@ -1,11 +1,23 @@
-"""What an application does with the generated client. Arguments: the node's address, a topic to make."""
+"""What an application does with the generated client. Arguments: the node's address, a topic to make.
+
+It logs in with JOFKA_TOKEN, or with JOFKA_USER and JOFKA_PASSWORD, if they are set.
+"""
 import json
+import os
 import sys
 
 import jofka_client as jofka
 
 host, topic = sys.argv[1:3]
-with jofka.ApiClient(jofka.Configuration(host=host)) as client:
+configuration = jofka.Configuration(
+    host=host,
+    access_token=os.getenv("JOFKA_TOKEN"),
+    username=os.getenv("JOFKA_USER"),
+    password=os.getenv("JOFKA_PASSWORD"),
+)
+with jofka.ApiClient(configuration) as client:
+    print("user", jofka.SecurityApi(client).get_whoami().name)
+
     topics = jofka.TopicsApi(client)
     topics.create_topic(jofka.TopicSpec(name=topic, partitions=1))
 
@@ -38,7 +50,14 @@ with jofka.ApiClient(jofka.Configuration(host=host)) as client:
     ]))
     print("worked", len(jobs), "dead", queues.get_queue(queue).dead)
 
+    typed = topic + "-ids"
+    jofka.SchemasApi(client).register_schema(typed + "-value", jofka.SchemaSpec(schema='"long"'))
+    topics.create_topic(jofka.TopicSpec(name=typed, configs={"schema.value": "full"}))
+    records.produce_records(typed, jofka.ProduceRequest(records=[jofka.RecordInput(value=1712238412889623555)]))
+    print("long", records.read_topic(typed).records[0].value)
+    topics.delete_topic(typed)
+
     try:
-        topics.get_topic("no-such-topic")
+        topics.get_topic(typed)
     except jofka.ApiException as error:
         print("problem", error.status, json.loads(error.body)["code"])

@@ -1,10 +1,14 @@
 // What an application does with the generated client. Arguments: the node's address, a topic to make.
-import { Configuration, GroupsApi, QueuesApi, RecordsApi, ResponseError, TopicsApi, type Problem } from './client/index.js';
+// It logs in with JOFKA_TOKEN, or with JOFKA_USER and JOFKA_PASSWORD, if they are set.
+import { Configuration, GroupsApi, QueuesApi, RecordsApi, ResponseError, SchemasApi, SecurityApi, TopicsApi, type Problem } from './client/index.js';
 
-declare const process: { argv: string[] };
+declare const process: { argv: string[]; env: Record<string, string | undefined> };
 
 const [basePath = 'http://localhost:8080', topic = 'orders'] = process.argv.slice(2);
-const configuration = new Configuration({ basePath });
+const { JOFKA_TOKEN: accessToken, JOFKA_USER: username, JOFKA_PASSWORD: password } = process.env;
+const configuration = new Configuration({ basePath, accessToken, username, password });
+console.log('user', (await new SecurityApi(configuration).getWhoami()).name);
+
 const topics = new TopicsApi(configuration);
 await topics.createTopic({ topicSpec: { name: topic, partitions: 1 } });
 
@@ -38,8 +42,16 @@ await queues.acknowledgeRecords({
 });
 console.log('worked', jobs.length, 'dead', (await queues.getQueue({ queue })).dead);
 
+const typed = `${topic}-ids`;
+await new SchemasApi(configuration).registerSchema({ subject: `${typed}-value`, schemaSpec: { schema: '"long"' } });
+await topics.createTopic({ topicSpec: { name: typed, configs: { 'schema.value': 'full' } } });
+// as a number, JavaScript would round it
+await records.produceRecords({ topic: typed, produceRequest: { records: [{ value: '1712238412889623555' }] } });
+console.log('long', (await records.readTopic({ topic: typed, longs: 'string' })).records[0]!.value);
+await topics.deleteTopic({ topic: typed });
+
 try {
-  await topics.getTopic({ topic: 'no-such-topic' });
+  await topics.getTopic({ topic: typed });
 } catch (error) {
   if (!(error instanceof ResponseError)) throw error;
   const problem = (await error.response.json()) as Problem;

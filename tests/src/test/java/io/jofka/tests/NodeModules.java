@@ -22,7 +22,7 @@ public final class NodeModules {
                 Commands.find("node").isPresent() && Commands.find("npm").isPresent(),
                 "Node.js or npm is not installed: the test with " + module + " is skipped");
         Path found = home.resolve("node_modules").resolve(module);
-        SharedSetup.exclusively(module, () -> {
+        SharedSetup.exclusively(folder.replace('/', '-'), () -> {
             if (!Files.exists(found)) {
                 Commands.Result installed = Commands.run(
                         Duration.ofMinutes(3),

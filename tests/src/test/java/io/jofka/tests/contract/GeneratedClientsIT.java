@@ -1,5 +1,8 @@
 package io.jofka.tests.contract;
 
+import static io.jofka.tests.contract.ClientTools.EXAMPLES;
+import static io.jofka.tests.contract.ClientTools.files;
+import static io.jofka.tests.contract.ClientTools.run;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -7,60 +10,41 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.jofka.tests.NodeModules;
 import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.Folders;
-import io.jofka.tests.harness.TestNode;
+import io.jofka.tests.harness.Rest;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Clients are generated with the settings of {@code openapi/generators}, compiled, and do what the examples there show:
- * the same in every language.
+ * Clients are generated as docs/use/clients.md says, compiled, and do what the examples of {@code openapi/generators} show,
+ * on a node that requires a login.
  */
 @Tag("share-4")
+@SuppressWarnings("NullAway.Init")
 class GeneratedClientsIT {
-    /** On a fresh machine, Go compiles its standard library first, beside the other tests. */
-    private static final Duration LONG = Duration.ofMinutes(10);
+    private static final String DOCUMENT =
+            Folders.root().resolve("openapi/openapi.yaml").toString();
+    private static final String GROUP = "polled 2\n";
+    private static final String GROUP_AND_QUEUE = GROUP + "worked 2 dead 1\n";
 
-    private static final Path SETTINGS = Folders.root().resolve("openapi/generators");
-    private static final Path EXAMPLES = SETTINGS.resolve("examples");
-    private static final Path CLIENTS = Folders.target().resolve("clients");
-    private static final String EXPECTED = """
-            stored 2
-            read o-17 12.5
-            polled 2
-            problem 404 UNKNOWN_TOPIC_OR_PARTITION
-            """;
-
-    @SuppressWarnings("NullAway.Init")
-    private static TestNode node;
+    private static Path clients;
+    private static SecureNode node;
 
     @BeforeAll
-    static void generateAndStart() throws IOException {
-        Folders.delete(CLIENTS);
-        List<String> command = new ArrayList<>(List.of(
-                jdk("java"),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-jar",
-                Folders.target().resolve("generator/openapi-generator-cli.jar").toString(),
-                "batch",
-                "--fail-fast",
-                "--root-dir",
-                Folders.root().resolve("tests").toString()));
-        command.addAll(files(SETTINGS, ".yaml"));
-        run(command, Map.of(), Folders.root());
-        node = TestNode.start("clients");
+    static void generateAndStart(@TempDir Path scratch) throws IOException, GeneralSecurityException {
+        node = new SecureNode(scratch);
+        node.start();
+        clients = ClientTools.generate(scratch, "go", "java", "python", "typescript");
     }
 
     @AfterAll
@@ -69,13 +53,13 @@ class GeneratedClientsIT {
     }
 
     @Test
-    void java() throws IOException {
-        Path classes = CLIENTS.resolve("java-classes");
+    void java() throws IOException, GeneralSecurityException {
+        Path classes = clients.resolve("java-classes");
         List<String> libraries = files(Folders.target().resolve("generator"), ".jar");
         libraries.removeIf(jar -> jar.contains("openapi-generator-cli"));
         String classPath = String.join(File.pathSeparator, libraries);
         List<String> command = new ArrayList<>(List.of(
-                jdk("javac"),
+                ClientTools.jdk("javac"),
                 "-J-XX:+UseSerialGC",
                 "-J-XX:TieredStopAtLevel=1",
                 "-nowarn",
@@ -84,44 +68,53 @@ class GeneratedClientsIT {
                 classes.toString(),
                 "-cp",
                 classPath));
-        command.addAll(files(CLIENTS.resolve("java/src/main/java"), ".java"));
+        command.addAll(files(clients.resolve("java/src/main/java"), ".java"));
         command.add(EXAMPLES.resolve("Example.java").toString());
-        run(command, Map.of(), CLIENTS);
-        check(List.of(jdk("java"), "-cp", classes + File.pathSeparator + classPath, "Example"), "java", Map.of());
+        run(command, Map.of(), clients);
+        node.check(
+                "java", ClientTools.java("-cp", classes + File.pathSeparator + classPath, "Example"), Map.of(), GROUP);
     }
 
     @Test
-    void typescript() throws IOException {
-        Path program = CLIENTS.resolve("typescript-program");
-        Folders.copy(CLIENTS.resolve("typescript"), program.resolve("client"));
-        Files.copy(EXAMPLES.resolve("example.ts"), program.resolve("example.ts"));
-        Files.writeString(program.resolve("package.json"), "{\"type\":\"module\"}");
-        Path compiler = NodeModules.install("tests/typescript", "typescript").resolve("bin/tsc");
-        String options = "--strict --noUncheckedIndexedAccess --module nodenext --target es2022 --lib es2022,dom";
-        List<String> command = new ArrayList<>(List.of("node", compiler.toString()));
-        command.addAll(List.of(options.split(" ", -1)));
-        command.add("example.ts");
-        run(command, Map.of(), program);
-        check(List.of("node", program.resolve("example.js").toString()), "typescript", Map.of());
+    void typescript(@TempDir Path program) throws IOException, GeneralSecurityException {
+        Folders.copy(clients.resolve("typescript"), program.resolve("client"));
+        checkTypeScript("example", program, GROUP_AND_QUEUE);
     }
 
     @Test
-    void python() {
-        assumeTrue(
-                Commands.find("python3").isPresent()
-                        && Commands.run(LONG, List.of("python3", "-c", "import pydantic, urllib3, dateutil"))
-                                        .exit()
-                                == 0,
-                "python3 with pydantic, urllib3 and dateutil is not installed: the Python client is not run");
-        Map<String, String> environment =
-                Map.of("PYTHONPATH", CLIENTS.resolve("python").toString());
-        check(List.of("python3", EXAMPLES.resolve("example.py").toString()), "python", environment);
+    void openapiFetch(@TempDir Path program) throws IOException, GeneralSecurityException {
+        String generator = module("openapi-typescript", "bin/cli.js");
+        run(
+                List.of("node", generator, DOCUMENT, "--default-non-nullable=false", "-o", "schema.d.ts"),
+                Map.of(),
+                program);
+        Files.createSymbolicLink(program.resolve("node_modules"), Path.of(module("openapi-fetch", "..")));
+        checkTypeScript("example-openapi-fetch", program, "");
     }
 
     @Test
-    void go() throws IOException {
+    void heyApi(@TempDir Path program) throws IOException, GeneralSecurityException {
+        String generator = module("@hey-api/openapi-ts", "bin/run.js");
+        Folders.copy(ClientTools.SETTINGS, program.resolve("openapi/generators"));
+        Files.copy(Path.of(DOCUMENT), program.resolve("openapi/openapi.yaml"));
+        run(List.of("node", generator, "-f", "openapi/generators/hey-api.mjs"), Map.of(), program);
+        checkTypeScript("example-hey-api", program, "");
+    }
+
+    @Test
+    void python() throws IOException, GeneralSecurityException {
+        ClientTools.assumePython();
+        node.check(
+                "python",
+                List.of("python3", EXAMPLES.resolve("example.py").toString()),
+                Map.of("PYTHONPATH", clients.resolve("python").toString()),
+                GROUP_AND_QUEUE);
+    }
+
+    @Test
+    void go() throws IOException, GeneralSecurityException {
         assumeTrue(Commands.find("go").isPresent(), "Go is not installed: the Go client is not run");
-        Path program = CLIENTS.resolve("go-program");
+        Path program = clients.resolve("go-program");
         Files.createDirectories(program);
         Files.copy(EXAMPLES.resolve("example.go"), program.resolve("main.go"));
         Files.writeString(program.resolve("go.mod"), """
@@ -132,33 +125,37 @@ class GeneratedClientsIT {
                 """);
         List<String> unoptimized = List.of("go", "build", "-gcflags=all=-N -l -dwarf=false", "-o", "program");
         run(unoptimized, Map.of("GOFLAGS", "-mod=mod", "GOPROXY", "off"), program);
-        check(List.of(program.resolve("program").toString()), "go", Map.of());
+        node.check("go", List.of(program.resolve("program").toString()), Map.of(), GROUP);
     }
 
-    private static void check(List<String> program, String topic, Map<String, String> environment) {
-        List<String> command = new ArrayList<>(program);
-        command.add(node.rest().toString());
-        command.add(topic);
-        boolean worksAQueue = Set.of("python", "typescript").contains(topic);
-        assertThat(
-                run(command, environment, CLIENTS),
-                is(worksAQueue ? EXPECTED.replace("problem", "worked 2 dead 1\nproblem") : EXPECTED));
+    @Test
+    void theRecommendedRulesOfRedoclyReportNoError() throws IOException {
+        String report = run(
+                List.of(
+                        "node",
+                        module("@redocly/cli", "bin/cli.js"),
+                        "lint",
+                        "--extends=recommended",
+                        "--format=json",
+                        DOCUMENT),
+                Map.of("REDOCLY_TELEMETRY", "off", "REDOCLY_SUPPRESS_UPDATE_NOTICE", "true"),
+                clients);
+        assertThat(report, Rest.JSON.readTree(report).at("/totals/errors").asInt(-1), is(0));
     }
 
-    private static String run(List<String> command, Map<String, String> environment, Path folder) {
-        return Commands.run(LONG, command, new byte[0], environment, folder).orFail();
+    private static void checkTypeScript(String example, Path program, String extras)
+            throws IOException, GeneralSecurityException {
+        Files.copy(EXAMPLES.resolve(example + ".ts"), program.resolve("example.ts"));
+        Files.writeString(program.resolve("package.json"), "{\"type\":\"module\"}");
+        String options = "--strict --noUncheckedIndexedAccess --module nodenext --target es2022"
+                + " --lib es2022,dom,dom.iterable --skipDefaultLibCheck example.ts";
+        List<String> command = new ArrayList<>(List.of("node", module("typescript", "bin/tsc")));
+        command.addAll(List.of(options.split(" ", -1)));
+        run(command, Map.of(), program);
+        node.check(example, List.of("node", program.resolve("example.js").toString()), Map.of(), extras);
     }
 
-    private static String jdk(String program) {
-        return Path.of(System.getProperty("java.home"), "bin", program).toString();
-    }
-
-    private static List<String> files(Path folder, String suffix) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            return new ArrayList<>(files.map(Path::toString)
-                    .filter(name -> name.endsWith(suffix))
-                    .sorted()
-                    .toList());
-        }
+    private static String module(String name, String file) {
+        return NodeModules.install("tests/typescript", name).resolve(file).toString();
     }
 }

@@ -71,7 +71,7 @@ public final class Checkout {
     }
 
     /** Runs a command in the folder of the launcher. */
-    Commands.Result run(List<String> command) {
+    public Commands.Result run(List<String> command) {
         return Commands.run(DEADLINE, command, new byte[0], environment(), home);
     }
 }
