@@ -56,6 +56,7 @@ public final class TraceContext {
 
     /** Loaded only if the API is there. It leaves the global instance alone, which the application may not have set yet. */
     private static final class Propagation implements TextMapGetter<ConsumerRecord<?, ?>> {
+        @SuppressWarnings("MustBeClosedChecker")
         static Scope enter(ConsumerRecord<?, ?> record) {
             return W3CTraceContextPropagator.getInstance()
                     .extract(Context.current(), record, new Propagation())

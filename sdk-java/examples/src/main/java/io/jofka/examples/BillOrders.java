@@ -19,11 +19,13 @@ public final class BillOrders {
                         .topics("orders")
                         // an order is committed when this returns, and tried again if it throws
                         .start(order -> System.out.println("bill for " + order.key() + ": " + order.value()))) {
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-                listener.close();
-                System.out.println("left the group");
-            }));
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(listener)));
             listener.await();
         }
+    }
+
+    private static void stop(Listener listener) {
+        listener.close();
+        System.out.println("left the group");
     }
 }

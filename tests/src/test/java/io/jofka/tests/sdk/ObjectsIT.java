@@ -208,21 +208,21 @@ public class ObjectsIT {
         UUID guid = UUID.fromString(schema.guid());
         byte[] data = {14};
         try (Producer<String, byte[]> producer = client.producer(Serde.text(), Serde.bytes())) {
-            for (ByteBuffer id : List.of(
-                    ByteBuffer.allocate(5).put((byte) 0).putInt(schema.id()),
+            for (byte[] id : List.of(
+                    ByteBuffer.allocate(5).put((byte) 0).putInt(schema.id()).array(),
                     ByteBuffer.allocate(17)
                             .put((byte) 1)
                             .putLong(guid.getMostSignificantBits())
-                            .putLong(guid.getLeastSignificantBits()))) {
+                            .putLong(guid.getLeastSignificantBits()).array())) {
                 producer.send(
                                 "forms",
-                                ByteBuffer.allocate(id.limit() + 1)
-                                        .put(id.array())
+                                ByteBuffer.allocate(id.length + 1)
+                                        .put(id)
                                         .put(data)
                                         .array())
                         .join();
                 producer.send(new ProducerRecord<String, byte[]>("forms", null, data)
-                                .with(new Header("__value_schema_id", id.array())))
+                                .with(new Header("__value_schema_id", id)))
                         .join();
             }
         }

@@ -171,16 +171,24 @@ class PrintedProgramsIT {
 
     private void signal(List<Program> readers, JofkaClient client) throws IOException {
         awaitAll(readers, program -> program.has("awaits-terminate"));
+        forget(readers, "terminating");
         readers.forEach(program -> program.process.destroy());
         readers.forEach(program -> Await.until(TIMEOUT, program::toString, () -> program.has("terminating")));
         Files.createFile(folder.resolve("after-terminate"));
         readers.forEach(Program::awaitExit);
+        forget(readers, "awaits-kill");
         endSessions(client);
 
         awaitAll(readers, program -> program.has("awaits-kill"));
         kill();
         Files.createFile(folder.resolve("after-kill"));
         endSessions(client);
+    }
+
+    private static void forget(List<Program> some, String event) throws IOException {
+        for (Program program : some) {
+            Files.deleteIfExists(program.home.resolve(event));
+        }
     }
 
     /** Spares the test the session timeout of members that have died. */
