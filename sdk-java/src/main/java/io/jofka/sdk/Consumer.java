@@ -40,7 +40,7 @@ public interface Consumer<K, V> extends AutoCloseable {
      * Returns the next records as soon as some are available, or an empty list after {@code longest} or {@link
      * #wakeUp}. Rebalances take effect during this call. While no node responds, it warns and returns no records.
      *
-     * @throws io.jofka.sdk.error.UnreadableRecordException if the next record cannot be deserialized; see {@link
+     * @throws io.jofka.sdk.error.DataException if the next record cannot be deserialized; see {@link
      *     ConsumerConfig#onUnreadable}
      */
     List<ConsumerRecord<K, V>> poll(Duration longest);

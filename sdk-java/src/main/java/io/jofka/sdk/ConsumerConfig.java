@@ -2,7 +2,7 @@ package io.jofka.sdk;
 
 import io.jofka.sdk.consume.MemberSettings;
 import io.jofka.sdk.consume.ReadSettings;
-import io.jofka.sdk.error.UnreadableRecordException;
+import io.jofka.sdk.error.UnreadableRecord;
 import io.jofka.sdk.runtime.Timeouts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ public final class ConsumerConfig {
     private Duration sessionTimeout = Duration.ofSeconds(45);
     private Duration maxPollInterval = Duration.ofMinutes(5);
     private Optional<String> assignor = Optional.empty();
-    private Optional<java.util.function.Consumer<UnreadableRecordException>> onUnreadable = Optional.empty();
+    private Optional<java.util.function.Consumer<UnreadableRecord>> onUnreadable = Optional.empty();
     private final List<Interceptor> interceptors = new ArrayList<>(0);
 
     /** Where to start reading if no offset is committed, or if the log no longer has the offset. */
@@ -167,9 +167,9 @@ public final class ConsumerConfig {
 
     /**
      * Passes the records that cannot be deserialized to this handler, for example to log or park them. If it returns, the record is
-     * skipped. By default, {@code poll} throws the exception until you seek past the record.
+     * skipped. By default, {@code poll} throws a {@code DataException} until you seek past the record.
      */
-    public ConsumerConfig onUnreadable(java.util.function.Consumer<UnreadableRecordException> handler) {
+    public ConsumerConfig onUnreadable(java.util.function.Consumer<UnreadableRecord> handler) {
         onUnreadable = Optional.of(handler);
         return this;
     }
@@ -180,7 +180,7 @@ public final class ConsumerConfig {
             int maxRecords,
             Optional<Duration> autoCommit,
             List<Interceptor> interceptors,
-            Optional<java.util.function.Consumer<UnreadableRecordException>> onUnreadable) {
+            Optional<java.util.function.Consumer<UnreadableRecord>> onUnreadable) {
         Polling withoutAutoCommit() {
             return new Polling(group, maxRecords, Optional.empty(), interceptors, onUnreadable);
         }

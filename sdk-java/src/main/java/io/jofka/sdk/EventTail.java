@@ -4,7 +4,6 @@ import io.jofka.sdk.consume.FetchedRecord;
 import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.ProblemException;
-import io.jofka.sdk.error.UnreadableRecordException;
 import io.jofka.sdk.http.Backoff;
 import io.jofka.sdk.http.EventStream;
 import io.jofka.sdk.http.HttpRequest;
@@ -98,10 +97,10 @@ final class EventTail<K, V> implements Tail<K, V> {
                 pass(arrival);
             }
             return record;
-        } catch (UnreadableRecordException unreadable) {
-            pass(arrival);
-            throw unreadable;
         } catch (JofkaException failure) {
+            if (RecordReader.isUnreadable(failure)) {
+                pass(arrival);
+            }
             if (!failure.isTransient() || Thread.currentThread().isInterrupted()) {
                 throw failure;
             }

@@ -2,7 +2,6 @@ package io.jofka.sdk;
 
 import io.jofka.sdk.consume.FetchedRecord;
 import io.jofka.sdk.error.JofkaException;
-import io.jofka.sdk.error.UnreadableRecordException;
 import io.jofka.sdk.runtime.RateLimitedLog;
 import io.jofka.sdk.runtime.Timeouts;
 import java.lang.System.Logger;
@@ -57,11 +56,12 @@ record JobRunner<K, V>(
         Job<K, V> job;
         try {
             job = new Job<>(reader.batch(List.of(stored)).read(0), deliveryCount);
-        } catch (UnreadableRecordException unreadable) {
-            LOG.log(Level.WARNING, "A job of queue " + calls.queue() + " is rejected. " + unreadable.getMessage());
-            return Map.of("action", "reject", "reason", String.valueOf(unreadable.getMessage()));
-        } catch (Throwable notItsFault) {
-            outages.warn(name + " cannot be read now, and is given back: " + notItsFault);
+        } catch (Throwable failure) {
+            if (RecordReader.isUnreadable(failure)) {
+                LOG.log(Level.WARNING, "A job of queue " + calls.queue() + " is rejected. " + failure.getMessage());
+                return Map.of("action", "reject", "reason", String.valueOf(failure.getMessage()));
+            }
+            outages.warn(name + " cannot be read now, and is given back: " + failure);
             return Job.GIVEN_BACK;
         }
         TraceContext.Scope trace = TraceContext.enter(job.record());

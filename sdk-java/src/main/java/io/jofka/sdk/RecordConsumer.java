@@ -12,8 +12,9 @@ import io.jofka.sdk.consume.PartitionName;
 import io.jofka.sdk.consume.Poller;
 import io.jofka.sdk.consume.ReadSettings;
 import io.jofka.sdk.consume.UnconfirmedRecords;
+import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.JofkaException;
-import io.jofka.sdk.error.UnreadableRecordException;
+import io.jofka.sdk.error.UnreadableRecord;
 import io.jofka.sdk.http.Nodes;
 import io.jofka.sdk.metrics.ClientMetrics;
 import io.jofka.sdk.metrics.TaggedMeter;
@@ -171,8 +172,9 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
             for (; done < fetched.size(); done++) {
                 try {
                     records.add(batch.read(done));
-                } catch (UnreadableRecordException unreadable) {
-                    polling.onUnreadable().orElseThrow(() -> unreadable).accept(unreadable);
+                } catch (DataException failure) {
+                    UnreadableRecord unreadable = failure.unreadableRecord().orElseThrow(() -> failure);
+                    polling.onUnreadable().orElseThrow(() -> failure).accept(unreadable);
                 }
             }
         } catch (Throwable failure) {

@@ -8,7 +8,7 @@ import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.error.UnreachableException;
-import io.jofka.sdk.error.UnreadableRecordException;
+import io.jofka.sdk.error.UnreadableRecord;
 import io.jofka.sdk.json.Json;
 import java.io.InterruptedIOException;
 import java.net.SocketException;
@@ -48,8 +48,8 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
         }
 
         /**
-         * @throws UnreadableRecordException if the record is at fault
-         * @throws JofkaException of another kind if a request has failed, which says nothing about the record
+         * @throws DataException with an unreadable record if the record is at fault
+         * @throws JofkaException otherwise if a request has failed, which says nothing about the record
          */
         ConsumerRecord<K, V> read(int index) {
             FetchedRecord stored = records.get(index);
@@ -219,17 +219,24 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
         }
     }
 
-    private static UnreadableRecordException unreadable(
+    private static DataException unreadable(
             FetchedRecord stored, String what, String reason, @Nullable Throwable cause) {
         LogRecord record = stored.record();
-        return new UnreadableRecordException(
+        return new DataException(
                 what + " at offset " + record.offset() + " of " + stored.partition() + ": " + reason,
-                stored.partition().topic(),
-                stored.partition().partition(),
-                record.offset(),
-                bytes(record.key()),
-                bytes(record.value()),
+                new UnreadableRecord(
+                        stored.partition().topic(),
+                        stored.partition().partition(),
+                        record.offset(),
+                        bytes(record.key()),
+                        bytes(record.value()),
+                        reason),
                 cause);
+    }
+
+    /** Whether {@link Batch#read} has failed because of the record. */
+    static boolean isUnreadable(Throwable failure) {
+        return failure instanceof DataException data && data.unreadableRecord().isPresent();
     }
 
     private static <A, B> ConsumerRecord<A, B> record(

@@ -15,7 +15,7 @@ public interface Tail<K, V> extends AutoCloseable {
      * Returns the next record; null if none arrives within {@code longest} or the tail is closed. While no node responds,
      * the tail warns and waits.
      *
-     * @throws io.jofka.sdk.error.UnreadableRecordException if a record cannot be deserialized; the next call continues after it
+     * @throws io.jofka.sdk.error.DataException if a record cannot be deserialized; the next call continues after it
      * @throws io.jofka.sdk.error.JofkaException if the topic can no longer be followed
      */
     @Nullable

@@ -1,8 +1,8 @@
 package io.jofka.sdk;
 
 import io.jofka.sdk.consume.FetchedRecord;
+import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.JofkaException;
-import io.jofka.sdk.error.UnreadableRecordException;
 import io.jofka.sdk.listen.Dispatcher;
 import io.jofka.sdk.listen.Turn;
 import java.lang.System.Logger;
@@ -81,10 +81,13 @@ record TurnRunner<K, V>(
         ConsumerRecord<K, V> record;
         try {
             record = batch.read(index);
-        } catch (UnreadableRecordException unreadable) {
-            return dispatcher.resume(turn) ? unreadable(turn, unreadable) : Next.LEAVE;
-        } catch (JofkaException | LinkageError | VirtualMachineError notItsFault) {
-            return dispatcher.resume(turn) ? postpone(turn, "cannot be read now", notItsFault) : Next.LEAVE;
+        } catch (JofkaException | LinkageError | VirtualMachineError failure) {
+            if (!dispatcher.resume(turn)) {
+                return Next.LEAVE;
+            }
+            return RecordReader.isUnreadable(failure)
+                    ? unreadable(turn, (DataException) failure)
+                    : postpone(turn, "cannot be read now", failure);
         } catch (Throwable ofInterceptor) {
             return failed(turn, ofInterceptor);
         }
@@ -128,7 +131,7 @@ record TurnRunner<K, V>(
         return deadLetter(turn, attempts, why);
     }
 
-    private Next unreadable(Turn turn, UnreadableRecordException why) {
+    private Next unreadable(Turn turn, DataException why) {
         return switch (settings.unreadable()) {
             case STOP -> {
                 stop.accept(why);

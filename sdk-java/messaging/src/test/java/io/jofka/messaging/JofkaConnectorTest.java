@@ -16,8 +16,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.helidon.config.mp.MpConfigSources;
 import io.jofka.sdk.ConsumerRecord;
 import io.jofka.sdk.ProducerRecord;
+import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.JofkaException;
-import io.jofka.sdk.error.UnreadableRecordException;
 import io.jofka.testing.EmbeddedNode;
 import io.jofka.testing.JofkaExtension;
 import java.util.HashMap;
@@ -190,7 +190,7 @@ class JofkaConnectorTest {
                 subscribe("unreadable", "value-type=" + Order.class.getName()).request(3);
         inbox.take(1).get(0).ack();
 
-        assertThat(inbox.failure.get(DEADLINE_SECONDS, SECONDS), instanceOf(UnreadableRecordException.class));
+        assertThat(inbox.failure.get(DEADLINE_SECONDS, SECONDS), instanceOf(DataException.class));
         assertThat(topic.committed("unreadable"), contains(1L));
         assertThat(inbox.messages, empty());
     }

@@ -27,7 +27,8 @@ import io.jofka.sdk.Tail;
 import io.jofka.sdk.TailConfig;
 import io.jofka.sdk.TopicPartition;
 import io.jofka.sdk.Worker;
-import io.jofka.sdk.error.UnreadableRecordException;
+import io.jofka.sdk.error.DataException;
+import io.jofka.sdk.error.UnreadableRecord;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.TestNode;
@@ -141,7 +142,9 @@ class ConsumerSafetyIT {
         try (Consumer<String, Integer> consumer = client.consumer("seeking", Serde.text(), NUMBERS)) {
             consumer.subscribe("unreadable");
             assertThat(poll(consumer), contains(0));
-            UnreadableRecordException e = assertThrows(UnreadableRecordException.class, () -> poll(consumer));
+            UnreadableRecord e = assertThrows(DataException.class, () -> poll(consumer))
+                    .unreadableRecord()
+                    .orElseThrow();
             assertThat(e.value(), is("text".getBytes(StandardCharsets.UTF_8)));
             consumer.seek(new TopicPartition(e.topic(), e.partition()), e.offset() + 1);
             assertThat(poll(consumer), contains(2));

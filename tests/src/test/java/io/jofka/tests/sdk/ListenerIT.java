@@ -19,8 +19,8 @@ import io.jofka.sdk.Listener;
 import io.jofka.sdk.ListenerBuilder;
 import io.jofka.sdk.Producer;
 import io.jofka.sdk.Serde;
+import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.UnreachableException;
-import io.jofka.sdk.error.UnreadableRecordException;
 import io.jofka.sdk.metrics.ClientMetrics;
 import io.jofka.sdk.metrics.TaggedMeter;
 import io.jofka.tests.harness.Await;
@@ -161,7 +161,9 @@ class ListenerIT {
         sdk.send("stopping", 0, "text", "1", "5");
         try (Listener listener = listener("stopping").start(ListenerIT::failSome)) {
             assertThat(
-                    assertThrows(UnreadableRecordException.class, () -> listener.await(DEADLINE))
+                    assertThrows(DataException.class, () -> listener.await(DEADLINE))
+                            .unreadableRecord()
+                            .orElseThrow()
                             .offset(),
                     is(1L));
             assertThat(listener.isRunning(), is(false));

@@ -130,13 +130,13 @@ class PrintedProgramsIT {
         NodeProcess node = NodeProcess.start(NodeOptions.fresh("printed").withProperty("jofka.groups.partitions", "1"));
         try (SdkFixture sdk = new SdkFixture(JofkaClient.connect(node.rest().toString()))) {
             // one partition, so that the handlers meet their faults in order
-            List.of("orders", "orders-dead", "priced")
+            List.of("orders", "orders-dead", "copy")
                     .forEach(topic -> sdk.client.admin().topics().create(topic, 1));
             sdk.client.admin().queues().set("mailer", "orders");
             node.stop();
             programs.add(new Program("listener", PageCode.after(GUIDE, "## Listener"), node));
             programs.add(new Program("loop", PageCode.after(GUIDE, "## Consumer"), node));
-            programs.add(new Program("pricing", PageCode.after(GUIDE, "## Transactions"), node));
+            programs.add(new Program("copiers", PageCode.after(GUIDE, "## Transactions"), node));
             programs.add(new Program("tail", PageCode.after(GUIDE, "## Follow a topic"), node));
             programs.add(new Program("worker", PageCode.after("docs/use/queues.md", "## Java"), node));
             List<Program> readers = List.copyOf(programs);
@@ -156,8 +156,8 @@ class PrintedProgramsIT {
             awaitAll(readers, program -> program.handled().equals(ALL));
             sdk.awaitCommitted("listener", ALL.size());
             sdk.awaitCommitted("loop", ALL.size());
-            sdk.awaitCommitted("pricing", ALL.size());
-            assertThat(ids(node, "priced"), is(ALL));
+            sdk.awaitCommitted("copiers", ALL.size());
+            assertThat(ids(node, "copy"), is(ALL));
             assertThat(ids(node, "orders-dead"), empty());
             Program search = new Program(
                     "search", PageCode.after(GUIDE, "## Search").replace("value.total > 100", "value.id > 38"), node);
@@ -193,7 +193,7 @@ class PrintedProgramsIT {
 
     /** Spares the test the session timeout of members that have died. */
     private static void endSessions(JofkaClient client) {
-        for (String group : List.of("listener", "loop", "pricing")) {
+        for (String group : List.of("listener", "loop", "copiers")) {
             client.admin()
                     .groups()
                     .members(group)

@@ -211,7 +211,7 @@ class SdkTransactionsIT {
         return PageCode.compile(
                 folder.resolve(id),
                 "Loop",
-                "import io.jofka.sdk.*; import java.time.*; import java.util.*; public class Loop { public static volatile boolean running = true; public static void run(JofkaClient client) {"
+                "import io.jofka.sdk.*; import java.time.*; import java.util.*; public class Loop { public static volatile boolean running = true; static String enrich(String value) { return value; } public static void run(JofkaClient client) {"
                         + loop + "}}");
     }
 
