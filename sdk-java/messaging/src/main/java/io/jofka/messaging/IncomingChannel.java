@@ -8,6 +8,7 @@ import io.jofka.sdk.JofkaClient;
 import io.jofka.sdk.RebalanceListener;
 import io.jofka.sdk.Serde;
 import io.jofka.sdk.TopicPartition;
+import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.JofkaException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -118,7 +119,9 @@ final class IncomingChannel implements Subscription, RebalanceListener {
                 .orElse(null);
         if (letters != null) {
             config.interceptor(letters)
-                    .onUnreadable(why -> letters.send(letters.stored(why.topic(), why.partition(), why.offset()), why)
+                    .onUnreadable(record -> letters.send(
+                                    letters.stored(record.topic(), record.partition(), record.offset()),
+                                    new DataException("Cannot deserialize the record: " + record.reason(), null))
                             .join());
         }
         this.deadLetters = letters;
