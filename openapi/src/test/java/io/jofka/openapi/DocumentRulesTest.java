@@ -253,11 +253,14 @@ class DocumentRulesTest {
 
     @Test
     void enumEntriesThatClashInKotlinHaveOtherNames() {
-        Document.walk("", document.root(), (at, node) -> node.path("enum").forEach(entry -> {
-            if (MEMBERS_OF_KOTLIN_ENUMS.contains(entry.asText()) && !node.has("x-enum-varnames")) {
-                faults.add(at + ": " + entry + " needs x-enum-varnames");
-            }
-        }));
+        Document.walk(
+                "",
+                document.root(),
+                (at, node) -> node.path("enum").forEach(entry -> {
+                    if (MEMBERS_OF_KOTLIN_ENUMS.contains(entry.asText()) && !node.has("x-enum-varnames")) {
+                        faults.add(at + ": " + entry + " needs x-enum-varnames");
+                    }
+                }));
         assertThat(faults, empty());
     }
 

@@ -107,7 +107,10 @@ class PartitionLanesSim {
                     .mapToLong(at ->
                             at.getValue() - lanes.firstUnhandled(at.getKey()).orElse(at.getValue()))
                     .sum();
-            assertThat(held + " offsets are held", held / STRIDE <= MAX_RECORDS || paused.containsAll(positions.keySet()), is(true));
+            assertThat(
+                    held + " offsets are held",
+                    held / STRIDE <= MAX_RECORDS || paused.containsAll(positions.keySet()),
+                    is(true));
         }
 
         private void take() {

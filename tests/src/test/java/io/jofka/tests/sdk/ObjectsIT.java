@@ -213,7 +213,8 @@ public class ObjectsIT {
                     ByteBuffer.allocate(17)
                             .put((byte) 1)
                             .putLong(guid.getMostSignificantBits())
-                            .putLong(guid.getLeastSignificantBits()).array())) {
+                            .putLong(guid.getLeastSignificantBits())
+                            .array())) {
                 producer.send(
                                 "forms",
                                 ByteBuffer.allocate(id.length + 1)
