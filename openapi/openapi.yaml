@@ -396,8 +396,8 @@ paths:
       operationId: encodeRecords
       x-right: write topic
       tags: [Topics]
-      summary: Encode plain JSON with the newest schemas of a topic
-      description: For clients that build record batches themselves. Nothing is stored.
+      summary: Encode plain JSON with the schemas of a topic
+      description: For clients that build record batches themselves. Nothing is stored. An Avro or Protobuf value gets the newest version that it fits, anything else the newest version.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/EncodeRequest'}}}}
       responses:
         '200': {description: The converted records, content: {application/json: {schema: {$ref: '#/components/schemas/ConvertedRecords'}}}}
@@ -3008,6 +3008,8 @@ components:
       required: [records]
       properties:
         records: {type: array, minItems: 1, maxItems: 1000, items: {$ref: '#/components/schemas/EncodedRecord'}}
+        keyFields: {type: array, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 1000}, description: "Like valueFields"}
+        valueFields: {type: array, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 1000}, description: "The fields that the reader expects, such as address.city. Avro and Protobuf data that lacks some is shown as the version of the schema that has most of them"}
     EncodedRecord:
       type: object
       properties:

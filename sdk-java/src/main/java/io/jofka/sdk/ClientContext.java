@@ -8,10 +8,22 @@ import io.jofka.sdk.metrics.TaggedMeter;
 import java.util.Map;
 
 /** What the producers, consumers, listeners and workers of one client share. */
-record ClientContext(Nodes nodes, TopicLeaders topics, Admin admin, SchemaConversions schemas, ClientMetrics metrics) {
+record ClientContext(
+        Nodes nodes,
+        TopicLeaders topics,
+        Admin admin,
+        SchemaConversions schemas,
+        DelayChecks delays,
+        ClientMetrics metrics) {
     static ClientContext of(Nodes nodes, ClientMetrics metrics) {
         Admin admin = new Admin(nodes);
-        return new ClientContext(nodes, new TopicLeaders(nodes), admin, new SchemaConversions(nodes, admin), metrics);
+        return new ClientContext(
+                nodes,
+                new TopicLeaders(nodes),
+                admin,
+                new SchemaConversions(nodes, admin),
+                new DelayChecks(nodes),
+                metrics);
     }
 
     /** @param outcome as listed at {@link TaggedMeter#HANDLER_RECORDS} */

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 /** The end of a listener or worker, and the first reason why it has stopped by itself. Thread-safe. */
 final class Completion {
     private final CountDownLatch ended = new CountDownLatch(1);
-    private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
+    private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
-    /** Returns whether this is the first failure. */
-    boolean fail(RuntimeException why) {
+    /** Returns whether this is the first failure. Needs no memory, of which there may be none. */
+    boolean fail(Throwable why) {
         return failure.compareAndSet(null, why);
     }
 
@@ -26,9 +26,9 @@ final class Completion {
         if (!ended.await(Timeouts.bounded(longest).toNanos(), TimeUnit.NANOSECONDS)) {
             return false;
         }
-        RuntimeException why = failure.get();
+        Throwable why = failure.get();
         if (why != null) {
-            throw why;
+            throw why instanceof RuntimeException known ? known : new IllegalStateException("Stopped by " + why, why);
         }
         return true;
     }

@@ -2,6 +2,7 @@ package io.jofka.sdk;
 
 import io.jofka.api.batch.Compression;
 import io.jofka.sdk.consume.FetchedRecord;
+import io.jofka.sdk.error.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -17,15 +18,20 @@ final class DeadLetters {
 
     private final String group;
     private final String topic;
-    private final RecordProducer<byte[], byte[]> producer;
+    private final RecordProducer<byte[], byte[]> compressed;
+    private final RecordProducer<byte[], byte[]> uncompressed;
 
     DeadLetters(ClientContext context, String group, String topic) {
         this.group = group;
         this.topic = topic;
         // the original may have fitted its topic only because it was compressed
-        ProducerConfig config = new ProducerConfig().compression(Compression.GZIP);
-        this.producer =
-                new RecordProducer<>(context, config, config.settings(), Serde.bytes(), Serde.bytes(), closed -> {});
+        this.compressed = producer(context, Compression.GZIP);
+        this.uncompressed = producer(context, Compression.NONE);
+    }
+
+    private static RecordProducer<byte[], byte[]> producer(ClientContext context, Compression codec) {
+        ProducerConfig config = new ProducerConfig().compression(codec);
+        return new RecordProducer<>(context, config, config.settings(), Serde.bytes(), Serde.bytes(), closed -> {});
     }
 
     String topic() {
@@ -42,6 +48,20 @@ final class DeadLetters {
         headers.add(Header.of(PREFIX + "group", group));
         headers.add(Header.of(PREFIX + "delivery.count", Integer.toString(attempts)));
         headers.add(Header.of(PREFIX + "message", shortened(why.toString())));
+        try {
+            send(compressed, record, headers);
+        } catch (ExecutionException e) {
+            if (!(e.getCause() instanceof ProblemException refusal
+                    && refusal.problem().status() == 413)) {
+                throw e;
+            }
+            // an incompressible record may have no room for more
+            send(uncompressed, record, record.headers());
+        }
+    }
+
+    private void send(Producer<byte[], byte[]> producer, ConsumerRecord<byte[], byte[]> record, List<Header> headers)
+            throws InterruptedException, ExecutionException {
         CompletableFuture<Boolean> copied = new CompletableFuture<>();
         producer.send(
                 new ProducerRecord<>(topic, null, null, record.key(), record.value(), headers), (place, failure) -> {
@@ -62,6 +82,7 @@ final class DeadLetters {
 
     /** Copies that are not stored by now belong to records that stay uncommitted. */
     void close() {
-        producer.abandon();
+        compressed.abandon();
+        uncompressed.abandon();
     }
 }

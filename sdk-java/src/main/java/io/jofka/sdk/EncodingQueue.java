@@ -5,30 +5,39 @@ import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.UnreachableException;
 import io.jofka.sdk.produce.BufferSpace;
+import io.jofka.sdk.produce.CallbackQueue;
 import io.jofka.sdk.produce.PendingRecord;
 import io.jofka.sdk.produce.ProduceSettings;
 import io.jofka.sdk.produce.RecordAccumulator;
 import io.jofka.sdk.runtime.Threads;
 import io.jofka.sdk.runtime.Timeouts;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records for typed topics that wait for a node to encode them, many in one request. They reach the accumulator in their order,
+ * Records for topics that may be typed. They wait for a node to encode them, many in one request. They reach the accumulator in their order,
  * and one that does not fit its schema fails alone. Thread-safe.
  */
 final class EncodingQueue {
+    private static final Duration DRAIN_TIME = Duration.ofMillis(5);
+
     private final SchemaConversions schemas;
     private final RecordAccumulator accumulator;
     private final ProduceSettings settings;
     private final BufferSpace space;
+    private final CallbackQueue failures = new CallbackQueue();
+    /** The number of records of each topic that have not reached the accumulator or failed. */
+    private final Map<String, Integer> held = new ConcurrentHashMap<>();
+
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition progress = lock.newCondition();
     /** This and all fields below are guarded by the lock. Records leave it when their request has ended. */
@@ -64,6 +73,7 @@ final class EncodingQueue {
                 throw new IllegalStateException("The producer is closed.");
             }
             waiting.add(entry);
+            held.merge(topic, 1, Integer::sum);
             added++;
             if (!isRunning) {
                 isRunning = true;
@@ -74,16 +84,30 @@ final class EncodingQueue {
         }
     }
 
+    /**
+     * Whether a record for this topic may go straight to the accumulator without overtaking others. Waits a moment for those, or
+     * a fast producer would never get off this path.
+     */
+    boolean isClearOf(String topic) {
+        try {
+            return !held.containsKey(topic) || (flush(Timeouts.endNanos(DRAIN_TIME)) && !held.containsKey(topic));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
     private void run() {
         for (List<Entry> entries = next(); !entries.isEmpty(); entries = next()) {
             try {
                 List<ConvertedRecord> results = encode(entries);
                 for (int i = 0; i < Math.min(results.size(), entries.size()); i++) {
-                    ConvertedRecord result = results.get(i);
-                    take(entry -> append(entry, result));
+                    if (takeFirst(entries.get(i))) {
+                        append(entries.get(i), results.get(i));
+                    }
                 }
-            } catch (RuntimeException e) {
-                entries.forEach(same -> take(entry -> entry.record().callback().failed(notSent(e))));
+            } catch (RuntimeException | Error e) {
+                entries.stream().filter(this::takeFirst).forEach(entry -> fail(entry, notSent(e)));
             }
         }
     }
@@ -137,38 +161,46 @@ final class EncodingQueue {
                             encoded(result.valueBase64(), plain.value()),
                             plain.headers(),
                             plain.callback()));
-        } catch (RuntimeException e) {
-            plain.callback().failed(notSent(e));
+        } catch (RuntimeException | Error e) {
+            fail(entry, notSent(e));
+            return;
         }
+        release(entry);
+        settle();
+    }
+
+    private void fail(Entry entry, JofkaException why) {
+        release(entry);
+        failures.add(1, only -> entry.record().callback().failed(why), this::settle);
     }
 
     private static byte @Nullable [] encoded(@Nullable String base64, byte @Nullable [] otherwise) {
         return base64 == null ? otherwise : Base64.getDecoder().decode(base64);
     }
 
-    private static JofkaException notSent(RuntimeException why) {
+    private static JofkaException notSent(Throwable why) {
         return why instanceof JofkaException known && !known.isOutcomeUnknown()
                 ? known
                 : new UnreachableException("The record was not sent. " + why.getMessage(), why);
     }
 
-    /** Passes the first record to the action, unless {@link #close} has taken it. */
-    private void take(java.util.function.Consumer<Entry> action) {
-        Entry entry;
+    /** Takes the record if it is the first that waits. It is not if {@link #close} has taken it. */
+    @SuppressWarnings("ReferenceEquality")
+    private boolean takeFirst(Entry entry) {
         lock.lock();
         try {
-            entry = waiting.poll();
+            return waiting.peek() == entry && waiting.poll() != null;
         } finally {
             lock.unlock();
         }
-        if (entry != null) {
-            action.accept(entry);
-            settle(entry);
-        }
     }
 
-    private void settle(Entry entry) {
+    private void release(Entry entry) {
         space.giveBack(entry.heldBytes());
+        held.computeIfPresent(entry.topic(), (topic, count) -> count == 1 ? null : count - 1);
+    }
+
+    private void settle() {
         lock.lock();
         try {
             passed++;
@@ -212,9 +244,6 @@ final class EncodingQueue {
         } finally {
             lock.unlock();
         }
-        for (Entry entry : rest) {
-            entry.record().callback().failed(new UnreachableException("The producer was closed.", null));
-            settle(entry);
-        }
+        rest.forEach(entry -> fail(entry, new UnreachableException("The producer was closed.", null)));
     }
 }

@@ -14,6 +14,8 @@ import io.jofka.sdk.runtime.RateLimitedLog;
 import io.jofka.sdk.runtime.Threads;
 import io.jofka.sdk.runtime.Timeouts;
 import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * ends.
  */
 final class EventTail<K, V> implements Tail<K, V> {
+    private static final Logger LOG = System.getLogger("io.jofka.sdk");
     private static final int AHEAD = 1_000;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -149,7 +152,7 @@ final class EventTail<K, V> implements Tail<K, V> {
             }
         } catch (JofkaException failure) {
             end(new Arrival(at, Map.of(), failure));
-        } catch (RuntimeException failure) {
+        } catch (RuntimeException | Error failure) {
             end(new Arrival(at, Map.of(), new DataException("The tail failed: " + failure, failure)));
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
@@ -174,13 +177,23 @@ final class EventTail<K, V> implements Tail<K, V> {
         return at.isEmpty() ? request : request.header("Last-Event-ID", at);
     }
 
-    private static Arrival arrival(String at, EventStream.Event event) {
+    private Arrival arrival(String at, EventStream.Event event) {
         return switch (event.name()) {
             case "record" -> new Arrival(at, Json.members(event.data().getBytes(StandardCharsets.UTF_8)), null);
             case "problem" -> {
                 ProblemException problem = new ProblemException(
                         Problems.read(Json.members(event.data().getBytes(StandardCharsets.UTF_8))));
                 yield new Arrival(at, Map.of(), problem.isRetriable() ? null : problem);
+            }
+            case "lagged" -> {
+                Object gap = Json.members(event.data().getBytes(StandardCharsets.UTF_8))
+                        .get("gap");
+                if (gap != null) {
+                    LOG.log(
+                            Level.WARNING,
+                            "Records of topic '" + config.topic() + "' were deleted before the tail read them: " + gap);
+                }
+                yield new Arrival(at, Map.of(), null);
             }
             default -> new Arrival(at, Map.of(), null);
         };

@@ -46,6 +46,7 @@ final class GroupListener<K, V> implements Listener {
 
     private CompletableFuture<?> commit = CompletableFuture.completedFuture(null);
     private boolean hasCheckedTopics;
+    private boolean arePositionsSafe = true;
 
     GroupListener(
             ClientContext context,
@@ -95,9 +96,9 @@ final class GroupListener<K, V> implements Listener {
             try {
                 poll();
             } catch (RuntimeException | Error e) {
-                fail(e instanceof RuntimeException known ? known : new IllegalStateException(e.toString(), e));
+                fail(e);
             }
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             fail(e);
         } finally {
             if (deadLetters != null) {
@@ -112,7 +113,10 @@ final class GroupListener<K, V> implements Listener {
         long tickNanos = System.nanoTime();
         while (!dispatcher.isClosed()) {
             List<FetchedRecord> records = consumer.pollStored(TICK);
+            // if this fails, the positions have passed records that no lane knows
+            arePositionsSafe = false;
             apply(dispatcher.add(records));
+            arePositionsSafe = true;
             if (System.nanoTime() - tickNanos >= TICK.toNanos()) {
                 tickNanos = System.nanoTime();
                 for (Turn overdue : dispatcher.supervise(settings.maxHandlerTime())) {
@@ -197,7 +201,7 @@ final class GroupListener<K, V> implements Listener {
 
         private Map<PartitionName, Long> release(Set<PartitionName> names, Duration timeout) {
             Map<PartitionName, Long> positions = consumer.fetcher().positions();
-            positions.keySet().retainAll(names);
+            positions.keySet().retainAll(arePositionsSafe ? names : Set.of());
             paused.removeAll(names);
             Map<PartitionName, Long> offsets = dispatcher.release(names, positions, timeout);
             if (dispatcher.isRunning(names)) {
@@ -214,11 +218,12 @@ final class GroupListener<K, V> implements Listener {
         }
     }
 
-    private void fail(RuntimeException why) {
-        if (completion.fail(why)) {
-            LOG.log(Level.ERROR, "The listener of group '" + settings.group() + "' stops: " + why.getMessage(), why);
-        }
+    private void fail(Throwable why) {
+        boolean isFirst = completion.fail(why);
         stop(false);
+        if (isFirst) {
+            LOG.log(Level.ERROR, "The listener of group '" + settings.group() + "' stops: " + why, why);
+        }
     }
 
     private void stop(boolean aborts) {

@@ -1,8 +1,8 @@
 package io.jofka.sdk;
 
-import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -26,7 +26,23 @@ final class JsonMapping<T> implements Serde<T> {
     /** The type as {@link #read} takes it. */
     private final Object type;
 
-    private JsonMapping(Object mapper, Method write, Method read, Object type) {
+    private final Class<T> mapped;
+    private volatile @Nullable List<String> fields;
+
+    /** Shows how a mapper names fields. */
+    public record Probe(int twoWords) {}
+
+    /** The mapper cannot work with the class, whatever the data is. */
+    static final class UnmappableClass extends IllegalStateException {
+        private static final long serialVersionUID = 1;
+
+        UnmappableClass(Throwable cause) {
+            super(cause.getMessage(), cause);
+        }
+    }
+
+    private JsonMapping(Object mapper, Method write, Method read, Class<T> mapped, Object type) {
+        this.mapped = mapped;
         this.mapper = mapper;
         this.write = write;
         this.read = read;
@@ -47,6 +63,7 @@ final class JsonMapping<T> implements Serde<T> {
                         mapper,
                         api.getMethod("toJson", Object.class),
                         api.getMethod("fromJson", String.class, Type.class),
+                        type,
                         type);
             }
             Method typeOf = api.getMethod("constructType", Type.class);
@@ -54,13 +71,14 @@ final class JsonMapping<T> implements Serde<T> {
                     mapper,
                     api.getMethod("writeValueAsString", Object.class),
                     api.getMethod("readValue", String.class, typeOf.getReturnType()),
+                    type,
                     typeOf.invoke(mapper, type));
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException("This version of " + api.getName() + " is not supported.", e);
         }
     }
 
-    /** Prefers JSON-B, unless the class has annotations of Jackson. */
+    /** Prefers Jackson, which maps more classes, unless annotations of JSON-B are used. */
     static <T> Serde<T> of(Class<T> type) {
         ClassLoader loader = Stream.of(
                         type.getClassLoader(),
@@ -70,9 +88,14 @@ final class JsonMapping<T> implements Serde<T> {
                 .findFirst()
                 .orElseThrow();
         try {
-            Optional<Object> mapper = hasJacksonAnnotations(type) ? Optional.empty() : jsonb(loader);
-            for (String version : List.of(JACKSON_3, JACKSON_2)) {
+            ClassShape shape = new ClassShape(type, false);
+            Optional<Object> mapper = Optional.empty();
+            for (String version : shape.hasAnnotation(JSONB) ? List.<String>of() : List.of(JACKSON_3, JACKSON_2)) {
                 mapper = mapper.isPresent() ? mapper : jackson(version, loader);
+            }
+            if (mapper.isEmpty()) {
+                mapper = jsonb(loader);
+                mapper.ifPresent(found -> shape.classes().forEach(JsonMapping::requireFitForJsonb));
             }
             return of(
                     mapper.orElseThrow(
@@ -85,14 +108,18 @@ final class JsonMapping<T> implements Serde<T> {
         }
     }
 
-    private static boolean hasJacksonAnnotations(Class<?> type) {
-        Stream<AccessibleObject> members = Stream.<AccessibleObject[]>of(
-                        type.getDeclaredFields(), type.getDeclaredMethods(), type.getDeclaredConstructors())
-                .flatMap(Arrays::stream);
-        return Stream.concat(
-                        Arrays.stream(type.getAnnotations()),
-                        members.flatMap(member -> Arrays.stream(member.getAnnotations())))
-                .anyMatch(annotation -> annotation.annotationType().getName().contains(".jackson."));
+    /** JSON-B would fail only at the first record, as if the record were at fault. */
+    private static void requireFitForJsonb(Class<?> type) {
+        if (!type.isRecord() || new ClassShape(type, false).hasAnnotation(JSONB + "annotation.JsonbType")) {
+            return;
+        }
+        if (!Modifier.isPublic(type.getModifiers())) {
+            throw new IllegalArgumentException("JSON-B cannot map " + type.getName() + ". Make the record public.");
+        }
+        if (type.getDeclaredConstructors().length > 1 && !new ClassShape(type, false).hasAnnotation("JsonbCreator")) {
+            throw new IllegalArgumentException(
+                    "JSON-B cannot read " + type.getName() + ". Mark one of its constructors with @JsonbCreator.");
+        }
     }
 
     /** Writes nulls and base64 as Jackson does: a typed topic would put its default in the place of a missing field. */
@@ -126,17 +153,23 @@ final class JsonMapping<T> implements Serde<T> {
         configure(builder, reading, "FAIL_ON_NULL_FOR_PRIMITIVES", false);
         configure(builder, reading, "FAIL_ON_TRAILING_TOKENS", true);
         configure(builder, reading, "ACCEPT_FLOAT_AS_INT", false);
-        if (version.equals(JACKSON_2)) {
-            configure(builder, loader.loadClass(version + "SerializationFeature"), "WRITE_DATES_AS_TIMESTAMPS", false);
-        }
+        boolean isOld = version.equals(JACKSON_2);
+        Class<?> times = loader.loadClass(version + (isOld ? "SerializationFeature" : "cfg.DateTimeFeature"));
+        configure(builder, times, "WRITE_DATES_AS_TIMESTAMPS", false);
+        configure(builder, times, "WRITE_DURATIONS_AS_TIMESTAMPS", false);
+        configure(builder, isOld ? reading : times, "ADJUST_DATES_TO_CONTEXT_TIME_ZONE", false);
         return Optional.of(builder.getClass().getMethod("build").invoke(builder));
     }
 
     private static void configure(Object builder, Class<?> features, String name, boolean isOn)
             throws ReflectiveOperationException {
-        builder.getClass()
-                .getMethod("configure", features, boolean.class)
-                .invoke(builder, features.getField(name).get(null), isOn);
+        Object feature = features.getField(name).get(null);
+        Arrays.stream(builder.getClass().getMethods())
+                .filter(method ->
+                        method.getName().equals("configure") && method.getParameterTypes()[0].isInstance(feature))
+                .findFirst()
+                .orElseThrow(() -> new NoSuchMethodException("configure for " + name))
+                .invoke(builder, feature, isOn);
     }
 
     private static Optional<Class<?>> find(String name, @Nullable ClassLoader loader) {
@@ -150,6 +183,24 @@ final class JsonMapping<T> implements Serde<T> {
     @Override
     public Form form() {
         return Form.JSON;
+    }
+
+    /** The fields of the class as the mapper names them, by which a node selects the version of a schema. */
+    List<String> fields() {
+        List<String> known = fields;
+        if (known == null) {
+            known = new ClassShape(mapped, usesSnakeCase()).paths();
+            fields = known;
+        }
+        return known;
+    }
+
+    private boolean usesSnakeCase() {
+        try {
+            return call(write, new Probe(1)).toString().contains("two_words");
+        } catch (RuntimeException withoutRecords) {
+            return false;
+        }
     }
 
     @Override
@@ -180,6 +231,9 @@ final class JsonMapping<T> implements Serde<T> {
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
             if (cause instanceof Error error) {
                 throw error;
+            }
+            if (cause.getClass().getSimpleName().equals("InvalidDefinitionException")) {
+                throw new UnmappableClass(cause);
             }
             throw cause instanceof RuntimeException unchecked
                     ? unchecked

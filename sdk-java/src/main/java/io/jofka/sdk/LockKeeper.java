@@ -11,6 +11,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /**
  * Extends the locks of a worker's jobs, and cancels those that lose their lock or take too long. It has a platform thread, which
@@ -29,6 +31,7 @@ final class LockKeeper {
     private final Set<LockedJob> jobs = ConcurrentHashMap.newKeySet();
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile boolean isAborted;
+    private volatile boolean isClosing;
 
     LockKeeper(QueueCalls calls, Duration maxJobTime) {
         this.calls = calls;
@@ -62,6 +65,28 @@ final class LockKeeper {
         jobs.forEach(job -> job.cancel(givenBack("The worker was stopped.")));
     }
 
+    boolean isInHandler() {
+        return jobs.stream().anyMatch(LockedJob::isCurrentThread);
+    }
+
+    /**
+     * Waits until all jobs have ended, or have been given up because they ignore their interrupt. A job that has called
+     * {@code System.exit} is given up at once: it waits for the shutdown hook that closes the worker.
+     */
+    void awaitJobs(BooleanSupplier haveEnded) {
+        isClosing = true;
+        while (!haveEnded.getAsBoolean() || jobs.stream().anyMatch(LockedJob::isCancelled)) {
+            jobs.stream()
+                    .filter(LockedJob::isExiting)
+                    .forEach(job ->
+                            job.giveUp(Map.of("action", "release", "reason", "The job has called System.exit.")));
+            if (jobs.isEmpty()) {
+                return;
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(TICK_MS) / 5);
+        }
+    }
+
     void close() {
         closed.countDown();
     }
@@ -69,7 +94,11 @@ final class LockKeeper {
     private void run() {
         try {
             while (!closed.await(TICK_MS, TimeUnit.MILLISECONDS)) {
-                check();
+                try {
+                    check();
+                } catch (OutOfMemoryError passing) {
+                    // the next check tries again
+                }
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -112,6 +141,7 @@ final class LockKeeper {
             results = calls.acknowledge(acks, Timeouts.min(Duration.ofNanos(stepNanos), REQUEST_TIMEOUT));
         } catch (JofkaException | IllegalStateException unconfirmed) {
             // the next check tries again, and cancels the jobs whose time is over
+            jobs.removeIf(job -> isClosing && job.cancelledBefore(sentNanos - stepNanos) != null);
             return;
         }
         for (int i = 0; i < due.size(); i++) {
@@ -120,7 +150,11 @@ final class LockKeeper {
                 job.lockedUntil(sentNanos + calls.lockTime().toNanos());
             } else {
                 job.cancel(givenBack("The lock was lost."));
-                jobs.remove(job);
+                // one that has just been cancelled gets its time to clean up and to send its result
+                job.lockedUntil(sentNanos + calls.lockTime().toNanos());
+                if (!"extend".equals(acks.get(i).get("action"))) {
+                    jobs.remove(job);
+                }
             }
         }
     }

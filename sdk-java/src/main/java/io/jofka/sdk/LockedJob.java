@@ -1,5 +1,7 @@
 package io.jofka.sdk;
 
+import io.jofka.sdk.runtime.Timeouts;
+import java.util.Arrays;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +56,27 @@ final class LockedJob {
                 thread.interrupt();
             }
         }
+    }
+
+    /** Cancels the job, and gives it no time to clean up. */
+    synchronized void giveUp(Map<String, Object> acknowledgement) {
+        cancel(acknowledgement);
+        cancelledNanos = System.nanoTime() - Timeouts.FOREVER.toNanos();
+    }
+
+    synchronized boolean isCancelled() {
+        return cancellation != null;
+    }
+
+    synchronized boolean isCurrentThread() {
+        return Thread.currentThread().equals(thread);
+    }
+
+    synchronized boolean isExiting() {
+        return thread != null
+                && thread.getState() != Thread.State.RUNNABLE
+                && Arrays.stream(thread.getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().equals("java.lang.Shutdown"));
     }
 
     /** How long the handler has been running; 0 if it is not. */

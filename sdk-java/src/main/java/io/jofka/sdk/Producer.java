@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Records of a partition are stored once and in the order of the {@code send} calls, even if nodes fail or leaders
  * change (unless {@link ProducerConfig#idempotent} is off). Their futures complete in the same order. Callbacks run in
- * a thread of the producer: move long work to another thread.
+ * a thread of the producer: move long work to another thread. A callback may wait for the future of another record; later
+ * callbacks then run without waiting for it.
  */
 public interface Producer<K, V> extends AutoCloseable {
     /**

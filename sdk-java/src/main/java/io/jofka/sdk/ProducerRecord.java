@@ -40,8 +40,8 @@ public record ProducerRecord<K, V>(
     }
 
     /**
-     * Returns a copy that queues deliver no earlier than at this time. Other consumers see it immediately. The topic must
-     * keep it that long, which is not checked.
+     * Returns a copy that queues deliver no earlier than at this time. Other consumers see it immediately. Sending it fails
+     * if the topic does not keep it that long.
      */
     public ProducerRecord<K, V> deliverAt(Instant time) {
         return with(DueTime.HEADER, Long.toString(time.toEpochMilli()));

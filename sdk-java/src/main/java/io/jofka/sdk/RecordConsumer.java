@@ -178,7 +178,7 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
                 }
             }
         } catch (Throwable failure) {
-            rewind(fetched.subList(done, fetched.size()));
+            fetcher.untake(fetched.subList(done, fetched.size()));
             if (records.isEmpty() && failure instanceof JofkaException request && request.isTransient()) {
                 poller.pauseAfter(request, endNanos);
             } else if (records.isEmpty()) {
@@ -203,14 +203,6 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
 
     Fetcher fetcher() {
         return fetcher;
-    }
-
-    /** Seeks each partition to its first record in the list. */
-    private void rewind(List<FetchedRecord> fetched) {
-        Map<PartitionName, Long> offsets = new HashMap<>();
-        fetched.forEach(
-                next -> offsets.putIfAbsent(next.partition(), next.record().offset()));
-        fetcher.seek(offsets);
     }
 
     @Override

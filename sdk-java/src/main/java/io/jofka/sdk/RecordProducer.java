@@ -8,6 +8,7 @@ import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.error.UnknownOutcomeException;
 import io.jofka.sdk.metrics.ClientMetrics.Meter;
 import io.jofka.sdk.metrics.TaggedMeter;
+import io.jofka.sdk.produce.CallbackQueue;
 import io.jofka.sdk.produce.DeliveryCallback;
 import io.jofka.sdk.produce.PendingRecord;
 import io.jofka.sdk.produce.ProduceSettings;
@@ -68,7 +69,7 @@ final class RecordProducer<K, V> implements Producer<K, V> {
     }
 
     /** The future of a record, completed by the accumulator. */
-    private final class Delivery extends CompletableFuture<RecordMetadata> implements DeliveryCallback {
+    private final class Delivery extends SendFuture<RecordMetadata> implements DeliveryCallback {
         private final String topic;
         private final long timestampMs;
 
@@ -207,7 +208,9 @@ final class RecordProducer<K, V> implements Producer<K, V> {
         int partition = Objects.requireNonNullElse(record.partition(), -1);
         List<Header> headers = propagatesTraces ? TraceContext.withCurrent(record.headers()) : record.headers();
         PendingRecord pending = new PendingRecord(timestampMs, key, value, headers(headers), callback);
-        if (!awaitTopic(topic)) {
+        check(topic, DelayChecks.delayMs(timestampMs, pending.headers()));
+        boolean converts = keys.form().isPlain() || values.form().isPlain();
+        if (!converts || (context.schemas().isKnownAsPlain(topic) && encoding.isClearOf(topic))) {
             accumulator.append(topic, partition, pending);
             return;
         }
@@ -219,26 +222,17 @@ final class RecordProducer<K, V> implements Producer<K, V> {
         if (value != null && values.form().isPlain() && !TypedRequest.namesSchema("value", value, headers)) {
             members.put("valueJson", new String(value, StandardCharsets.UTF_8));
         }
-        if (members.isEmpty() && encoding.unsettled() == 0) {
-            accumulator.append(topic, partition, pending);
-        } else {
-            encoding.add(topic, partition, pending, members);
+        encoding.add(topic, partition, pending, members);
+    }
+
+    /** Waits for a node if the topic is new to the client, or the delay is. */
+    private void check(String topic, long delayMs) {
+        if (delayMs > 0 || !context.topics().isKnown(topic)) {
+            new Retries(settings.maxBlock()).call(() -> {
+                context.delays().check(topic, delayMs);
+                return context.topics().of(topic);
+            });
         }
-    }
-
-    /** Waits for a node if the topic is new to the client. Returns whether its records may need encoding. */
-    private boolean awaitTopic(String topic) {
-        return context.topics().isKnown(topic)
-                ? mayNeedEncoding(topic)
-                : new Retries(settings.maxBlock()).call(() -> {
-                    context.topics().of(topic);
-                    return mayNeedEncoding(topic);
-                });
-    }
-
-    private boolean mayNeedEncoding(String topic) {
-        return (keys.form().isPlain() || values.form().isPlain())
-                && context.schemas().isTyped(topic);
     }
 
     private static List<RecordHeader> headers(List<Header> headers) {
@@ -272,6 +266,7 @@ final class RecordProducer<K, V> implements Producer<K, V> {
     }
 
     private boolean flush(long endNanos) throws InterruptedException {
+        CallbackQueue.beforeWaiting();
         return encoding.flush(endNanos) && accumulator.flush(Timeouts.left(endNanos));
     }
 

@@ -85,8 +85,10 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
                     request.add(members(next));
                 }
             }
+            Map<String, Object> body =
+                    Map.of("records", request, "keyFields", fields(keys), "valueFields", fields(values));
             List<ConvertedRecord> results =
-                    schemas.decode(topic, request, keys.form() == Serde.Form.JSON || values.form() == Serde.Form.JSON);
+                    schemas.decode(topic, body, keys.form() == Serde.Form.JSON || values.form() == Serde.Form.JSON);
             for (int i = 0; i < Math.min(results.size(), indexes.size()); i++) {
                 decoded.put(indexes.get(i), results.get(i));
             }
@@ -100,6 +102,10 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
                 return null;
             }
         }
+    }
+
+    private static List<String> fields(Serde<?> serde) {
+        return serde instanceof JsonMapping<?> mapping ? mapping.fields() : List.of();
     }
 
     private Parts intercepted(FetchedRecord stored) {
@@ -205,6 +211,9 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
     private static void throwIfRecordIsNotAtFault(Throwable failure) {
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++, cause = cause.getCause()) {
+            if (cause instanceof JsonMapping.UnmappableClass) {
+                throw new DataException("The serde cannot map its class: " + cause.getMessage(), cause);
+            }
             boolean isUnknown = cause instanceof ProblemException problem
                     && problem.problem().status() == 404;
             if (cause instanceof JofkaException request && !(cause instanceof DataException) && !isUnknown) {

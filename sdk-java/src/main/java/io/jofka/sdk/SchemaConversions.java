@@ -6,16 +6,20 @@ import io.jofka.api.model.ConvertedRecords;
 import io.jofka.api.model.TopicSchemas;
 import io.jofka.sdk.admin.Admin;
 import io.jofka.sdk.error.DataException;
+import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.UnreachableException;
 import io.jofka.sdk.http.HttpRequest;
 import io.jofka.sdk.http.HttpResponse;
 import io.jofka.sdk.http.Nodes;
 import io.jofka.sdk.json.Json;
+import io.jofka.sdk.runtime.Threads;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /** Has the nodes convert between plain JSON and the bytes of typed topics. Thread-safe; blocks. */
 final class SchemaConversions {
@@ -25,10 +29,18 @@ final class SchemaConversions {
     static final int MAX_BYTES = 1 << 20;
 
     private static final int MAX_GUIDS = 10_000;
+    /** For so long after a look-up, a plain topic is taken to be plain. */
+    private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final List<ConvertedRecord> UNCHANGED =
+            Collections.nCopies(MAX_RECORDS, new ConvertedRecord(null, null, null, null, null));
+
+    private record TopicState(boolean isTyped, long atNanos) {}
 
     private final Nodes nodes;
     private final Admin admin;
-    private final Map<String, Boolean> typedTopics = new ConcurrentHashMap<>();
+    private final Map<String, TopicState> topics = new ConcurrentHashMap<>();
+    private final Set<String> refreshing = ConcurrentHashMap.newKeySet();
     private final Map<UUID, Integer> ids = new ConcurrentHashMap<>();
 
     SchemaConversions(Nodes nodes, Admin admin) {
@@ -36,44 +48,70 @@ final class SchemaConversions {
         this.admin = admin;
     }
 
-    /** Whether the topic requires a schema for its keys or values. Only the first call for a topic blocks. */
-    boolean isTyped(String topic) {
-        Boolean known = typedTopics.get(topic);
-        if (known == null) {
-            TopicSchemas schemas = admin.schemas().ofTopic(topic);
-            known = !schemas.key().validation().equals("off")
-                    || !schemas.value().validation().equals("off");
-            typedTopics.put(topic, known);
+    /** Whether the topic is known to require no schema. Never blocks, and keeps the answer fresh for a topic that is in use. */
+    boolean isKnownAsPlain(String topic) {
+        TopicState known = topics.get(topic);
+        if (known == null || known.isTyped()) {
+            return false;
         }
-        return known;
+        long age = System.nanoTime() - known.atNanos();
+        if (age > MAX_AGE_NANOS / 2 && age < MAX_AGE_NANOS && refreshing.add(topic)) {
+            Threads.virtualExecutor("jofka-schemas").execute(() -> refresh(topic));
+        }
+        return age < MAX_AGE_NANOS;
+    }
+
+    private void refresh(String topic) {
+        try {
+            lookUp(topic);
+        } catch (JofkaException | IllegalStateException e) {
+            // the answer expires, and the next record waits for another
+            topics.remove(topic);
+        } finally {
+            refreshing.remove(topic);
+        }
+    }
+
+    /** Whether the topic requires a schema for its keys or values. */
+    private boolean isTyped(String topic) {
+        TopicState known = topics.get(topic);
+        return (known != null && known.isTyped()) || (!isKnownAsPlain(topic) && lookUp(topic));
+    }
+
+    private boolean lookUp(String topic) {
+        TopicSchemas schemas = admin.schemas().ofTopic(topic);
+        boolean isTyped = !schemas.key().validation().equals("off")
+                || !schemas.value().validation().equals("off");
+        topics.put(topic, new TopicState(isTyped, System.nanoTime()));
+        return isTyped;
     }
 
     /** The topic has rejected a record, perhaps because it has become typed. */
     void suspect(String topic) {
-        typedTopics.remove(topic, false);
+        topics.remove(topic);
     }
 
     /** Returns the results of the first records, at least one. */
     List<ConvertedRecord> encode(String topic, List<Map<String, Object>> records) {
-        return results(nodes.call(request(topic, "encode", records)));
+        return isTyped(topic) ? results(nodes.call(request(topic, "encode", Map.of("records", records)))) : UNCHANGED;
     }
 
     /** Like {@link #encode}. A node that is older than this operation leaves the records as they are, if that will do. */
-    List<ConvertedRecord> decode(String topic, List<Map<String, Object>> records, boolean isRequired) {
+    List<ConvertedRecord> decode(String topic, Map<String, Object> body, boolean isRequired) {
         HttpResponse answer = nodes.call(
-                request(topic, "decode", records), problem -> problem.code().equals(Fault.NOT_FOUND.name()));
+                request(topic, "decode", body), problem -> problem.code().equals(Fault.NOT_FOUND.name()));
         if (answer.isOk()) {
             return results(answer);
         }
         if (isRequired) {
             throw new UnreachableException("The node is too old to decode the records of topic '" + topic + "'.", null);
         }
-        return Collections.nCopies(records.size(), new ConvertedRecord(null, null, null, null, null));
+        return UNCHANGED;
     }
 
-    private static HttpRequest request(String topic, String operation, List<Map<String, Object>> records) {
+    private static HttpRequest request(String topic, String operation, Map<String, Object> body) {
         return HttpRequest.of("POST", "/api/v1/topics/" + HttpRequest.encoded(topic) + "/schemas/" + operation)
-                .json(Map.of("records", records))
+                .json(body)
                 .asRepeatable();
     }
 

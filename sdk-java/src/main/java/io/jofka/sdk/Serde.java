@@ -37,10 +37,11 @@ public interface Serde<T> {
     }
 
     /**
-     * Objects as JSON, with the library that the application has: JSON-B, or Jackson if there is no JSON-B or the class has
-     * Jackson's annotations. Unknown members are ignored, nulls are written, times are ISO 8601 and bytes are base64.
+     * Objects as JSON, with the library that the application has: Jackson, or JSON-B if there is no Jackson or the class has
+     * annotations of JSON-B. Unknown members are ignored, nulls are written, times are ISO 8601 and bytes are base64.
      *
      * @throws IllegalStateException if the application has neither
+     * @throws IllegalArgumentException if JSON-B cannot map the class
      */
     static <T> Serde<T> json(Class<T> type) {
         return JsonMapping.of(type);

@@ -26,7 +26,7 @@ record TurnRunner<K, V>(
         RecordReader<K, V> reader,
         Listener.Handler<K, V> handler,
         @Nullable DeadLetters deadLetters,
-        java.util.function.Consumer<RuntimeException> stop) {
+        java.util.function.Consumer<Throwable> stop) {
     private static final Logger LOG = System.getLogger(Listener.class.getName());
 
     /** How a turn goes on after a failure. */
@@ -52,7 +52,7 @@ record TurnRunner<K, V>(
                 }
             }
         } catch (RuntimeException | Error e) {
-            stop.accept(new IllegalStateException("A thread of the listener has failed: " + e, e));
+            stop.accept(e);
         }
     }
 

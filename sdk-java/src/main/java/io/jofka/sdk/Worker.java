@@ -59,20 +59,25 @@ public final class Worker implements AutoCloseable {
                     receive(1 + slots.drainPermits());
                 }
             }
-        } catch (RuntimeException fatal) {
+        } catch (RuntimeException | Error fatal) {
             // a client that is closed while no node responds ends the last request
             if (isRunning() || !calls.nodes().isClosed()) {
-                LOG.log(
-                        System.Logger.Level.ERROR,
-                        "The worker of queue " + calls.queue() + " stops: " + fatal.getMessage());
                 completion.fail(fatal);
+                LOG.log(System.Logger.Level.ERROR, "The worker of queue " + calls.queue() + " stops: " + fatal);
             }
         } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
+            completion.fail(stopped);
         } finally {
             closing.countDown();
-            slots.acquireUninterruptibly(concurrency);
+            end();
+        }
+    }
+
+    private void end() {
+        try {
+            locks.awaitJobs(() -> slots.availablePermits() == concurrency);
             threads.shutdown();
+        } finally {
             locks.close();
             calls.nodes().closeActions().remove(onClientClose);
             completion.end();
@@ -88,7 +93,12 @@ public final class Worker implements AutoCloseable {
                 // the record may crash this process, so the other jobs end first, and it takes all slots
                 boolean runsAlone = Boolean.TRUE.equals(record.get("runAlone"));
                 if (runsAlone) {
-                    slots.acquire(concurrency - unused);
+                    while (!slots.tryAcquire(concurrency - unused, PAUSE_MS, TimeUnit.MILLISECONDS)) {
+                        if (!isRunning()) {
+                            job.giveUp(LockKeeper.givenBack("The worker was stopped."));
+                            return;
+                        }
+                    }
                     unused = concurrency;
                 }
                 int taken = runsAlone ? concurrency : 1;
@@ -139,12 +149,14 @@ public final class Worker implements AutoCloseable {
 
     /**
      * Stops receiving, and waits until the running jobs have ended and are acknowledged. If the calling thread is interrupted,
-     * the jobs are interrupted and their records are given back. Do not call it from a handler.
+     * the jobs are interrupted and their records are given back. In a handler, it returns without waiting.
      */
     @Override
     public void close() {
         closing.countDown();
-        completion.awaitOr(this::abort);
+        if (!locks.isInHandler()) {
+            completion.awaitOr(this::abort);
+        }
     }
 
     /** Interrupts the running jobs, and waits some seconds until their records are given back. */

@@ -2,19 +2,26 @@ package io.jofka.sdk;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.allOf;
+import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import jakarta.json.bind.JsonbBuilder;
+import jakarta.json.bind.annotation.JsonbProperty;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
+import java.time.Duration;
+import java.time.OffsetDateTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -23,17 +30,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 public class JsonMappingTest {
     private static final String JSON = "{\"id\":1712238412889623555,\"item\":\"Müsli\",\"total\":19.90,"
-            + "\"at\":\"2026-01-31T12:30:00Z\",\"note\":null,\"picture\":\"/+8=\",\"added\":[1]}";
+            + "\"at\":\"2026-01-31T00:30:00+02:00\",\"delay\":\"PT5S\",\"note\":null,\"picture\":\"/+8=\",\"added\":[1]}";
 
     public record Order(
             long id,
             String item,
             BigDecimal total,
-            Instant at,
+            OffsetDateTime at,
+            Duration delay,
             @Nullable String note,
             byte[] picture) {}
 
     public record Renamed(@JsonProperty("order_id") long id) {}
+
+    public record Outer(List<Renamed> lines, Map<String, Outer> parts, int totalCents) {}
+
+    public record OfJsonb(@JsonbProperty("order_id") long id) {}
+
+    record Hidden(@JsonbProperty("order_id") long id) {}
 
     /** Loads {@link Order} as an application would that lacks some libraries. */
     private static final class Application extends ClassLoader {
@@ -76,7 +90,8 @@ public class JsonMappingTest {
                         containsString("\"id\":1712238412889623555"),
                         containsString("\"item\":\"Müsli\""),
                         containsString("\"total\":19.90"),
-                        containsString("\"at\":\"2026-01-31T12:30:00Z\""),
+                        containsString("\"at\":\"2026-01-31T00:30:00+02:00\""),
+                        containsString("\"delay\":\"PT5S\""),
                         containsString("\"note\":null"),
                         containsString("\"picture\":\"/+8=\"")));
         for (String wrong : List.of("{\"id\":\"one\"}", "{\"id\":", "text")) {
@@ -94,7 +109,31 @@ public class JsonMappingTest {
     }
 
     @Test
-    void annotationsOfJacksonSelectIt() {
+    void fieldsAreNamedAsTheMapperNamesThem() {
+        assertThat(
+                ((JsonMapping<Outer>) Serde.json(Outer.class)).fields(),
+                contains("lines", "lines.order_id", "parts", "totalCents"));
+        ObjectMapper snakes = new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
+        assertThat(((JsonMapping<Outer>) Serde.json(snakes, Outer.class)).fields(), hasItem("total_cents"));
+    }
+
+    @Test
+    void aClassThatTheLibraryCannotMapIsNotTheFaultOfARecord() {
+        assertThat(
+                assertThrows(IllegalArgumentException.class, () -> Serde.json(Hidden.class))
+                        .getMessage(),
+                containsString("public"));
+        assertThrows(
+                JsonMapping.UnmappableClass.class,
+                () -> readAndWrite(Serde.json(new ObjectMapper(), Order.class), JSON));
+    }
+
+    @Test
+    void annotationsSelectTheirLibrary() {
+        assertThat(readAndWrite(Serde.json(OfJsonb.class), "{\"order_id\":7}"), is("{\"order_id\":7}"));
+        assertThat(
+                readAndWrite(Serde.json(Outer.class), "{\"lines\":[{\"order_id\":7}]}"),
+                containsString("\"order_id\":7"));
         assertThat(readAndWrite(Serde.json(Renamed.class), "{\"order_id\":7}"), is("{\"order_id\":7}"));
     }
 

@@ -299,6 +299,22 @@ final class FetchBuffer {
      */
     List<FetchedRecord> take(int max) {
         List<FetchedRecord> records = new ArrayList<>(Math.min(max, 512));
+        try {
+            return take(max, records);
+        } catch (Error e) {
+            untake(records);
+            throw e;
+        }
+    }
+
+    /** Moves the positions back before records that nobody has got, so that no commit passes them. */
+    void untake(List<FetchedRecord> records) {
+        for (int i = records.size() - 1; i >= 0; i--) {
+            spot(records.get(i).partition()).moveTo(records.get(i).record().offset());
+        }
+    }
+
+    private List<FetchedRecord> take(int max, List<FetchedRecord> records) {
         Spot failed = null;
         for (int turn = turns.size(); turn > 0 && records.size() < max; turn--) {
             Spot spot = turns.removeFirst();
@@ -309,6 +325,10 @@ final class FetchBuffer {
                 } catch (JofkaException damaged) {
                     spot.clear();
                     spot.fail(damaged, false);
+                } catch (Error e) {
+                    // the batch is read in part
+                    spot.clear();
+                    throw e;
                 }
                 failed = failed == null && spot.chunks.isEmpty() && spot.failure != null ? spot : failed;
             }

@@ -65,6 +65,8 @@ public final class Fetcher implements AutoCloseable {
     private final Condition changed = lock.newCondition();
     private final Set<Thread> fetching = ConcurrentHashMap.newKeySet();
     private final RateLimitedLog warnings = new RateLimitedLog();
+    /** An error, such as a lack of memory, after which the buffer may wait for a fetch that never ends. */
+    private volatile @Nullable Throwable broken;
     /** This and all fields below are guarded by the lock. */
     private final FetchBuffer buffer;
 
@@ -129,6 +131,11 @@ public final class Fetcher implements AutoCloseable {
         run(buffer -> offsets.forEach(buffer::seek));
     }
 
+    /** Makes the next poll return these records of the last one again. */
+    public void untake(List<FetchedRecord> records) {
+        run(buffer -> buffer.untake(records));
+    }
+
     public void pause(Set<PartitionName> partitions, boolean paused) {
         run(buffer -> partitions.forEach(partition -> buffer.pause(partition, paused)));
     }
@@ -169,12 +176,22 @@ public final class Fetcher implements AutoCloseable {
         lock.lockInterruptibly();
         try {
             while (true) {
+                Throwable why = broken;
+                if (why != null) {
+                    throw new IllegalStateException(
+                            "The consumer cannot fetch any more, and must be closed: " + why, why);
+                }
                 List<FetchedRecord> records = buffer.take(max);
-                refill();
                 long left = endNanos - System.nanoTime();
+                try {
+                    refill();
+                    metrics.count(Meter.RECORDS_READ, records.size());
+                } catch (RuntimeException | Error e) {
+                    buffer.untake(records);
+                    throw e;
+                }
                 if (!records.isEmpty() || isWokenUp || left <= 0) {
                     isWokenUp = false;
-                    metrics.count(Meter.RECORDS_READ, records.size());
                     return records;
                 }
                 changed.awaitNanos(left);
@@ -207,11 +224,20 @@ public final class Fetcher implements AutoCloseable {
             lanes.computeIfAbsent(lane(order.partition(), order.isAtEnd()), lane -> new ArrayList<>())
                     .add(order);
         }
+        try {
+            start(lanes);
+        } catch (Error e) {
+            broken = e;
+            throw e;
+        }
+    }
+
+    private void start(Map<FetchLane, List<Order>> lanes) {
         lanes.forEach((lane, orders) -> {
             for (int from = 0; from < orders.size(); from += MAX_POSITIONS) {
                 List<Order> batch = orders.subList(from, Math.min(orders.size(), from + MAX_POSITIONS));
                 running.merge(lane, 1, Integer::sum);
-                Thread thread = Threads.virtual("jofka-fetch", () -> fetch(lane, batch));
+                Thread thread = Threads.virtual("jofka-fetch", () -> fetchOrBreak(lane, batch));
                 fetching.add(thread);
                 thread.start();
             }
@@ -233,6 +259,15 @@ public final class Fetcher implements AutoCloseable {
                 .orElse(-1);
     }
 
+    private void fetchOrBreak(FetchLane lane, List<Order> orders) {
+        try {
+            fetch(lane, orders);
+        } catch (RuntimeException | Error e) {
+            broken = e;
+            wakeUp();
+        }
+    }
+
     private void fetch(FetchLane lane, List<Order> orders) {
         List<FetchedPartition> parts = List.of();
         Instant sent = Instant.now();
@@ -246,10 +281,10 @@ public final class Fetcher implements AutoCloseable {
                 // do not repeat a rejected fetch immediately, unless other partitions have records
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
             }
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
+            pause();
             failure = Objects.requireNonNullElse(e.getMessage(), e.toString());
             orders.forEach(order -> topics.suspect(order.partition().topic()));
-            pause();
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         }

@@ -290,7 +290,7 @@ final class GroupMember implements AutoCloseable {
                     return;
                 }
                 long startNanos = System.nanoTime();
-                if (beat(known)) {
+                if (beatDespiteErrors(known)) {
                     onChange.run();
                 } else if (System.nanoTime() - startNanos < TimeUnit.MILLISECONDS.toNanos(PAUSE_MS)) {
                     TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
@@ -316,6 +316,14 @@ final class GroupMember implements AutoCloseable {
             return state;
         } finally {
             lock.unlock();
+        }
+    }
+
+    private boolean beatDespiteErrors(MemberState known) {
+        try {
+            return beat(known);
+        } catch (OutOfMemoryError passing) {
+            return false;
         }
     }
 

@@ -134,7 +134,12 @@ public final class Poller implements AutoCloseable {
             do {
                 List<FetchedRecord> records = next(from, max, end);
                 if (!records.isEmpty()) {
-                    noteReturned(records);
+                    try {
+                        noteReturned(records);
+                    } catch (RuntimeException | Error e) {
+                        fetcher.untake(records);
+                        throw e;
+                    }
                     return records;
                 }
             } while (!isWoken && !isClosed && (end - System.nanoTime() > 0 || from.isJoining()));

@@ -5,10 +5,9 @@ import io.jofka.sdk.error.UnknownOutcomeException;
 import io.jofka.sdk.error.UnreachableException;
 import io.jofka.sdk.runtime.Threads;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,12 +15,11 @@ import org.jspecify.annotations.Nullable;
  * thread, in the order of the records, so that they do not delay the next batch. Thread-safe.
  */
 final class PartitionSender implements Runnable {
-    private static final Executor CALLBACK_THREAD = Threads.virtualExecutor("jofka-receipts");
-
     private final String topic;
     private final int partition;
     private final Sender sender;
     private final BufferSpace space;
+    private final CallbackQueue callbacks = new CallbackQueue();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Condition progress = lock.newCondition();
@@ -36,8 +34,6 @@ final class PartitionSender implements Runnable {
     private long settled;
     /** Written with the lock held, read without it. */
     private volatile boolean isOpen;
-
-    private CompletableFuture<Void> callbacks = CompletableFuture.completedFuture(null);
 
     PartitionSender(String topic, int partition, ProduceSettings settings, Sender sender, BufferSpace space) {
         this.topic = topic;
@@ -119,15 +115,15 @@ final class PartitionSender implements Runnable {
         if (batch == null) {
             return;
         }
-        SendOutcome outcome = sender.send(topic, partition, batch);
+        SendOutcome outcome = send(batch);
         lock.lock();
         try {
             long now = System.nanoTime();
             RetryDecision decision = queue.handle(outcome, now);
             if (decision instanceof RetryDecision.Done done) {
-                runCallbacks(batch, () -> batch.stored(partition, done.baseOffset(), done.appendTimeMs()));
+                runCallbacks(batch, record -> batch.stored(record, partition, done.baseOffset(), done.appendTimeMs()));
             } else if (decision instanceof RetryDecision.GivenUp failed) {
-                runCallbacks(batch, () -> batch.givenUp(failed.why()));
+                runCallbacks(batch, record -> batch.givenUp(record, failed.why()));
                 giveUp(queue.expired(now), failed.why());
             } else if (isClosed) {
                 giveUp(queue.clear(), new UnreachableException("The producer was closed.", null));
@@ -137,26 +133,28 @@ final class PartitionSender implements Runnable {
         }
     }
 
+    private SendOutcome send(PendingBatch batch) {
+        try {
+            return sender.send(topic, partition, batch);
+        } catch (RuntimeException | Error e) {
+            return new SendOutcome.Failed(new UnknownOutcomeException("Sending a batch has failed: " + e, e));
+        }
+    }
+
     private void giveUp(List<PendingBatch> batches, JofkaException last) {
         for (PendingBatch batch : batches) {
             JofkaException why = batch.isMaybeStored()
                     ? new UnknownOutcomeException("A request with the record got no response.", batch.failure())
                     : new UnreachableException("The record was not sent in time. " + last.getMessage(), last);
-            runCallbacks(batch, () -> batch.givenUp(why));
+            runCallbacks(batch, record -> batch.givenUp(record, why));
         }
     }
 
-    private void runCallbacks(PendingBatch batch, Runnable receipts) {
-        callbacks = callbacks.thenRunAsync(
-                () -> {
-                    try {
-                        receipts.run();
-                    } finally {
-                        space.giveBack(batch.heldBytes());
-                        settled(batch.records());
-                    }
-                },
-                CALLBACK_THREAD);
+    private void runCallbacks(PendingBatch batch, IntConsumer each) {
+        callbacks.add(batch.records(), each, () -> {
+            space.giveBack(batch.heldBytes());
+            settled(batch.records());
+        });
     }
 
     private void settled(int records) {

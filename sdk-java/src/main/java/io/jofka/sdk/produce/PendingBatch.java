@@ -144,13 +144,11 @@ final class PendingBatch {
         return bytes;
     }
 
-    void stored(int partition, long baseOffset, long appendTimeMs) {
-        for (int i = 0; i < callbacks.size(); i++) {
-            callbacks.get(i).stored(partition, baseOffset < 0 ? -1 : baseOffset + i, appendTimeMs);
-        }
+    void stored(int record, int partition, long baseOffset, long appendTimeMs) {
+        callbacks.get(record).stored(partition, baseOffset < 0 ? -1 : baseOffset + record, appendTimeMs);
     }
 
-    void givenUp(JofkaException why) {
-        callbacks.forEach(callback -> callback.failed(why));
+    void givenUp(int record, JofkaException why) {
+        callbacks.get(record).failed(why);
     }
 }

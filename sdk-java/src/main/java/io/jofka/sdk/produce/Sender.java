@@ -77,7 +77,7 @@ final class Sender {
             // a request before the actual one failed: the batch was not sent
             return new SendOutcome.Failed(
                     e.isOutcomeUnknown() ? new UnreachableException(String.valueOf(e.getMessage()), e) : e);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             return new SendOutcome.Failed(new DataException("Cannot send the record: " + e, e));
         }
         return exchange(topic, partition, leader, request, batch.records());

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -46,6 +47,10 @@ class PartitionQueueSim {
     @Test
     void recordsAreStoredOnceAndInOrderWhateverIsLostOrLate() {
         Seeds.of(500).forEach(seed -> new World(seed).run());
+    }
+
+    private static void giveUp(PendingBatch batch, JofkaException why) {
+        IntStream.range(0, batch.records()).forEach(record -> batch.givenUp(record, why));
     }
 
     /** One history. */
@@ -134,10 +139,12 @@ class PartitionQueueSim {
                 return;
             }
             switch (queue.handle(sender.send("t", 0, batch), now)) {
-                case RetryDecision.Done done -> batch.stored(0, done.baseOffset(), done.appendTimeMs());
+                case RetryDecision.Done done ->
+                    IntStream.range(0, batch.records())
+                            .forEach(record -> batch.stored(record, 0, done.baseOffset(), done.appendTimeMs()));
                 case RetryDecision.GivenUp(JofkaException why) -> {
-                    batch.givenUp(why);
-                    queue.expired(now).forEach(expired -> expired.givenUp(why));
+                    giveUp(batch, why);
+                    queue.expired(now).forEach(expired -> giveUp(expired, why));
                 }
                 case RetryDecision.Again again -> {
                     // the queue has it

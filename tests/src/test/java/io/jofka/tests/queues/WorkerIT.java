@@ -180,6 +180,36 @@ class WorkerIT {
     }
 
     @Test
+    void aJobThatExitsDoesNotBlockTheShutdownHook() {
+        TestQueue queue = TestQueue.create(node.api(), "exiting", 1, "'share.delivery.count.limit':1");
+        queue.produce(1);
+        List<String> command = Commands.java(List.of(
+                "-cp",
+                System.getProperty("java.class.path"),
+                ExitingWorker.class.getName(),
+                node.rest().toString()));
+        assertThat(Commands.run(Duration.ofMinutes(3), command).exit(), is(7));
+        assertThat(queue.peek("dead").getFirst().path("reason").asText(), containsString("System.exit"));
+    }
+
+    public static final class ExitingWorker {
+        private ExitingWorker() {}
+
+        public static void main(String[] args) throws InterruptedException {
+            CountDownLatch hasHook = new CountDownLatch(1);
+            Worker worker = JofkaClient.connect(args[0])
+                    .worker("exiting", Serde.text(), Serde.text())
+                    .start(_ -> {
+                        hasHook.await();
+                        System.exit(7);
+                    });
+            Runtime.getRuntime().addShutdownHook(new Thread(worker::close));
+            hasHook.countDown();
+            worker.await();
+        }
+    }
+
+    @Test
     void jobsKeepTheirAttemptWhenTheNodeIsAwayOrASchemaCannotBeLookedUp() {
         TestQueue queue = TestQueue.create(node.api(), "outage", 1, "'share.delivery.count.limit':1");
         queue.produce(1);

@@ -4,6 +4,7 @@ import static io.jofka.tests.sdk.SdkFixture.DEADLINE;
 import static io.jofka.tests.sdk.SdkFixture.NUMBERS;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.hasSize;
@@ -20,6 +21,7 @@ import io.jofka.sdk.JofkaClient;
 import io.jofka.sdk.Listener;
 import io.jofka.sdk.Producer;
 import io.jofka.sdk.ProducerConfig;
+import io.jofka.sdk.ProducerRecord;
 import io.jofka.sdk.RebalanceListener;
 import io.jofka.sdk.RecordMetadata;
 import io.jofka.sdk.Serde;
@@ -29,11 +31,13 @@ import io.jofka.sdk.TopicPartition;
 import io.jofka.sdk.Worker;
 import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.UnreadableRecord;
+import io.jofka.sdk.metrics.ClientMetrics;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.TestNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +45,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
@@ -190,6 +195,61 @@ class ConsumerSafetyIT {
             assertThat(poll(consumer), contains(3, 4));
         }
         assertThat(sdk.hasWarned("Offset 1 of deleted-0 was deleted"), is(true));
+        TailConfig config = TailConfig.of("deleted").fromEarliest();
+        try (Tail<String, Integer> tail = client.tail(config, Serde.text(), NUMBERS)) {
+            assertThat(Objects.requireNonNull(tail.next(DEADLINE)).value(), is(3));
+            config = config.cursor(tail.cursor());
+        }
+        client.admin().topics().truncate("deleted", 0, 5);
+        try (Tail<String, Integer> _ = client.tail(config, Serde.text(), NUMBERS)) {
+            sdk.awaitWarning("were deleted before the tail read them");
+        }
+    }
+
+    @Test
+    void aRecordThatWouldBeDeletedBeforeItIsDueFails() {
+        node.api().createTopic("delayed", 1, Map.of("retention.ms", "86400000", "cleanup.policy", "compact,delete"));
+        ProducerRecord<String, Integer> job = new ProducerRecord<>("delayed", "key", 1);
+        try (Producer<String, Integer> producer = client.producer(Serde.text(), NUMBERS)) {
+            producer.send(job.deliverAt(Instant.now().plus(Duration.ofHours(23))))
+                    .join();
+            CompletableFuture<?> late =
+                    producer.send(job.deliverAt(Instant.now().plus(Duration.ofHours(25))));
+            assertThat(
+                    assertThrows(CompletionException.class, late::join).getMessage(), containsString("retention.ms"));
+        }
+    }
+
+    @Test
+    void aLackOfMemoryInAThreadOfTheSdkLosesNothingAndStallsNothing() {
+        sdk.numbers("memory", 1, 3);
+        Set<ClientMetrics.Meter> failed = ConcurrentHashMap.newKeySet();
+        ClientMetrics failing = new ClientMetrics() {
+            @Override
+            public void count(Meter counter, long amount) {
+                if (amount > 0 && counter != Meter.REBALANCES && failed.add(counter)) {
+                    throw new OutOfMemoryError("once, at " + counter);
+                }
+            }
+        };
+        ClientConfig config = ClientConfig.of(node.rest().toString());
+        try (JofkaClient own = new JofkaClient(config.metrics(failing));
+                Producer<String, Integer> producer = own.producer(Serde.text(), NUMBERS);
+                Consumer<String, Integer> consumer = own.consumer("memory", Serde.text(), NUMBERS)) {
+            assertThat(producer.send("memory", 3).join().offset(), is(3L));
+            consumer.subscribe("memory");
+            assertThrows(OutOfMemoryError.class, () -> poll(consumer));
+            assertThat(poll(consumer), contains(0, 1, 2, 3));
+        }
+        try (JofkaClient own = new JofkaClient(config.credentials(() -> {
+                    throw new OutOfMemoryError("always");
+                }));
+                Worker worker = own.worker("memory", Serde.text(), NUMBERS).start(_ -> {})) {
+            assertThat(
+                    assertThrows(IllegalStateException.class, () -> worker.await(DEADLINE))
+                            .getMessage(),
+                    containsString("always"));
+        }
     }
 
     @Test

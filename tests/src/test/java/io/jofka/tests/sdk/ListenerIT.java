@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -153,6 +154,20 @@ class ListenerIT {
                         is("2 2 1 java.lang.IllegalArgumentException: invalid"),
                         startsWith("3 3 2 java.lang.InterruptedException"),
                         allOf(startsWith("text 4 1 "), containsString("Cannot deserialize the value"))));
+    }
+
+    @Test
+    void aRecordThatFillsItsBatchIsStillCopied() {
+        List.of("large", "large-dead")
+                .forEach(topic -> node.api().createTopic(topic, 1, Map.of("max.message.bytes", "10000")));
+        byte[] value = new byte[9_900];
+        new Random(1).nextBytes(value);
+        try (Producer<String, byte[]> producer = client.producer(Serde.text(), Serde.bytes());
+                Listener _ = listener("large").deadLetterTopic("large-dead").start(_ -> {})) {
+            producer.send("large", value).join();
+            sdk.awaitCommitted("large", 1);
+        }
+        assertThat(sdk.read("large-dead", Serde.bytes(), 1).getFirst().value(), is(value));
     }
 
     @Test

@@ -24,6 +24,7 @@ import io.jofka.sdk.RecordMetadata;
 import io.jofka.sdk.SchemaSerde;
 import io.jofka.sdk.Serde;
 import io.jofka.sdk.Worker;
+import io.jofka.sdk.error.DataException;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.Rest;
@@ -31,6 +32,7 @@ import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -40,6 +42,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -164,6 +167,107 @@ public class ObjectsIT {
             sdk.awaitCommitted("strict", 11);
         }
         assertThat(ids, contains(0L, 1L, 2L, 3L, 4L, 6L, 7L, 8L, -1L, 10L, 11L));
+    }
+
+    public record Line(int unitPrice, String currency) {}
+
+    public record Invoice(long orderId, List<Line> lineItems, Map<String, Line> extra_items) {}
+
+    private <T> T roundTrip(String topic, Class<T> type, T value) {
+        try (Producer<String, T> producer = client.producer(Serde.text(), Serde.json(type))) {
+            int count = (int) producer.send(topic, value).join().offset() + 1;
+            return Objects.requireNonNull(
+                    sdk.read(topic, Serde.json(type), count).getLast().value());
+        }
+    }
+
+    @Test
+    void protobufFieldsHaveTheNamesOfTheClassAndSurviveARename() {
+        String schema = """
+            syntax = "proto3";
+            message Invoice { int64 order_id = 1; repeated Line line_items = 2; map<string, Line> extra_items = 3; }
+            message Line { int32 unit_price = 1; string currency = 2; }""";
+        typed("invoices", SchemaSpec.protobuf(schema));
+        Invoice sent = new Invoice(17, List.of(new Line(5, "EUR")), Map.of("gift_wrap", new Line(1, "EUR")));
+        assertThat(roundTrip("invoices", Invoice.class, sent), is(sent));
+        client.admin().schemas().register("invoices-value", SchemaSpec.protobuf(schema.replace("order_id", "id")));
+        sdk.send("invoices", 0, "{\"id\":18}");
+        assertThat(roundTrip("invoices", Invoice.class, sent), is(sent));
+        assertThat(
+                sdk.read("invoices", Serde.json(Invoice.class), 2).getLast().value(),
+                is(new Invoice(18, List.of(), Map.of())));
+    }
+
+    public record OldLine(int price) {}
+
+    public record OldBasket(String currency, List<OldLine> lines) {}
+
+    public record Basket(String currency, List<Line> lines) {}
+
+    @Test
+    void oldAndNewClassesWorkSideBySideAfterAnAvroChange() {
+        String basket = """
+            {"type":"record","name":"Basket","fields":[{"name":"currency","type":"string"},{"name":"lines","type":["null",
+              {"type":"array","items":{"type":"record","name":"Line","fields":[%s]}}]}]}""";
+        typed("baskets", SchemaSpec.avro(basket.formatted("""
+            {"name":"price","type":"int"}""")));
+        client.admin().schemas().register("baskets-value", SchemaSpec.avro(basket.formatted("""
+            {"name":"unitPrice","type":"int","aliases":["price"]},{"name":"currency","type":"string","default":"EUR"}""")));
+        OldBasket old = new OldBasket("USD", List.of(new OldLine(1990)));
+        assertThat(roundTrip("baskets", OldBasket.class, old), is(old));
+        assertThat(
+                sdk.read("baskets", Serde.json(Basket.class), 1).getFirst().value(),
+                is(new Basket("USD", List.of(new Line(1990, "EUR")))));
+        Basket current = new Basket("USD", List.of(new Line(5, "CHF")));
+        assertThat(roundTrip("baskets", Basket.class, current), is(current));
+        // the change is not forward compatible: an error, not a price of 0
+        assertThat(
+                assertThrows(DataException.class, () -> sdk.read("baskets", Serde.json(OldBasket.class), 2))
+                        .getMessage(),
+                containsString("/lines/0/price"));
+    }
+
+    @Test
+    void anIdleProducerNoticesThatItsTopicHasBecomeTyped() {
+        client.admin().topics().create("later", 1);
+        try (Producer<String, Order> producer = client.producer(Serde.text(), ORDERS)) {
+            producer.send("later", new Order(0, "tea")).join();
+            client.admin().schemas().register("later-value", Objects.requireNonNull(SCHEMAS.get("avro")));
+            client.admin().topics().updateConfigs("later", Map.of("schema.value", "full"));
+            // the time for which the producer relies on what it knows
+            Instant expired = Instant.now().plusSeconds(5);
+            Await.until(DEADLINE, "five seconds", () -> Instant.now().isAfter(expired));
+            LongStream.range(1, 100)
+                    .mapToObj(id -> producer.send("later", new Order(id, "tea")))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
+        assertThat(
+                sdk.read("later", ORDERS, 100).stream()
+                        .map(record -> Objects.requireNonNull(record.value()).id())
+                        .toList(),
+                is(LongStream.range(0, 100).boxed().toList()));
+    }
+
+    @Test
+    void aCallbackMayWaitForALaterRecord() {
+        typed("chained", Objects.requireNonNull(SCHEMAS.get("avro")));
+        try (Producer<String, Order> producer = client.producer(Serde.text(), ORDERS)) {
+            CompletableFuture<RecordMetadata> last = producer.send("chained", new Order(0, null))
+                    .exceptionally(
+                            _ -> producer.send("chained", new Order(1, "tea")).join())
+                    .thenCompose(_ -> producer.send("chained", new Order(2, "tea")))
+                    .thenApply(_ -> {
+                        CompletableFuture<RecordMetadata> third = producer.send("chained", new Order(3, "tea"));
+                        producer.flush();
+                        return third.join();
+                    });
+            assertThat(
+                    last.orTimeout(DEADLINE.toSeconds(), TimeUnit.SECONDS)
+                            .join()
+                            .offset(),
+                    is(2L));
+        }
     }
 
     @Test

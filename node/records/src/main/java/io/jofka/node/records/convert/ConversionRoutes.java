@@ -16,6 +16,7 @@ import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.json.JsonText;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
+import io.jofka.node.rest.data.schema.ReaderFields;
 import io.jofka.node.rest.data.schema.RecordDecoder;
 import io.jofka.node.rest.data.schema.RecordEncoder;
 import io.jofka.node.rest.data.schema.RecordPart;
@@ -35,19 +36,22 @@ public record ConversionRoutes(DataContext context, MetadataImages images) {
     /** Writes the members of a result for one part, each followed by a comma. */
     @FunctionalInterface
     private interface Conversion {
-        void write(Item item, RecordPart part, JsonOut out);
+        void write(Item item, RecordPart part, ReaderFields fields, JsonOut out);
     }
 
     public void encode(ServerRequest request, ServerResponse response, String topic) {
         SchemaChoices choices = new SchemaChoices();
         Map<RecordPart, RecordEncoder> encoders = new EnumMap<>(RecordPart.class);
-        serve(request, response, topic, List.of("keyText", "keyJson", "valueJson"), (item, part, out) -> {
+        serve(request, response, topic, List.of(), List.of("keyText", "keyJson", "valueJson"), (item, part, _, out) -> {
             RecordEncoder encoder = encoders.computeIfAbsent(
                     part, _ -> context.schemas().encoder(topic, part, RecordWriter.mayDescribe(), choices));
             ByteBuffer text = item.members().get(part.text() + "Text");
             ByteBuffer json = text == null ? item.members().get(part.text() + "Json") : quoted(text);
             if (json != null && encoder.isTyped()) {
-                ByteBuffer data = encoder.encode(checked(json), RecordEncoder.DEFAULT_SCHEMA, null, text != null, null)
+                // a key must have the bytes that other producers give it
+                ByteBuffer data = (part == RecordPart.KEY
+                                ? encoder.encode(checked(json), RecordEncoder.DEFAULT_SCHEMA, null, text != null, null)
+                                : encoder.encodeWithFittingVersion(checked(json)))
                         .data();
                 int from = data.arrayOffset() + data.position();
                 out.string(part.text() + "Base64").raw(':');
@@ -73,22 +77,38 @@ public record ConversionRoutes(DataContext context, MetadataImages images) {
     public void decode(ServerRequest request, ServerResponse response, String topic) {
         RecordDecoder decoder = context.schemas().decoder(RecordWriter.mayDescribe());
         JsonOut plain = new JsonOut(1 << 10);
-        serve(request, response, topic, List.of("keyBase64", "valueBase64", "headers"), (item, part, out) -> {
-            LogRecord record = new LogRecord(
-                    0, -1, item.members().get("keyBase64"), item.members().get("valueBase64"), item.headers());
-            plain.length(0);
-            if (decoder.decode(topic, part, record, false, JsonView.PLAIN, plain) != RecordDecoder.NO_SCHEMA) {
-                out.string(part.text() + "Json").raw(':');
-                if (!out.tryString(plain.array(), 0, plain.length())) {
-                    throw new InvalidValue("The data is not UTF-8.");
-                }
-                out.raw(',');
-            }
-        });
+        serve(
+                request,
+                response,
+                topic,
+                List.of("keyFields", "valueFields"),
+                List.of("keyBase64", "valueBase64", "headers"),
+                (item, part, fields, out) -> {
+                    LogRecord record = new LogRecord(
+                            0,
+                            -1,
+                            item.members().get("keyBase64"),
+                            item.members().get("valueBase64"),
+                            item.headers());
+                    plain.length(0);
+                    JsonView view = new JsonView(null, JsonView.Longs.USUAL, fields);
+                    if (decoder.decode(topic, part, record, false, view, plain) != RecordDecoder.NO_SCHEMA) {
+                        out.string(part.text() + "Json").raw(':');
+                        if (!out.tryString(plain.array(), 0, plain.length())) {
+                            throw new InvalidValue("The data is not UTF-8.");
+                        }
+                        out.raw(',');
+                    }
+                });
     }
 
     private void serve(
-            ServerRequest request, ServerResponse response, String topic, List<String> members, Conversion conversion) {
+            ServerRequest request,
+            ServerResponse response,
+            String topic,
+            List<String> lists,
+            List<String> members,
+            Conversion conversion) {
         MediaTypes.ofResponse(request.headers(), JSON_ONLY);
         MediaTypes.ofBody(request.headers(), JSON_ONLY);
         Parameters.of(request.query());
@@ -101,7 +121,7 @@ public record ConversionRoutes(DataContext context, MetadataImages images) {
                 memory.enter(0);
                 memory.force(held);
                 try {
-                    JsonOut out = results(ConversionBody.read(body.array(), body.length(), members), conversion);
+                    JsonOut out = results(ConversionBody.read(body.array(), body.length(), lists, members), conversion);
                     memory.force(out.length());
                     held += out.length();
                     context.answers().json(response, out);
@@ -112,13 +132,18 @@ public record ConversionRoutes(DataContext context, MetadataImages images) {
         });
     }
 
-    private static JsonOut results(List<Item> items, Conversion conversion) {
+    private static JsonOut results(ConversionBody.Request request, Conversion conversion) {
+        List<Item> items = request.items();
         JsonOut out = new JsonOut(1 << 10).ascii("{\"results\":[");
         for (int i = 0; i < items.size() && out.length() < RESPONSE_BYTES; i++) {
             int start = out.ascii(i == 0 ? "{" : ",{").length();
             for (RecordPart part : RecordPart.values()) {
                 try {
-                    conversion.write(items.get(i), part, out);
+                    conversion.write(
+                            items.get(i),
+                            part,
+                            request.fields().getOrDefault(part.text() + "Fields", ReaderFields.UNKNOWN),
+                            out);
                 } catch (InvalidValue invalid) {
                     out.length(start);
                     out.ascii("\"error\":").string(invalid.describe(part)).raw(',');

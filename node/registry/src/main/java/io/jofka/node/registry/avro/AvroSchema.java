@@ -14,6 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -94,10 +96,31 @@ public final class AvroSchema implements ParsedSchema {
 
     @Override
     public void toJson(byte[] data, int from, int to, JsonView view, JsonOut out) {
+        print(null, data, from, to, view, out);
+    }
+
+    @Override
+    public void toJsonAs(ParsedSchema reader, byte[] data, int from, int to, JsonView view, JsonOut out) {
+        print(((AvroSchema) reader).root, data, from, to, view, out);
+    }
+
+    private void print(@Nullable AvroType reader, byte[] data, int from, int to, JsonView view, JsonOut out) {
         AvroInput in = input(data, from, to);
-        new AvroToJson(in, out, maxOutput(to - from), view.longs() == JsonView.Longs.STRINGS)
-                .value(root, view.fields(), 0);
+        new AvroToJson(in, out, out.length(), maxOutput(to - from), view).value(root, reader, view.fields(), 0);
         in.expectEnd();
+    }
+
+    @Override
+    public boolean hasField(List<String> path) {
+        Set<AvroType> types = Set.of(root);
+        for (String name : path) {
+            types = types.stream()
+                    .flatMap(AvroType::records)
+                    .filter(record -> record.indexOf(name) >= 0)
+                    .map(record -> record.children[record.indexOf(name)])
+                    .collect(Collectors.toSet());
+        }
+        return !types.isEmpty();
     }
 
     @Override

@@ -58,6 +58,16 @@ public interface ParsedSchema {
     /** Appends the data as compact plain JSON on one line. After an exception, the caller truncates the output. */
     void toJson(byte[] data, int from, int to, JsonView view, JsonOut out);
 
+    /** Whether data can have a field at this path; arrays, maps and unions add no name. True if the format does not fix the fields. */
+    default boolean hasField(List<String> path) {
+        return true;
+    }
+
+    /** Like {@link #toJson}, with the names and defaults of another version, which has the same type. */
+    default void toJsonAs(ParsedSchema reader, byte[] data, int from, int to, JsonView view, JsonOut out) {
+        toJson(data, from, to, view, out);
+    }
+
     /**
      * Returns the data for one JSON value. It passes {@link #check}.
      *

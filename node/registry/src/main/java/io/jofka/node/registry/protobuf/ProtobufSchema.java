@@ -81,6 +81,32 @@ public final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
+    public void toJsonAs(ParsedSchema reader, byte[] data, int from, int to, JsonView view, JsonOut out) {
+        var in = new WireReader(data, from);
+        MessageType written = messages.read(in, to);
+        ProtobufSchema other = (ProtobufSchema) reader;
+        MessageType same = other.messages.find(written.name());
+        new WireToJson(in, to, same == null ? types : other.types, view, out).write(same == null ? written : same);
+    }
+
+    @Override
+    public boolean hasField(List<String> path) {
+        return messages.names().stream().anyMatch(name -> hasField(messages.find(name), path));
+    }
+
+    private static boolean hasField(@Nullable MessageType message, List<String> path) {
+        MessageType type = message;
+        for (String name : path) {
+            MessageType.Field field = type == null ? null : type.field(name);
+            if (field == null) {
+                return false;
+            }
+            type = field.map ? field.messageType().fields[1].message : field.message;
+        }
+        return true;
+    }
+
+    @Override
     public byte[] fromJson(byte[] json, int from, int to, @Nullable String message, boolean coerce) {
         int start = Utf8.start(json, from, to);
         if (start < 0 || !Utf8.isValid(json, start, to)) {

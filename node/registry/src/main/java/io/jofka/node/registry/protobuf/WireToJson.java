@@ -185,7 +185,7 @@ final class WireToJson {
             int to = endOf(field.index, from);
             boolean shown = to > from || !(field.presence || field.descriptor.isExtension());
             if (shown && (wanted == null || wanted.contains(field.name))) {
-                out.raw('"').ascii(field.name).ascii("\":");
+                name(field).raw(':');
                 try {
                     field(field, from, to);
                 } catch (InvalidValue e) {
@@ -195,6 +195,14 @@ final class WireToJson {
             }
             from = to;
         }
+    }
+
+    /** The name as it is declared, unless the reader knows the field only by its JSON name. */
+    private JsonOut name(Field field) {
+        Set<String> known = view.reader().names();
+        return !known.isEmpty() && !known.contains(field.name) && known.contains(field.descriptor.getJsonName())
+                ? out.string(field.descriptor.getJsonName())
+                : out.raw('"').ascii(field.name).raw('"');
     }
 
     private void field(Field field, int from, int to) {

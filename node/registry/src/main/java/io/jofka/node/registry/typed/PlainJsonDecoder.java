@@ -7,6 +7,7 @@ import io.jofka.node.registry.format.SchemaType;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
+import io.jofka.node.rest.data.schema.ReaderFields;
 import io.jofka.node.rest.data.schema.RecordDecoder;
 import io.jofka.node.rest.data.schema.RecordPart;
 import java.nio.ByteBuffer;
@@ -31,6 +32,9 @@ final class PlainJsonDecoder implements RecordDecoder {
     private final WireFormat wire = new WireFormat();
     private final Map<RecordPart, SchemaLookup.Subjects> recent = new EnumMap<>(RecordPart.class);
     private final Map<TopicSchema, Boolean> rights = new HashMap<>();
+    /** A reader has the same fields for all its keys, and for all its values. */
+    private final Map<TopicSchema, Optional<Integer>> readerVersions = new HashMap<>();
+
     private long index = -1;
     private Optional<String> message = Optional.empty();
 
@@ -81,6 +85,7 @@ final class PlainJsonDecoder implements RecordDecoder {
             index = now;
             recent.clear();
             rights.clear();
+            readerVersions.clear();
         }
         SchemaLookup.Subjects known = recent.get(part);
         if (known == null || !known.rule.topic().equals(topic)) {
@@ -120,11 +125,42 @@ final class PlainJsonDecoder implements RecordDecoder {
         }
         ParsedSchema parsed = schema.parsed();
         wire.load(data, data.position(), data.remaining(), schema.type);
-        parsed.toJson(wire.array, wire.from, wire.to, view, out);
+        Optional<ParsedSchema> reader = view.reader().paths().isEmpty()
+                ? Optional.empty()
+                : readerVersions
+                        .computeIfAbsent(schema, written -> readerVersion(written, view.reader()))
+                        .flatMap(lookup.catalog::parsed);
+        if (reader.isPresent()) {
+            parsed.toJsonAs(reader.get(), wire.array, wire.from, wire.to, view, out);
+        } else {
+            parsed.toJson(wire.array, wire.from, wire.to, view, out);
+        }
         message = schema.type == SchemaType.PROTOBUF && wire.to > wire.from && wire.array[wire.from] != 0
                 ? parsed.recordName(wire.array, wire.from, wire.to)
                         .filter(name -> !name.equals(parsed.recordNames().getFirst()))
                 : Optional.empty();
+    }
+
+    /** The id of the newest version that lacks the fewest of the reader's fields, if it lacks fewer than the record's own. */
+    private Optional<Integer> readerVersion(TopicSchema written, ReaderFields fields) {
+        long fewest = missing(written.parsed(), fields);
+        Optional<Integer> best = Optional.empty();
+        for (var versions = written.otherVersions().iterator(); fewest > 0 && versions.hasNext(); ) {
+            int id = versions.next().id();
+            long missing = lookup.catalog
+                    .parsed(id)
+                    .map(other -> missing(other, fields))
+                    .orElse(fewest);
+            if (missing < fewest && lookup.catalog.mayRead(id, mayDescribe)) {
+                fewest = missing;
+                best = Optional.of(id);
+            }
+        }
+        return best;
+    }
+
+    private static long missing(ParsedSchema schema, ReaderFields fields) {
+        return fields.paths().stream().filter(path -> !schema.hasField(path)).count();
     }
 
     @Override

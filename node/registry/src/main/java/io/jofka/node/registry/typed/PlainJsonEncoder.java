@@ -10,6 +10,7 @@ import io.jofka.node.rest.data.schema.RecordEncoder;
 import io.jofka.node.rest.data.schema.SchemaChoices;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -64,30 +65,56 @@ final class PlainJsonEncoder implements RecordEncoder {
     public Encoded encode(
             ByteBuffer json, int schemaId, @Nullable String message, boolean coerce, @Nullable ByteBuffer idHeader) {
         try {
-            int id = schemaId;
-            if (id == DEFAULT_SCHEMA) {
-                id = idHeader == null
-                        ? newestByName.computeIfAbsent(message == null ? "" : message, this::newest)
-                        : check.schema(idHeader).id;
-            }
-            TopicSchema schema = permitted.computeIfAbsent(id, this::readable);
-            boolean hasMessages = schema.type == SchemaType.PROTOBUF;
-            if (message != null
-                    && !hasMessages
-                    && !schema.parsed().recordNames().contains(message)) {
-                throw new InvalidValue("Schema " + id + " has no record named '" + Parameters.shown(message) + "'.");
-            }
-            int from = json.arrayOffset() + json.position();
-            byte[] data = schema.parsed()
-                    .fromJson(json.array(), from, from + json.remaining(), hasMessages ? message : null, coerce);
-            Encoded encoded = idHeader == null
-                    ? new Encoded(WireFormat.withId(id, data, data.length), null)
-                    : withHeader(schema, data, idHeader);
-            checkUnlessRetry(encoded.data(), encoded.idHeader(), true);
-            return encoded;
+            return encoded(json, schemaId, message, coerce, idHeader);
         } catch (InvalidValue invalid) {
             throw reported(invalid);
         }
+    }
+
+    /** Not for JSON Schema, whose older versions accept what the newest is meant to reject. */
+    @Override
+    public Encoded encodeWithFittingVersion(ByteBuffer json) {
+        try {
+            return encoded(json, DEFAULT_SCHEMA, null, false, null);
+        } catch (InvalidValue invalid) {
+            TopicSchema newest = permitted.get(newestByName.get(""));
+            List<Version> older = newest == null || newest.type == SchemaType.JSON
+                    ? List.of()
+                    : newest.otherVersions()
+                            .filter(version -> !version.deleted())
+                            .toList();
+            for (Version version : older) {
+                try {
+                    return encoded(json, version.id(), null, false, null);
+                } catch (InvalidValue _) {
+                    // the reason of the newest version is reported
+                }
+            }
+            throw reported(invalid);
+        }
+    }
+
+    private Encoded encoded(
+            ByteBuffer json, int schemaId, @Nullable String message, boolean coerce, @Nullable ByteBuffer idHeader) {
+        int id = schemaId;
+        if (id == DEFAULT_SCHEMA) {
+            id = idHeader == null
+                    ? newestByName.computeIfAbsent(message == null ? "" : message, this::newest)
+                    : check.schema(idHeader).id;
+        }
+        TopicSchema schema = permitted.computeIfAbsent(id, this::readable);
+        boolean hasMessages = schema.type == SchemaType.PROTOBUF;
+        if (message != null && !hasMessages && !schema.parsed().recordNames().contains(message)) {
+            throw new InvalidValue("Schema " + id + " has no record named '" + Parameters.shown(message) + "'.");
+        }
+        int from = json.arrayOffset() + json.position();
+        byte[] data = schema.parsed()
+                .fromJson(json.array(), from, from + json.remaining(), hasMessages ? message : null, coerce);
+        Encoded encoded = idHeader == null
+                ? new Encoded(WireFormat.withId(id, data, data.length), null)
+                : withHeader(schema, data, idHeader);
+        checkUnlessRetry(encoded.data(), encoded.idHeader(), true);
+        return encoded;
     }
 
     @Override

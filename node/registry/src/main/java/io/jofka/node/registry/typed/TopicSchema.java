@@ -8,11 +8,15 @@ import io.jofka.node.rest.data.schema.InvalidValue;
 import java.lang.ref.WeakReference;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A schema and its place in the subjects of a topic, at one revision of the registry. Thread-safe. */
 final class TopicSchema {
+    private static final int MAX_OTHER_VERSIONS = 50;
+
     final int id;
     final SchemaType type;
     /** Whether a subject of the topic has it, possibly soft-deleted. */
@@ -22,6 +26,7 @@ final class TopicSchema {
     /** Whether the topic accepts all of them. */
     final boolean isAllLive;
 
+    private final List<String> subjects;
     private final Set<String> liveSubjects = new HashSet<>(2);
     private final SchemaCatalog catalog;
     /** Weak, so that the catalog's cache alone limits the memory. */
@@ -31,7 +36,7 @@ final class TopicSchema {
         this.catalog = catalog;
         this.id = id;
         this.type = type;
-        List<String> subjects = rule.hasOneSubject()
+        subjects = rule.hasOneSubject()
                 ? List.of(rule.subject())
                 : catalog.parsed(id).map(ParsedSchema::recordNames).orElse(List.of()).stream()
                         .map(rule::subject)
@@ -43,6 +48,15 @@ final class TopicSchema {
         isOwn = !own.isEmpty();
         isLive = !liveSubjects.isEmpty();
         isAllLive = isLive && liveSubjects.size() == subjects.size();
+    }
+
+    /** The other versions in the topic's subjects that have this type, newest first and at most 50. */
+    Stream<Version> otherVersions() {
+        return subjects.stream()
+                .flatMap(subject -> catalog.versions(subject).reversed().stream())
+                .filter(version ->
+                        version.id() != id && catalog.type(version.id()).equals(Optional.of(type)))
+                .limit(MAX_OTHER_VERSIONS);
     }
 
     boolean isLiveIn(String subject) {

@@ -7,8 +7,13 @@ import org.jspecify.annotations.Nullable;
  * How data is shown as JSON.
  *
  * @param fields the top-level fields that are needed, or null for all; others may be left out
+ * @param reader the fields that the reader expects
  */
-public record JsonView(@Nullable Set<String> fields, Longs longs) {
+public record JsonView(@Nullable Set<String> fields, Longs longs, ReaderFields reader) {
+    public JsonView(@Nullable Set<String> fields, Longs longs) {
+        this(fields, longs, ReaderFields.UNKNOWN);
+    }
+
     public static final JsonView PLAIN = new JsonView(null, Longs.USUAL);
 
     /** For readers that would round large numbers, as JavaScript does. */

@@ -28,6 +28,11 @@ public interface RecordEncoder {
     Encoded encode(
             ByteBuffer json, int schemaId, @Nullable String message, boolean coerce, @Nullable ByteBuffer idHeader);
 
+    /** Encodes with the newest version that the JSON fits, so that a new version breaks no program that is running. */
+    default Encoded encodeWithFittingVersion(ByteBuffer json) {
+        return encode(json, DEFAULT_SCHEMA, null, false, null);
+    }
+
     /** Whether the topic requires a schema. */
     default boolean isTyped() {
         return false;
