@@ -2479,7 +2479,7 @@ components:
     KeyFormat: {name: keyFormat, in: query, description: Encoding of keys. Defaults to format, schema: {type: string, enum: [auto, json, text, base64, schema]}}
     ValueFormat: {name: valueFormat, in: query, description: Encoding of values. Defaults to format, schema: {type: string, enum: [auto, json, text, base64, schema]}}
     Format: {name: format, in: query, description: "Encoding of keys and values. auto returns JSON objects and arrays as JSON, other UTF-8 as text, and everything else as base64; it decodes data whose schema is in a subject of the topic. schema decodes data with any schema. Data that does not fit the format is returned as text or base64", schema: {type: string, enum: [auto, json, text, base64, schema], default: auto}}
-    Longs: {name: longs, in: query, description: "How the longs and decimals of Avro keys and values are written. With string, JavaScript keeps all digits", schema: {type: string, enum: [number, string], default: number}}
+    Longs: {name: longs, in: query, description: "How longs and decimals of Avro, and larger numbers of other JSON keys and values, are written. With string, JavaScript keeps all digits", schema: {type: string, enum: [number, string], default: number}}
     MaxValueBytes: {name: maxValueBytes, in: query, description: Truncate longer values to this size and set valueTruncated, schema: {type: integer, format: int32, minimum: 0}}
     KeyEquals: {name: keyEquals, in: query, description: Return only records with this key (text), schema: {type: string, maxLength: 65536}}
     HeaderEquals: {name: headerEquals, in: query, description: "Return only records with this header, as name:value", schema: {type: string, maxLength: 4096}}
@@ -3089,7 +3089,7 @@ components:
         format: {type: string, enum: [auto, json, text, base64, schema]}
         keyFormat: {type: string, enum: [auto, json, text, base64, schema]}
         valueFormat: {type: string, enum: [auto, json, text, base64, schema]}
-        longs: {type: string, enum: [number, string], description: "How the longs and decimals of Avro keys and values are written. Defaults to number. With string, JavaScript keeps all digits"}
+        longs: {type: string, enum: [number, string], description: "How longs and decimals of Avro, and larger numbers of other JSON keys and values, are written. Defaults to number. With string, JavaScript keeps all digits"}
         maxValueBytes: {type: integer, format: int32, minimum: 0}
       example: {positions: [{topic: orders, partition: 0, offset: 0}], maxRecords: 10}
     # -------------------------------------------------------------- offsets
@@ -3294,7 +3294,7 @@ components:
         format: {type: string, enum: [auto, json, text, base64, schema]}
         keyFormat: {type: string, enum: [auto, json, text, base64, schema]}
         valueFormat: {type: string, enum: [auto, json, text, base64, schema]}
-        longs: {type: string, enum: [number, string], description: "How the longs and decimals of Avro keys and values are written. Defaults to number. With string, JavaScript keeps all digits"}
+        longs: {type: string, enum: [number, string], description: "How longs and decimals of Avro, and larger numbers of other JSON keys and values, are written. Defaults to number. With string, JavaScript keeps all digits"}
         maxValueBytes: {type: integer, format: int32, minimum: 0}
     PollResult:
       type: object
@@ -3384,7 +3384,7 @@ components:
         format: {type: string, enum: [auto, json, text, base64, schema]}
         keyFormat: {type: string, enum: [auto, json, text, base64, schema]}
         valueFormat: {type: string, enum: [auto, json, text, base64, schema]}
-        longs: {type: string, enum: [number, string], description: "How the longs and decimals of Avro keys and values are written. Defaults to number. With string, JavaScript keeps all digits"}
+        longs: {type: string, enum: [number, string], description: "How longs and decimals of Avro, and larger numbers of other JSON keys and values, are written. Defaults to number. With string, JavaScript keeps all digits"}
       example: {maxRecords: 10, waitMs: 20000}
     ReceiveResult:
       type: object

@@ -139,6 +139,22 @@ class TypedReadersIT {
         assertThat(firstEvent("/topics/longs/records?from=earliest&longs=string"), hasRecord);
     }
 
+    @Test
+    void largeNumbersOfOtherJsonAreStringsOnRequest() {
+        TypedTopic plain = as("admin", "large-plain").created(1, "");
+        TypedTopic typed = as("admin", "large-typed").created(1, "'schema.value':'full'");
+        typed.send("POST", "//subjects/large-typed-value/versions", "{'schemaType':'JSON','schema':'{}'}")
+                .orFail();
+        for (TypedTopic topic : List.of(plain, typed)) {
+            topic.produce("{'value':{'n':1,'id':1712238412889623555}}").orFail();
+            assertThat(
+                    topic.get("/topics/" + topic.name() + "/records?longs=string")
+                            .at("/records/0/value")
+                            .toString(),
+                    is("{\"n\":1,\"id\":\"1712238412889623555\"}"));
+        }
+    }
+
     private static String firstEvent(String path) throws IOException, InterruptedException {
         HttpRequest tail = HttpRequest.newBuilder(node.rest().resolve("/api/v1" + path))
                 .header("Accept", "text/event-stream")

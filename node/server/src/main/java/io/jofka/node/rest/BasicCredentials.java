@@ -16,13 +16,9 @@ record BasicCredentials(String user, String password) {
         }
         String pair;
         try {
-            byte[] bytes = Base64.getDecoder()
-                    .decode(authorization.substring(SCHEME.length()).strip());
-            pair = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
-        } catch (IllegalArgumentException | CharacterCodingException e) {
+            pair = text(Base64.getDecoder()
+                    .decode(authorization.substring(SCHEME.length()).strip()));
+        } catch (IllegalArgumentException e) {
             throw new AuthenticationFailure("the Authorization header is malformed");
         }
         int colon = pair.indexOf(':');
@@ -30,6 +26,18 @@ record BasicCredentials(String user, String password) {
             throw new AuthenticationFailure("the Authorization header has no user name");
         }
         return new BasicCredentials(pair.substring(0, colon), pair.substring(colon + 1));
+    }
+
+    /** UTF-8, or else Latin-1, which Python's urllib3 and JavaScript's {@code btoa} send. */
+    private static String text(byte[] bytes) {
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
+        } catch (CharacterCodingException e) {
+            return new String(bytes, StandardCharsets.ISO_8859_1);
+        }
     }
 
     /** Without the password, which does not belong in a log. */

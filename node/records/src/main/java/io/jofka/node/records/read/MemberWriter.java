@@ -5,6 +5,7 @@ import io.jofka.api.batch.RecordHeader;
 import io.jofka.node.records.read.RecordFormat.Style;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.json.JsonText;
+import io.jofka.node.rest.data.json.LargeNumbers;
 import io.jofka.node.rest.data.json.Utf8;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -34,8 +35,10 @@ final class MemberWriter {
     private final boolean oneLine;
     private final int maxDepth;
     private final boolean mayDefer;
+    private final boolean quotesLargeNumbers;
 
-    MemberWriter(JsonOut out, boolean oneLine, int maxDepth, boolean mayDefer) {
+    MemberWriter(JsonOut out, boolean oneLine, int maxDepth, boolean mayDefer, boolean quotesLargeNumbers) {
+        this.quotesLargeNumbers = quotesLargeNumbers;
         this.out = out;
         this.oneLine = oneLine;
         this.maxDepth = maxDepth;
@@ -139,7 +142,8 @@ final class MemberWriter {
         int to = from + size;
         if (isShownAsJson(style, bytes, from, to)) {
             chunks.out().ascii(name);
-            chunks.copy(bytes, from, to, oneLine);
+            ByteBuffer json = json(bytes, from, to);
+            chunks.copy(array(json), from(json), from(json) + json.remaining(), oneLine);
         } else {
             boolean asText = style != Style.BASE64 && Utf8.isValid(bytes, from, to);
             chunks.out().ascii(asText ? name : base64Name);
@@ -159,10 +163,11 @@ final class MemberWriter {
         if (style != Style.BASE64) {
             out.ascii(name);
             if (isShownAsJson(style, bytes, from, to)) {
-                if (oneLine) {
-                    out.oneLine(bytes, from, to);
+                if (quotesLargeNumbers) {
+                    ByteBuffer json = json(bytes, from, to);
+                    writeJson(array(json), from(json), from(json) + json.remaining());
                 } else {
-                    out.raw(bytes, from, to);
+                    writeJson(bytes, from, to);
                 }
                 return;
             }
@@ -172,6 +177,18 @@ final class MemberWriter {
             out.length(mark);
         }
         out.ascii(base64Name).base64(bytes, from, to);
+    }
+
+    private void writeJson(byte[] bytes, int from, int to) {
+        if (oneLine) {
+            out.oneLine(bytes, from, to);
+        } else {
+            out.raw(bytes, from, to);
+        }
+    }
+
+    private ByteBuffer json(byte[] bytes, int from, int to) {
+        return quotesLargeNumbers ? LargeNumbers.quoted(bytes, from, to) : ByteBuffer.wrap(bytes, from, to - from);
     }
 
     private boolean isShownAsJson(Style style, byte[] bytes, int from, int to) {

@@ -12,6 +12,7 @@ import io.jofka.node.rest.data.exchange.DataContext;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.json.Utf8;
 import io.jofka.node.rest.data.schema.InvalidValue;
+import io.jofka.node.rest.data.schema.JsonView;
 import io.jofka.node.rest.data.schema.RecordDecoder;
 import io.jofka.node.rest.data.schema.RecordPart;
 import java.nio.ByteBuffer;
@@ -53,7 +54,8 @@ public final class RecordWriter {
         this.memory = memory;
         this.out = out;
         this.format = format;
-        this.members = new MemberWriter(out, format.oneLine(), maxDepth, memory != null);
+        this.members = new MemberWriter(
+                out, format.oneLine(), maxDepth, memory != null, format.view().longs() == JsonView.Longs.STRINGS);
         this.decoder = decoder;
         this.withTopic = withTopic;
     }

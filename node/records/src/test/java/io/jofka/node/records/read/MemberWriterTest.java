@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class MemberWriterTest {
     private final JsonOut out = new JsonOut(64);
-    private final MemberWriter writer = new MemberWriter(out, false, 64, true);
+    private final MemberWriter writer = new MemberWriter(out, false, 64, true, false);
 
     @ParameterizedTest
     @CsvSource({"1, 1", "131071, 256", "131072, 257", "1, 5000", "1, 5500"})

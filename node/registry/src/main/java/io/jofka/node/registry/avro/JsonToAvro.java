@@ -8,7 +8,9 @@ import io.jofka.node.registry.format.CsvCell;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.rest.data.json.JsonScanner;
 import io.jofka.node.rest.data.json.JsonText;
+import io.jofka.node.rest.data.json.LargeNumbers;
 import io.jofka.node.rest.data.schema.InvalidValue;
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
@@ -188,11 +190,20 @@ final class JsonToAvro {
         try {
             long value = JsonText.isWholeNumber(bytes, json.tokenStart(), json.tokenEnd())
                     ? JsonText.wholeNumber(bytes, json.tokenStart(), json.tokenEnd())
-                    : AvroDecimal.parse(token()).longValueExact();
+                    : exactLong(token());
             out.number(small ? Math.toIntExact(value) : value);
         } catch (ArithmeticException inexact) {
             throw outOfRange(type);
         }
+    }
+
+    private static long exactLong(String token) {
+        BigDecimal number = AvroDecimal.parse(token);
+        long value = number.longValueExact();
+        if (LargeNumbers.isRoundedInteger(token, number)) {
+            throw InvalidValue.roundedInteger();
+        }
+        return value;
     }
 
     private void quotedNumber(AvroType type) {

@@ -12,9 +12,11 @@ import io.jofka.node.registry.format.SchemaSource;
 import io.jofka.node.rest.data.json.JsonFault;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.json.JsonScanner;
+import io.jofka.node.rest.data.json.LargeNumbers;
 import io.jofka.node.rest.data.json.Utf8;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -115,7 +117,15 @@ public final class JsonSchema implements ParsedSchema {
     @Override
     public void toJson(byte[] data, int from, int to, JsonView view, JsonOut out) {
         checkSyntax(data, from, to);
+        int start = out.length();
         JsonTree.compact(data, from, to, out);
+        if (view.longs() == JsonView.Longs.STRINGS) {
+            ByteBuffer quoted = LargeNumbers.quoted(out.array(), start, out.length());
+            byte[] json = new byte[quoted.remaining()];
+            quoted.get(json);
+            out.length(start);
+            out.raw(json, 0, json.length);
+        }
     }
 
     @Override

@@ -11,6 +11,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import io.jofka.node.registry.protobuf.MessageType.Field;
 import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.json.LargeNumbers;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -153,6 +154,9 @@ final class JsonScalars {
         };
         if (!fits) {
             throw outOfRange(field);
+        }
+        if (token == JsonToken.VALUE_NUMBER_FLOAT && LargeNumbers.isRoundedInteger(text, new BigDecimal(value))) {
+            throw InvalidValue.roundedInteger();
         }
         boolean zigZag = field.type == FieldDescriptor.Type.SINT32 || field.type == FieldDescriptor.Type.SINT64;
         return zigZag ? CodedOutputStream.encodeZigZag64(value.longValue()) : value.longValue();

@@ -79,6 +79,7 @@ class AvroJsonTest {
             'int'                 | 2147483648                  | 32 bits
             'long'                | 1.5                         | whole number
             'long'                | 1e999999999                 | 64 bits
+            'long'                | 1.7122384128896236e+18      | floating-point
             'long'                | 1e2147483647                | 64 bits
             'long'                | 1e-999999999                | whole number
             'long'                | 1e99999999999               | exponent

@@ -108,6 +108,7 @@ class ProtobufJsonTest {
             {'i':1.5} | /i Expected an integer
             {'i':2147483648} | /i The number is out of range for int32
             {'u':-1} | /u The number is out of range
+            {'u':1.7122384128896236e+18} | /u This is a floating-point number
             {'f':1e39} | /f The number is out of range
             {'b':'true'} | /b Expected true or false
             {'raw':'?'} | /raw Expected bytes in base64

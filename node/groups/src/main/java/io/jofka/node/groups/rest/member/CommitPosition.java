@@ -2,7 +2,7 @@ package io.jofka.node.groups.rest.member;
 
 /** Whether the next commit includes a position of the cursor. */
 enum CommitPosition {
-    /** Same as the committed offset. */
+    /** Same as the committed offset, or the start of an empty log. */
     KEPT(0),
     /** Ahead of the committed offset. */
     AHEAD(1),

@@ -95,6 +95,9 @@ record MemberReader(MultiPartitionReader reader, MemberCalls calls, Interruptibl
         List<Lag> lags = new ArrayList<>(result.lags());
         // A member that starts at the beginning of a log did not miss the records deleted earlier.
         lags.removeIf(lag -> lag.fromOffset() == 0 && session.isFresh(lag.position()));
+        positions.stream()
+                .filter(position -> position.isAtEnd(options.isolation()))
+                .forEach(session::sawEnd);
         List<Unavailable> unavailable = new ArrayList<>(missing);
         boolean truncated = false;
         for (Unavailable partition : result.unavailable()) {

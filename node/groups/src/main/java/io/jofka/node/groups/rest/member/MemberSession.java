@@ -108,6 +108,14 @@ final class MemberSession {
                         && numbers.contains(spot.position.partition().partition()));
     }
 
+    /** A member that has seen an empty log misses what is deleted from now on. */
+    void sawEnd(Position position) {
+        Spot spot = spots.get(position.partition());
+        if (spot != null && spot.mark() == CommitPosition.FRESH) {
+            spot.mark(CommitPosition.KEPT);
+        }
+    }
+
     /** Partitions with a position. */
     PartitionSet partitions() {
         return PartitionSet.of(spots.keySet());

@@ -129,6 +129,16 @@ class MemberPositionsTest {
     }
 
     @Test
+    void aMemberThatHasSeenAnEmptyLogIsToldOfLaterDeletions() {
+        RestMember member = member("empty");
+        member.join(from("empty", "earliest"));
+        member.ask("poll", "\"waitMs\":0");
+        put("empty", "a", "b");
+        server.log.deleteRecords(server.partition("empty", 0), 1).join();
+        assertThat(member.poll().path("lagged").path(0).path("toOffset").asInt(), is(1));
+    }
+
+    @Test
     void whereALogHasLostItsEndTheMemberGoesOnAsItWished() {
         RestMember member = member("short", "a", "b");
         member.join(from("short", "earliest"));

@@ -16,6 +16,11 @@ public final class InvalidValue extends RuntimeException {
         this.pointer = pointer;
     }
 
+    public static InvalidValue roundedInteger() {
+        return new InvalidValue(
+                "This is a floating-point number that has lost its last digits. Send an integer or a string.");
+    }
+
     /** JSON pointer to the field; empty for the whole key or value. */
     public String pointer() {
         return pointer;

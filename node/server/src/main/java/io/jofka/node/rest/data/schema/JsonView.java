@@ -19,12 +19,12 @@ public record JsonView(@Nullable Set<String> fields, Longs longs, ReaderFields r
     /** For readers that would round large numbers, as JavaScript does. */
     public static final JsonView LONGS_AS_STRINGS = new JsonView(null, Longs.STRINGS);
 
-    /** How 64-bit integers are written. Data with a JSON Schema stays as it is. */
+    /** How 64-bit integers are written. */
     public enum Longs {
         /** Numbers in Avro, and strings in Protobuf, as in its standard JSON. */
         USUAL,
         NUMBERS,
-        /** Also applies to Avro's decimals. */
+        /** Also applies to Avro's decimals, and to those numbers of stored JSON that a double cannot hold. */
         STRINGS
     }
 }
