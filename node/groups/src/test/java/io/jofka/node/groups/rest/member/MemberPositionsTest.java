@@ -133,7 +133,8 @@ class MemberPositionsTest {
         RestMember member = member("empty");
         member.join(from("empty", "earliest"));
         member.ask("poll", "\"waitMs\":0");
-        put("empty", "a", "b");
+        put("empty", "a");
+        put("empty", "b");
         server.log.deleteRecords(server.partition("empty", 0), 1).join();
         assertThat(member.poll().path("lagged").path(0).path("toOffset").asInt(), is(1));
     }
