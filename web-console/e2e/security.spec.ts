@@ -277,12 +277,12 @@ const posting = (body: object): RequestInit => ({
   body: JSON.stringify(body),
 });
 
-/** Opens a stream of the topic with the code that the manual prints. */
+/** Follows the topic from its start with the module that the manual prints. */
 function follow(page: Page, topic: string) {
-  const manual = readFileSync(resolve(import.meta.dirname, '../../docs/operate/security.md'), 'utf8');
-  const printed = /```js\n(.*?)```/s.exec(manual)?.[1]?.replace('/orders/', `/${topic}/`);
-  return page.evaluateHandle<ReadableStreamDefaultReader<string>>(
-    `(async (node, authorization) => { ${printed} return events; })('${node.origin}', '${asAdmin().Authorization}')`,
+  const manual = readFileSync(resolve(import.meta.dirname, '../../docs/use/clients.md'), 'utf8');
+  const printed = /\/\/ follow\.mjs\nexport (.*?)```/s.exec(manual)?.[1];
+  return page.evaluateHandle<AsyncGenerator<{ records: { value: unknown }[] }>>(
+    `(${printed})('${node.origin}', '${topic}', { authorization: '${asAdmin().Authorization}', from: 'earliest' })`,
   );
 }
 
@@ -290,19 +290,11 @@ test('a page of an allowed origin logs in, produces and follows a topic', async 
   await page.goto(shopAt('localhost'));
   expect(await call(page, '/topics', {})).toBe(401);
   expect(await call(page, '/topics', posting({ name: 'cart' }))).toBe(201);
-  const events = await follow(page, 'cart');
+  const pages = await follow(page, 'cart');
+  expect(await pages.evaluate(async (following) => (await following.next()).value.records)).toEqual([]);
   expect(await call(page, '/topics/cart/records', posting({ records: [{ value: 'a teapot' }] }))).toBe(200);
-  const received = await events.evaluate(async (reader) => {
-    let text = '';
-    for (let part = await reader.read(); !part.done; part = await reader.read()) {
-      text += part.value;
-      if (text.includes('a teapot')) {
-        break;
-      }
-    }
-    return text;
-  });
-  expect(received).toContain('"value":"a teapot"');
+  const received = await pages.evaluate(async (following) => (await following.next()).value.records);
+  expect(received).toMatchObject([{ value: 'a teapot' }]);
 });
 
 test('a page of an origin that is not allowed can neither produce nor follow', async ({ page, request }) => {
@@ -310,7 +302,10 @@ test('a page of an origin that is not allowed can neither produce nor follow', a
   await expect(await request.post(topics, { headers: asAdmin(), data: { name: 'till' } })).toBeOK();
   await page.goto(shopAt('127.0.0.1'));
   expect(await call(page, '/topics/till/records', posting({ records: [{ value: 'forged' }] }))).toBe('blocked');
-  await expect(follow(page, 'till')).rejects.toThrow('Failed to fetch');
+  const pages = await follow(page, 'till');
+  const retry = page.waitForEvent('console', (message) => message.text().startsWith('Trying again'));
+  await pages.evaluate((following) => void following.next());
+  expect((await retry).text()).toContain('Failed to fetch');
   const stored = await request.get(`${topics}/till/records`, { headers: asAdmin() });
   expect(await stored.json()).toMatchObject({ records: [] });
 });

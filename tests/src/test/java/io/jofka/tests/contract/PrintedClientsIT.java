@@ -1,9 +1,14 @@
 package io.jofka.tests.contract;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.everyItem;
+import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.not;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
@@ -33,13 +38,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The producer and the consumer of docs/use/clients.md, as printed, while they and their node are killed. */
+/** The programs of docs/use/clients.md, as printed, while they and their node are killed. */
 @Tag("share-1")
 @Tag("cluster")
 @SuppressWarnings("NullAway.Init")
 class PrintedClientsIT {
     private static final Duration DEADLINE = Duration.ofMinutes(3);
-    private static final String MEMBER = "/groups/billing/members/worker-1";
+    private static final String PAGE = "docs/use/clients.md";
+    private static final String BASIC_LOGIN = "Basic YW5uOnNlY3JldA==";
+    private static final String EXACT = "{\"id\":9007199254740993,\"total\":12345678901234567.10}";
+    private static final String EXACT_AS_STRINGS = "{\"id\":\"9007199254740993\",\"total\":\"12345678901234567.10\"}";
+    private static final String AVRO = """
+        {"type":"record","name":"Sale","fields":[{"name":"id","type":"long"},
+         {"name":"total","type":{"type":"bytes","logicalType":"decimal","precision":20,"scale":2}}]}""";
     private static final List<String> LINES =
             IntStream.range(0, 1450).mapToObj("[%04d]"::formatted).toList();
 
@@ -60,8 +71,10 @@ class PrintedClientsIT {
         programs = scratch;
         client = ClientTools.generate(scratch, "python").resolve("python");
         for (String file : List.of("connection.py", "producer.py", "consumer.py")) {
-            Files.writeString(
-                    scratch.resolve(file), PageCode.between("docs/use/clients.md", "# " + file + "\n", "```"));
+            Files.writeString(scratch.resolve(file), PageCode.between(PAGE, "# " + file + "\n", "```"));
+        }
+        for (String file : List.of("follow.mjs", "tail.mjs")) {
+            Files.writeString(scratch.resolve(file), PageCode.between(PAGE, "// " + file + "\n", "```"));
         }
         node = NodeProcess.start("printed-clients");
     }
@@ -98,6 +111,7 @@ class PrintedClientsIT {
         SteppedProxy.respond(proxy.next(), 207, "{\"failed\":100,\"results\":[" + results + "]}");
         serveUntilSuccess();
         SteppedProxy.respond(proxy.next(), 502, "<h1>Bad Gateway</h1>");
+        SteppedProxy.respond(proxy.next(), 502, "{\"message\":\"Bad Gateway\"}");
         serveUntilSuccess();
 
         takeEffectWithoutResponse();
@@ -107,24 +121,131 @@ class PrintedClientsIT {
 
         takeEffectWithoutResponse();
         killAndRestartNode();
-        proxy.serveAll(program);
-        assertThat(log(), program.exitValue(), is(0));
-        List<String> stored = Await.served(
-                        "records", () -> node.api().get("/topics/lines/records?format=text&maxRecords=10000"))
-                .json()
-                .findValuesAsText("value");
-        assertThat(stored.stream().sorted().toList(), is(LINES));
+        assertSucceeds();
+        assertThat(stored("lines").stream().sorted().toList(), is(LINES));
+    }
+
+    @Test
+    void theProducerSplitsLargeLinesAndKeepsAJobToItsTarget() throws IOException {
+        node.api().createTopic("large", 1, Map.of());
+        node.api().createTopic("other", 1, Map.of());
+        List<String> lines = new ArrayList<>(Collections.nCopies(250, "x".repeat(20_000)));
+        lines.addAll(List.of(EXACT, "\"café\"", "1},{\"value\":2"));
+        Files.write(folder.resolve("large.txt"), lines);
+        openProxy();
+        start(output(), "producer.py", "large", "large.txt", "job");
+        serveUntilSuccess();
+        takeEffectWithoutResponse();
+        kill();
+
+        start(output(), "producer.py", "other", "large.txt", "job");
+        assertEndsWith("The job job was started with {'topic': 'large");
+        start(output(), "producer.py", "large", "large.txt", "job");
+        SteppedProxy.respond(serveUntil("/whoami"), 200, "{\"name\":\"bob\",\"mechanism\":\"Basic\"}");
+        assertEndsWith("'user': 'bob'");
+
+        start(output(), "producer.py", "large", "large.txt", "job");
+        HttpExchange produce = serveUntil("/records");
+        assertThat(produce.getRequestHeaders().get("Authorization"), contains(BASIC_LOGIN));
+        proxy.serve(produce);
+        assertSucceeds();
+        assertThat(stored("large"), is(lines));
+        assertThat(stored("other"), empty());
+    }
+
+    @Test
+    void typedRecordsKeepTheirDigitsAndTheirSchemaVersion() throws IOException {
+        createTypedTopic("sales", 1);
+        Files.writeString(folder.resolve("sales.jsonl"), EXACT + "\n");
+        openProxy();
+        start(output(), "producer.py", "sales", "sales.jsonl", "job");
+        HttpExchange produce = serveUntil("/records");
+        register("sales", "{\"type\":\"record\",\"name\":\"Sale\",\"fields\":[{\"name\":\"id\",\"type\":\"long\"}]}");
+        proxy.serve(produce);
+        assertSucceeds();
+
+        start(output(), "consumer.py", "sales", "accounts");
+        servePage();
+        serveUntil("/poll");
+        assertThat(Rest.JSON.readTree(output()), is(Rest.JSON.readTree(EXACT_AS_STRINGS)));
+    }
+
+    @Test
+    void theConsumerReportsAMissingTopic() throws IOException {
+        openProxy();
+        start(output(), "consumer.py", "misspelt", "nobody");
+        assertEndsWith("UNKNOWN_TOPIC_OR_PARTITION");
+    }
+
+    @Test
+    void aSlowHandlerKeepsItsMembershipAndCommitsWhileAnotherMemberJoins() throws IOException {
+        node.api().createTopic("slow", 2, Map.of());
+        String value = "x".repeat(200_000);
+        produce("slow", List.of(Map.of("partition", 0, "value", value), Map.of("partition", 1, "value", value)));
+        openProxy();
+        // the handler blocks until the test reads the pipe
+        start(Redirect.PIPE, "consumer.py", "slow", "patient");
+        HttpExchange heartbeat = serveUntil("/heartbeat");
+        node.api()
+                .put("/groups/patient/members/second", "{\"topics\":[\"slow\"]}")
+                .orFail();
+        proxy.serve(heartbeat).orFail();
+        assertThat(committed("patient"), is(0));
+
+        assertThat(program.getInputStream().readNBytes(2 * (value.length() + 1)).length, is(400_002));
+        proxy.serve(serveUntil("/poll")).orFail();
+        assertThat(log(), committed("patient"), is(2));
+    }
+
+    @Test
+    void followLosesAndRepeatsNothingAndEndsWithItsTopic() throws IOException {
+        assumeTrue(Commands.find("node").isPresent(), "Node.js is not installed");
+        createTypedTopic("live", 70);
+        JsonNode sale = Rest.JSON.readTree(EXACT_AS_STRINGS);
+        List<Map<String, Object>> sales = IntStream.range(0, 70)
+                .mapToObj(partition -> Map.<String, Object>of("partition", partition, "value", sale))
+                .toList();
+        openProxy();
+        start(output(), "tail.mjs", "live");
+        Rest.Answer first;
+        do {
+            first = proxy.serve();
+        } while (first.status() != 200);
+
+        HttpExchange dropped = proxy.next();
+        assertThat(dropped.getRequestHeaders().get("Authorization"), contains(BASIC_LOGIN));
+        produce("live", sales);
+        dropped.close();
+        SteppedProxy.respond(proxy.next(), 502, "<h1>Bad Gateway</h1>");
+        for (int received = 0; received < sales.size(); ) {
+            received += proxy.serve().json().path("records").size();
+        }
+        HttpExchange behind = proxy.next();
+        produce("live", List.of(sales.getFirst(), sales.getFirst()));
+        node.api()
+                .post("/topics/live/partitions/0/truncate", "{\"beforeOffset\":2}")
+                .orFail();
+        proxy.serve(behind).orFail();
+
+        HttpExchange stale = proxy.next();
+        node.api().delete("/topics/live").orFail();
+        node.api().createTopic("live", 1, Map.of());
+        proxy.serve(stale);
+        assertEndsWith("Error: 404");
+        assertThat(log(), containsString("Deleted before they were read"));
+        List<String> printed = Files.readAllLines(output().toPath());
+        assertThat(printed, hasSize(71));
+        assertThat(handled(), hasSize(71));
+        assertThat(printed, everyItem(containsString(EXACT_AS_STRINGS)));
     }
 
     @Test
     void theConsumerSkipsNothing() throws IOException {
         node.api().createTopic("orders", 3, Map.of());
-        List<Map<String, String>> records =
-                LINES.stream().map(line -> Map.of("key", line, "value", line)).toList();
-        node.api()
-                .post("/topics/orders/records", Rest.JSON.writeValueAsString(Map.of("records", records)))
-                .orFail();
-        String[] consumer = {"consumer.py", "orders", "billing", "worker-1"};
+        produce(
+                "orders",
+                LINES.stream().map(line -> Map.of("key", line, "value", line)).toList());
+        String[] consumer = {"consumer.py", "orders", "billing"};
         node.kill();
         start(output(), consumer);
         restartNodeOnceItIsMissed();
@@ -135,7 +256,7 @@ class PrintedClientsIT {
         servePage();
 
         HttpExchange poll = proxy.next();
-        Await.served("the member is removed", () -> node.api().delete(MEMBER)).orFail();
+        String firstName = removeMember();
         Rest.Answer unknown = proxy.forward(poll);
         assertThat(unknown.problem(), is("unknown-member-id"));
         SteppedProxy.respond(poll, unknown.status(), unknown.text());
@@ -145,10 +266,11 @@ class PrintedClientsIT {
 
         takeEffectWithoutResponse();
         kill();
+        removeMember();
         // the handler throws, since it cannot print
         start(new File("/dev/full"), consumer);
-        proxy.serveAll(program);
-        assertThat(log(), containsString("No space left on device"));
+        assertEndsWith("No space left on device");
+        assertThat(removeMember(), not(firstName));
 
         start(output(), consumer);
         servePage();
@@ -160,7 +282,7 @@ class PrintedClientsIT {
             page = proxy.serve().json();
         } while (!page.path("atEnd").asBoolean() || page.path("assignment").isEmpty());
         // the next poll comes when the last page is handled
-        proxy.next();
+        serveUntil("/poll");
         assertThat(handled(), is(Set.copyOf(LINES)));
     }
 
@@ -169,25 +291,83 @@ class PrintedClientsIT {
         Rest.Answer page = proxy.forward(poll).orFail();
         program.destroy();
         SteppedProxy.respond(poll, page.status(), page.text());
-        proxy.serveAll(program);
-        assertThat(log(), program.exitValue(), is(0));
-        JsonNode offsets = node.api().get("/groups/billing/offsets").orFail().json();
-        assertThat(
-                offsets.findValues("offset").stream().mapToInt(JsonNode::asInt).sum(),
-                is(handled().size()));
+        assertSucceeds();
+        assertThat(committed("billing"), is(handled().size()));
         assertThat(node.api().get("/groups/billing/members").orFail().json().findValues("member"), empty());
     }
 
+    /** Ends the session of the only member, as its timeout would, and returns its name. */
+    private static String removeMember() {
+        String members = "/groups/billing/members";
+        String name = Await.served("the members", () -> node.api().get(members))
+                .orFail()
+                .json()
+                .findValue("member")
+                .asText();
+        Await.served("the member is removed", () -> node.api().delete(members + "/" + name))
+                .orFail();
+        return name;
+    }
+
+    private static int committed(String group) {
+        JsonNode offsets =
+                node.api().get("/groups/" + group + "/offsets").orFail().json();
+        return offsets.findValues("offset").stream().mapToInt(JsonNode::asInt).sum();
+    }
+
+    private static void createTypedTopic(String topic, int partitions) throws IOException {
+        register(topic, AVRO);
+        node.api().createTopic(topic, partitions, Map.of("schema.value", "full"));
+    }
+
+    private static void register(String topic, String schema) throws IOException {
+        String body = Rest.JSON.writeValueAsString(Map.of("schema", schema));
+        Await.served("a schema", () -> node.api().post("//subjects/" + topic + "-value/versions", body))
+                .orFail();
+    }
+
+    private static void produce(String topic, List<?> records) throws IOException {
+        String body = Rest.JSON.writeValueAsString(Map.of("records", records));
+        assertThat(
+                node.api().post("/topics/" + topic + "/records", body).orFail().status(), is(200));
+    }
+
+    private static List<String> stored(String topic) {
+        String all = "/topics/" + topic + "/records?format=text&maxRecords=10000&maxBytes=16000000";
+        return Await.served("records", () -> node.api().get(all))
+                .orFail()
+                .json()
+                .findValuesAsText("value");
+    }
+
+    private void assertSucceeds() throws IOException {
+        proxy.serveAll(program);
+        assertThat(log(), program.exitValue(), is(0));
+    }
+
+    private void assertEndsWith(String message) throws IOException {
+        proxy.serveAll(program);
+        assertThat(log(), containsString(message));
+        assertThat(log(), program.exitValue(), is(1));
+    }
+
     private void start(File output, String... arguments) throws IOException {
+        start(Redirect.appendTo(output), arguments);
+    }
+
+    private void start(Redirect output, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(arguments));
         command.set(0, programs.resolve(arguments[0]).toString());
-        command.addFirst(Commands.find("python3").orElseThrow().toString());
+        command.addFirst(Commands.find(arguments[0].endsWith(".py") ? "python3" : "node")
+                .orElseThrow()
+                .toString());
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(folder.toFile())
-                .redirectOutput(Redirect.appendTo(output))
+                .redirectOutput(output)
                 .redirectError(Redirect.appendTo(folder.resolve("log").toFile()));
         builder.environment().put("PYTHONPATH", client.toString());
         builder.environment().put("JOFKA_URL", "http://127.0.0.1:" + port);
+        builder.environment().putAll(Map.of("JOFKA_USER", "ann", "JOFKA_PASSWORD", "secret", "JOFKA_TOKEN", ""));
         program = builder.start();
     }
 
@@ -205,12 +385,27 @@ class PrintedClientsIT {
     private void restartNodeOnceItIsMissed() throws IOException {
         Await.until(DEADLINE, () -> "a refused connection; " + log(), () -> log().contains("Connection refused"));
         node = node.again();
+        openProxy();
+    }
+
+    private void openProxy() throws IOException {
         proxy = new SteppedProxy(port, node.api(), this::log);
     }
 
+    /** Serves requests until the producer has stored records. */
     private Rest.Answer serveUntilSuccess() throws IOException {
-        Rest.Answer answer = proxy.serve();
+        Rest.Answer answer = proxy.serve(serveUntil("/records"));
         return answer.status() == 200 ? answer : serveUntilSuccess();
+    }
+
+    /** Serves requests until the path of one has this end, and returns that one unserved. */
+    private HttpExchange serveUntil(String end) throws IOException {
+        HttpExchange request = proxy.next();
+        while (!request.getRequestURI().getPath().endsWith(end)) {
+            proxy.serve(request);
+            request = proxy.next();
+        }
+        return request;
     }
 
     /** Serves requests until the consumer has got records. */

@@ -53,7 +53,10 @@ final class SteppedProxy implements AutoCloseable {
 
     /** Serves the next request, and returns the node's response. */
     Rest.Answer serve() throws IOException {
-        HttpExchange request = next();
+        return serve(next());
+    }
+
+    Rest.Answer serve(HttpExchange request) throws IOException {
         Rest.Answer answer = forward(request);
         respond(request, answer.status(), answer.text());
         return answer;
