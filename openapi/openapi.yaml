@@ -397,7 +397,7 @@ paths:
       x-right: write topic
       tags: [Topics]
       summary: Encode plain JSON with the schemas of a topic
-      description: For clients that build record batches themselves. Nothing is stored. An Avro or Protobuf value gets the newest version that it fits, anything else the newest version.
+      description: For clients that build record batches themselves. Nothing is stored. Without the fields of a class, a key gets the oldest version that it fits, and a value the newest version.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/EncodeRequest'}}}}
       responses:
         '200': {description: The converted records, content: {application/json: {schema: {$ref: '#/components/schemas/ConvertedRecords'}}}}
@@ -2996,6 +2996,8 @@ components:
       required: [records]
       properties:
         records: {type: array, minItems: 1, maxItems: 1000, items: {$ref: '#/components/schemas/PlainRecord'}}
+        keyFields: {$ref: '#/components/schemas/ClassFields'}
+        valueFields: {$ref: '#/components/schemas/ClassFields'}
     PlainRecord:
       type: object
       description: Give at most one of keyText and keyJson.
@@ -3008,8 +3010,17 @@ components:
       required: [records]
       properties:
         records: {type: array, minItems: 1, maxItems: 1000, items: {$ref: '#/components/schemas/EncodedRecord'}}
-        keyFields: {type: array, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 1000}, description: "Like valueFields"}
-        valueFields: {type: array, maxItems: 1000, items: {type: string, minLength: 1, maxLength: 1000}, description: "The fields that the reader expects, such as address.city. Avro and Protobuf data that lacks some is shown as the version of the schema that has most of them"}
+        keyFields: {$ref: '#/components/schemas/ClassFields'}
+        valueFields: {$ref: '#/components/schemas/ClassFields'}
+    ClassFields:
+      type: array
+      maxItems: 1000
+      items: {type: string, minLength: 1, maxLength: 100000}
+      description: |
+        The fields of the client's class, such as `address.city:text?`. Arrays, maps and unions add no name to a path. The types are
+        boolean, int, long, float, double, decimal, text, bytes, time, object, any, `enum=A,B` with sorted symbols, and optional for
+        a field of some subclasses; `?` allows null. Avro and Protobuf records are written and read as the oldest version that has all these
+        fields, the fewest with another type, and the fewest others. If there is none, the request is rejected.
     EncodedRecord:
       type: object
       properties:
@@ -3029,6 +3040,8 @@ components:
         valueBase64: {type: string, format: byte}
         keyJson: {type: string}
         valueJson: {type: string}
+        keyFit: {type: string, description: Like valueFit}
+        valueFit: {type: string, description: "If the value was read for a class: exact if the class has all its fields, otherwise partial"}
         error: {type: string, description: Why the record does not fit its schema. The other members are absent then}
     TopicSchemas:
       type: object

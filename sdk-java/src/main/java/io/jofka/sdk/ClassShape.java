@@ -4,35 +4,61 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.GenericArrayType;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.lang.reflect.WildcardType;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What reflection tells of a class that is mapped to JSON, and of the classes of its fields. */
 final class ClassShape {
-    private static final int MAX_PATHS = 1_000;
+    private static final int MAX_FIELDS = 900;
+    private static final String ANY = "any";
+    private static final Map<Class<?>, String> SCALARS = Map.ofEntries(
+            Map.entry(Boolean.class, "boolean"),
+            Map.entry(Integer.class, "int"),
+            Map.entry(Long.class, "long"),
+            Map.entry(Float.class, "float"),
+            Map.entry(Double.class, "double"),
+            Map.entry(BigDecimal.class, "decimal"),
+            Map.entry(String.class, "text"),
+            Map.entry(UUID.class, "text"),
+            Map.entry(byte[].class, "bytes"));
 
     private final boolean isSnakeCase;
     private final Set<Class<?>> classes = new LinkedHashSet<>();
-    private final Set<String> paths = new LinkedHashSet<>();
+    private final Map<String, String> types = new LinkedHashMap<>();
+    private final List<Class<?>> enclosing = new ArrayList<>();
+    private int subclassDepth;
 
     /** @param isSnakeCase whether the mapper writes {@code orderId} as {@code order_id} */
     ClassShape(Class<?> type, boolean isSnakeCase) {
         this.isSnakeCase = isSnakeCase;
-        visit(type, "", new ArrayList<>());
+        String root = type(type, "");
+        if (!root.equals("object") && !types.isEmpty()) {
+            types.put("", root);
+        }
     }
 
-    /** The names of all fields in JSON, such as {@code address.city}. Lists and maps add no name. */
-    List<String> paths() {
-        return List.copyOf(paths);
+    /** All fields as the nodes take them, such as {@code address.city:text?}; empty if the class has none that are known. */
+    List<String> fields() {
+        return types.entrySet().stream()
+                .limit(MAX_FIELDS + 100)
+                .map(field -> field.getKey() + ":" + field.getValue())
+                .toList();
     }
 
     /** The application's own classes. */
@@ -42,58 +68,119 @@ final class ClassShape {
 
     /** Whether the name of an annotation, on a class or one of its members, has this text. */
     boolean hasAnnotation(String part) {
-        return classes.stream()
-                .flatMap(type -> Stream.<AnnotatedElement[]>of(
+        return classes.stream().anyMatch(type -> hasAnnotation(members(type), part));
+    }
+
+    private static Stream<AnnotatedElement> members(Class<?> type) {
+        return Stream.<AnnotatedElement[]>of(
                         new AnnotatedElement[] {type},
                         type.getDeclaredFields(),
                         type.getDeclaredMethods(),
-                        type.getDeclaredConstructors()))
-                .flatMap(Arrays::stream)
-                .flatMap(element -> Arrays.stream(element.getAnnotations()))
+                        type.getDeclaredConstructors())
+                .flatMap(Arrays::stream);
+    }
+
+    private static boolean hasAnnotation(Stream<AnnotatedElement> elements, String part) {
+        return elements.flatMap(element -> Arrays.stream(element.getAnnotations()))
                 .anyMatch(annotation -> annotation.annotationType().getName().contains(part));
     }
 
-    private void visit(Type type, String prefix, List<Class<?>> enclosing) {
-        if (type instanceof ParameterizedType generic) {
-            visit(generic.getRawType(), prefix, enclosing);
-            Arrays.stream(generic.getActualTypeArguments()).forEach(argument -> visit(argument, prefix, enclosing));
-        } else if (type instanceof GenericArrayType array) {
-            visit(array.getGenericComponentType(), prefix, enclosing);
-        } else if (type instanceof Class<?> plain && plain.isArray()) {
-            visit(plain.getComponentType(), prefix, enclosing);
-        } else if (type instanceof Class<?> plain && isOwn(plain) && !enclosing.contains(plain)) {
-            classes.add(plain);
-            enclosing.add(plain);
-            for (Class<?> level = plain; level != null && isOwn(level); level = level.getSuperclass()) {
-                for (Field field : level.getDeclaredFields()) {
-                    int ignored = Modifier.STATIC | Modifier.TRANSIENT;
-                    if ((field.getModifiers() & ignored) == 0 && !field.isSynthetic() && paths.size() < MAX_PATHS) {
-                        String path = prefix + name(field);
-                        paths.add(path);
-                        visit(field.getGenericType(), path + ".", enclosing);
-                    }
-                }
-            }
-            enclosing.remove(plain);
+    /** Returns the type of a value, and adds its fields. Lists, maps and optionals have the type of their content. */
+    private String type(Type type, String prefix) {
+        if (type instanceof ParameterizedType generic && generic.getRawType() instanceof Class<?> raw) {
+            Type[] arguments = generic.getActualTypeArguments();
+            return isOwn(raw) ? type(raw, prefix) : type(arguments[arguments.length - 1], prefix);
         }
+        if (type instanceof GenericArrayType array) {
+            return type(array.getGenericComponentType(), prefix);
+        }
+        if (type instanceof WildcardType wildcard) {
+            return type(wildcard.getUpperBounds()[0], prefix);
+        }
+        if (!(type instanceof Class<?> plain)) {
+            return ANY;
+        }
+        if (plain.isPrimitive() || SCALARS.containsKey(plain)) {
+            return SCALARS.getOrDefault(plain, plain.getName());
+        }
+        if (plain.isArray()) {
+            return type(plain.getComponentType(), prefix);
+        }
+        if (plain.isEnum()) {
+            return Arrays.stream(plain.getEnumConstants())
+                    .map(constant -> ((Enum<?>) constant).name())
+                    .sorted()
+                    .collect(Collectors.joining(",", "enum=", ""));
+        }
+        if (!isOwn(plain)) {
+            return plain.getName().startsWith("java.time.") ? "time" : ANY;
+        }
+        return enclosing.contains(plain) || types.size() >= MAX_FIELDS ? ANY : object(plain, prefix);
+    }
+
+    private String object(Class<?> type, String prefix) {
+        classes.add(type);
+        enclosing.add(type);
+        boolean isUnknown = Modifier.isAbstract(type.getModifiers())
+                || Iterable.class.isAssignableFrom(type)
+                || Map.class.isAssignableFrom(type)
+                || Stream.of("JsonUnwrapped", "JsonAny", "JsonValue", "JsonSubTypes")
+                        .anyMatch(name -> hasAnnotation(members(type), name));
+        subclassDepth += isUnknown ? 1 : 0;
+        for (Class<?> level = type; level != null && isOwn(level); level = level.getSuperclass()) {
+            Arrays.stream(level.getDeclaredFields()).forEach(field -> field(field, prefix));
+        }
+        if (type.isSealed()) {
+            Arrays.stream(type.getPermittedSubclasses()).forEach(subclass -> type(subclass, prefix));
+        }
+        subclassDepth -= isUnknown ? 1 : 0;
+        enclosing.remove(type);
+        return isUnknown ? ANY : "object";
+    }
+
+    private void field(Field field, String prefix) {
+        List<AnnotatedElement> places = places(field);
+        boolean isProperty =
+                places.size() > 1 || Modifier.isPublic(field.getModifiers()) || hasAnnotation(places.stream(), "Json");
+        if (!isProperty
+                || field.isSynthetic()
+                || (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) != 0
+                || hasAnnotation(places.stream(), "JsonIgnore")
+                || hasAnnotation(places.stream(), "JsonbTransient")) {
+            return;
+        }
+        String path = prefix + name(field, places);
+        String type = type(field.getGenericType(), path + ".");
+        types.put(path, subclassDepth > 0 ? "optional" : field.getType().isPrimitive() ? type : type + "?");
+    }
+
+    /** The field, its accessors, and the parameters of constructors that have its name in any notation. */
+    private static List<AnnotatedElement> places(Field field) {
+        List<AnnotatedElement> places = new ArrayList<>(List.of(field));
+        Class<?> owner = field.getDeclaringClass();
+        for (Method method : owner.getDeclaredMethods()) {
+            if (method.getName().matches("(?i)(get|set|is)?\\Q" + field.getName() + "\\E")) {
+                places.add(method);
+            }
+        }
+        Arrays.stream(owner.getDeclaredConstructors())
+                .flatMap(constructor -> Arrays.stream(constructor.getParameters()))
+                .filter(parameter -> givenName(List.of(parameter))
+                        .filter(name -> name.replace("_", "").equalsIgnoreCase(field.getName()))
+                        .isPresent())
+                .forEach(places::add);
+        return places;
     }
 
     private static boolean isOwn(Class<?> type) {
-        return !type.isPrimitive() && !type.isEnum() && !type.getName().startsWith("java.");
+        return !type.getName().startsWith("java.");
     }
 
-    private String name(Field field) {
-        Class<?> owner = field.getDeclaringClass();
-        Stream<AnnotatedElement> accessors = Arrays.stream(owner.getDeclaredMethods())
-                .filter(method -> method.getName().matches("(?i)(get|set|is)?\\Q" + field.getName() + "\\E"))
-                .map(AnnotatedElement.class::cast);
+    private String name(Field field, List<AnnotatedElement> places) {
         boolean hasSnakeCase = isSnakeCase
-                || Arrays.stream(owner.getAnnotations())
+                || Arrays.stream(field.getDeclaringClass().getAnnotations())
                         .anyMatch(annotation -> annotation.toString().contains("SnakeCase"));
-        return Stream.concat(Stream.of(field), accessors)
-                .flatMap(element -> Arrays.stream(element.getAnnotations()))
-                .flatMap(annotation -> givenName(annotation).stream())
-                .findFirst()
+        return givenName(places)
                 .orElseGet(() -> hasSnakeCase
                         ? field.getName()
                                 .replaceAll("(?<=[^A-Z_])([A-Z])", "_$1")
@@ -101,16 +188,21 @@ final class ClassShape {
                         : field.getName());
     }
 
-    private static Optional<String> givenName(Annotation annotation) {
-        if (!annotation.annotationType().getSimpleName().matches("Jsonb?Property")) {
-            return Optional.empty();
-        }
+    private static Optional<String> givenName(List<AnnotatedElement> places) {
+        return places.stream()
+                .flatMap(element -> Arrays.stream(element.getAnnotations()))
+                .filter(annotation ->
+                        annotation.annotationType().getSimpleName().matches("Jsonb?Property"))
+                .map(ClassShape::value)
+                .filter(name -> !name.isEmpty())
+                .findFirst();
+    }
+
+    private static String value(Annotation annotation) {
         try {
-            return Optional.of(String.valueOf(
-                            annotation.annotationType().getMethod("value").invoke(annotation)))
-                    .filter(name -> !name.isEmpty());
+            return String.valueOf(annotation.annotationType().getMethod("value").invoke(annotation));
         } catch (ReflectiveOperationException another) {
-            return Optional.empty();
+            return "";
         }
     }
 }

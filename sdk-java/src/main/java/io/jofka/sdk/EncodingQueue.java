@@ -33,6 +33,8 @@ final class EncodingQueue {
     private final SchemaConversions schemas;
     private final RecordAccumulator accumulator;
     private final ProduceSettings settings;
+    private final Serde<?> keys;
+    private final Serde<?> values;
     private final BufferSpace space;
     private final CallbackQueue failures = new CallbackQueue();
     /** The number of records of each topic that have not reached the accumulator or failed. */
@@ -57,7 +59,14 @@ final class EncodingQueue {
         }
     }
 
-    EncodingQueue(SchemaConversions schemas, RecordAccumulator accumulator, ProduceSettings settings) {
+    EncodingQueue(
+            SchemaConversions schemas,
+            RecordAccumulator accumulator,
+            ProduceSettings settings,
+            Serde<?> keys,
+            Serde<?> values) {
+        this.keys = keys;
+        this.values = values;
         this.schemas = schemas;
         this.accumulator = accumulator;
         this.settings = settings;
@@ -142,7 +151,8 @@ final class EncodingQueue {
                 ? List.of()
                 : schemas.encode(
                         entries.get(0).topic(),
-                        entries.stream().map(Entry::members).toList()));
+                        SchemaConversions.body(
+                                entries.stream().map(Entry::members).toList(), keys, values)));
     }
 
     private void append(Entry entry, ConvertedRecord result) {

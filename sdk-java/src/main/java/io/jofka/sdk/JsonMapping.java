@@ -9,8 +9,10 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,7 @@ final class JsonMapping<T> implements Serde<T> {
     private final Object type;
 
     private final Class<T> mapped;
+    private final Map<Boolean, Serde<T>> strictSerdes = new ConcurrentHashMap<>();
     private volatile @Nullable List<String> fields;
 
     /** Shows how a mapper names fields. */
@@ -189,15 +192,53 @@ final class JsonMapping<T> implements Serde<T> {
     List<String> fields() {
         List<String> known = fields;
         if (known == null) {
-            known = new ClassShape(mapped, usesSnakeCase()).paths();
+            known = new ClassShape(mapped, usesSnakeCase()).fields();
             fields = known;
         }
         return known;
     }
 
+    /**
+     * For JSON that a node has shaped for the class. Jackson then guesses nothing: null is no 0, a number is no enum constant, and
+     * if the class should have all fields, an unknown one is an error.
+     */
+    Serde<T> strict(boolean isExact) {
+        return write.getName().equals("toJson") ? this : strictSerdes.computeIfAbsent(isExact, this::strictJackson);
+    }
+
+    @SuppressWarnings("unchecked")
+    private Serde<T> strictJackson(boolean isExact) {
+        try {
+            Class<?> api = write.getDeclaringClass();
+            Class<?> features =
+                    Class.forName(api.getPackageName() + ".DeserializationFeature", true, api.getClassLoader());
+            Method readerFor = api.getMethod("readerFor", Class.class);
+            Class<?> readers = readerFor.getReturnType();
+            Object reader = readerFor.invoke(mapper, mapped);
+            for (String feature : List.of("NULL_FOR_PRIMITIVES", "NUMBERS_FOR_ENUMS", "UNKNOWN_PROPERTIES")) {
+                reader = readers.getMethod(isExact || !feature.startsWith("UNKNOWN") ? "with" : "without", features)
+                        .invoke(reader, features.getField("FAIL_ON_" + feature).get(null));
+            }
+            Object configured = reader;
+            Method readValue = readers.getMethod("readValue", String.class);
+            return Serde.of(this::toBytes, json -> {
+                try {
+                    return (T) call(configured, readValue, new String(json, StandardCharsets.UTF_8));
+                } catch (RuntimeException e) {
+                    Throwable cause = e instanceof IllegalArgumentException && e.getCause() != null ? e.getCause() : e;
+                    throw cause.getClass().getSimpleName().equals("UnrecognizedPropertyException")
+                            ? new UnmappableClass(cause)
+                            : e;
+                }
+            });
+        } catch (ReflectiveOperationException e) {
+            throw new UnmappableClass(e);
+        }
+    }
+
     private boolean usesSnakeCase() {
         try {
-            return call(write, new Probe(1)).toString().contains("two_words");
+            return call(mapper, write, new Probe(1)).toString().contains("two_words");
         } catch (RuntimeException withoutRecords) {
             return false;
         }
@@ -205,7 +246,7 @@ final class JsonMapping<T> implements Serde<T> {
 
     @Override
     public byte[] toBytes(T value) {
-        return ((String) call(write, value)).getBytes(StandardCharsets.UTF_8);
+        return ((String) call(mapper, write, value)).getBytes(StandardCharsets.UTF_8);
     }
 
     @Override
@@ -213,6 +254,7 @@ final class JsonMapping<T> implements Serde<T> {
     public T fromBytes(ByteBuffer bytes) {
         try {
             return (T) call(
+                    mapper,
                     read,
                     StandardCharsets.UTF_8
                             .newDecoder()
@@ -224,9 +266,9 @@ final class JsonMapping<T> implements Serde<T> {
         }
     }
 
-    private Object call(Method method, Object... arguments) {
+    private static Object call(Object target, Method method, Object... arguments) {
         try {
-            return method.invoke(mapper, arguments);
+            return method.invoke(target, arguments);
         } catch (InvocationTargetException e) {
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
             if (cause instanceof Error error) {

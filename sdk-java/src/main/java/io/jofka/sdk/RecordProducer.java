@@ -60,7 +60,7 @@ final class RecordProducer<K, V> implements Producer<K, V> {
         this.interceptors = config.interceptors();
         this.propagatesTraces = config.traceContext();
         this.accumulator = new RecordAccumulator(context.nodes(), context.topics(), settings, context.metrics());
-        this.encoding = new EncodingQueue(context.schemas(), accumulator, settings);
+        this.encoding = new EncodingQueue(context.schemas(), accumulator, settings, keys, values);
         this.onClose = onClose;
     }
 

@@ -55,14 +55,19 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
             FetchedRecord stored = records.get(index);
             Parts known = ahead.isEmpty() ? null : ahead.remove(index);
             Parts parts = known == null ? intercepted(stored) : known;
+            Serde<K> keySerde = keys;
+            Serde<V> valueSerde = values;
             if (needsDecoding(parts)) {
                 if (!decoded.containsKey(index)) {
                     decodeFrom(index, parts);
                 }
-                parts = plain(stored, parts, Objects.requireNonNull(decoded.remove(index)));
+                ConvertedRecord result = Objects.requireNonNull(decoded.remove(index));
+                parts = plain(stored, parts, result);
+                keySerde = strict(keys, result.keyFit());
+                valueSerde = strict(values, result.valueFit());
             }
-            K key = deserialize(stored, keys, parts.key(), parts.headers(), KEY_ID);
-            V value = deserialize(stored, values, parts.value(), parts.headers(), VALUE_ID);
+            K key = deserialize(stored, keySerde, parts.key(), parts.headers(), KEY_ID);
+            V value = deserialize(stored, valueSerde, parts.value(), parts.headers(), VALUE_ID);
             List<Header> headers = parts.headers();
             headers = keys.form() == Serde.Form.SCHEMA_ID ? without(headers, KEY_ID) : headers;
             headers = values.form() == Serde.Form.SCHEMA_ID ? without(headers, VALUE_ID) : headers;
@@ -85,8 +90,7 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
                     request.add(members(next));
                 }
             }
-            Map<String, Object> body =
-                    Map.of("records", request, "keyFields", fields(keys), "valueFields", fields(values));
+            Map<String, Object> body = SchemaConversions.body(request, keys, values);
             List<ConvertedRecord> results =
                     schemas.decode(topic, body, keys.form() == Serde.Form.JSON || values.form() == Serde.Form.JSON);
             for (int i = 0; i < Math.min(results.size(), indexes.size()); i++) {
@@ -104,8 +108,8 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
         }
     }
 
-    private static List<String> fields(Serde<?> serde) {
-        return serde instanceof JsonMapping<?> mapping ? mapping.fields() : List.of();
+    private static <T> Serde<T> strict(Serde<T> serde, @Nullable String fit) {
+        return fit != null && serde instanceof JsonMapping<T> mapping ? mapping.strict(fit.equals("exact")) : serde;
     }
 
     private Parts intercepted(FetchedRecord stored) {

@@ -33,7 +33,7 @@ final class SchemaConversions {
     private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final List<ConvertedRecord> UNCHANGED =
-            Collections.nCopies(MAX_RECORDS, new ConvertedRecord(null, null, null, null, null));
+            Collections.nCopies(MAX_RECORDS, new ConvertedRecord(null, null, null, null, null, null, null));
 
     private record TopicState(boolean isTyped, long atNanos) {}
 
@@ -91,9 +91,18 @@ final class SchemaConversions {
         topics.remove(topic);
     }
 
+    /** The body of a request. The fields of the classes select the versions of the schemas. */
+    static Map<String, Object> body(List<Map<String, Object>> records, Serde<?> keys, Serde<?> values) {
+        return Map.of("records", records, "keyFields", fields(keys), "valueFields", fields(values));
+    }
+
+    private static List<String> fields(Serde<?> serde) {
+        return serde instanceof JsonMapping<?> mapping ? mapping.fields() : List.of();
+    }
+
     /** Returns the results of the first records, at least one. */
-    List<ConvertedRecord> encode(String topic, List<Map<String, Object>> records) {
-        return isTyped(topic) ? results(nodes.call(request(topic, "encode", Map.of("records", records)))) : UNCHANGED;
+    List<ConvertedRecord> encode(String topic, Map<String, Object> body) {
+        return isTyped(topic) ? results(nodes.call(request(topic, "encode", body))) : UNCHANGED;
     }
 
     /** Like {@link #encode}. A node that is older than this operation leaves the records as they are, if that will do. */

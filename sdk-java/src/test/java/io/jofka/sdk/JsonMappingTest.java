@@ -2,7 +2,7 @@ package io.jofka.sdk;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.allOf;
-import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsInAnyOrder;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.is;
@@ -112,9 +112,9 @@ public class JsonMappingTest {
     void fieldsAreNamedAsTheMapperNamesThem() {
         assertThat(
                 ((JsonMapping<Outer>) Serde.json(Outer.class)).fields(),
-                contains("lines", "lines.order_id", "parts", "totalCents"));
+                containsInAnyOrder("lines:object?", "lines.order_id:long", "parts:any?", "totalCents:int"));
         ObjectMapper snakes = new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
-        assertThat(((JsonMapping<Outer>) Serde.json(snakes, Outer.class)).fields(), hasItem("total_cents"));
+        assertThat(((JsonMapping<Outer>) Serde.json(snakes, Outer.class)).fields(), hasItem("total_cents:int"));
     }
 
     @Test

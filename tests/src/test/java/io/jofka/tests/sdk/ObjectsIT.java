@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsInAnyOrder;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.everyItem;
+import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.startsWith;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -24,7 +25,6 @@ import io.jofka.sdk.RecordMetadata;
 import io.jofka.sdk.SchemaSerde;
 import io.jofka.sdk.Serde;
 import io.jofka.sdk.Worker;
-import io.jofka.sdk.error.DataException;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.Rest;
@@ -35,9 +35,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -220,11 +222,9 @@ public class ObjectsIT {
                 is(new Basket("USD", List.of(new Line(1990, "EUR")))));
         Basket current = new Basket("USD", List.of(new Line(5, "CHF")));
         assertThat(roundTrip("baskets", Basket.class, current), is(current));
-        // the change is not forward compatible: an error, not a price of 0
         assertThat(
-                assertThrows(DataException.class, () -> sdk.read("baskets", Serde.json(OldBasket.class), 2))
-                        .getMessage(),
-                containsString("/lines/0/price"));
+                sdk.read("baskets", Serde.json(OldBasket.class), 2).getLast().value(),
+                is(new OldBasket("USD", List.of(new OldLine(5)))));
     }
 
     @Test
@@ -268,6 +268,21 @@ public class ObjectsIT {
                             .offset(),
                     is(2L));
         }
+    }
+
+    @Test
+    void aNewKeyVersionMovesNoKey() {
+        node.api().createTopic("stable", 64, Map.of("schema.key", "full"));
+        Set<Integer> partitions = new HashSet<>();
+        try (Producer<String, String> producer = client.producer(Serde.text(), Serde.text())) {
+            for (int version = 1; version <= 3; version++) {
+                client.admin()
+                        .schemas()
+                        .register("stable-key", SchemaSpec.avro("{\"type\":\"string\",\"note\":" + version + "}"));
+                partitions.add(producer.send("stable", "ada", "a").join().partition());
+            }
+        }
+        assertThat(partitions, hasSize(1));
     }
 
     @Test

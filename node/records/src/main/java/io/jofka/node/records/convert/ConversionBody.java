@@ -8,7 +8,7 @@ import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.rest.data.json.JsonFault;
 import io.jofka.node.rest.data.json.JsonScanner;
 import io.jofka.node.rest.data.json.JsonText;
-import io.jofka.node.rest.data.schema.ReaderFields;
+import io.jofka.node.rest.data.schema.ClassFields;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -18,14 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Reads {@code {"records":[...]}} without a tree of objects: texts stay views of the body where they can. Not thread-safe. */
 final class ConversionBody {
     private static final int MAX_RECORDS = 1_000;
     private static final int MAX_HEADERS = 100;
     private static final int MAX_FIELDS = 1_000;
-    private static final int MAX_PATH = 1_000;
+    private static final int MAX_PATH = 100_000;
     private static final int MAX_DEPTH = 8;
     private static final List<String> HEADER_MEMBERS = List.of("name", "value", "valueBase64");
 
@@ -39,27 +38,20 @@ final class ConversionBody {
     }
 
     /** @param fields of the reader, by the names of their members */
-    record Request(List<Item> items, Map<String, ReaderFields> fields) {}
+    record Request(List<Item> items, Map<String, ClassFields> fields) {}
 
-    /**
-     * @param lists the members of the body besides {@code records}
-     * @param allowed the members of a record
-     */
-    static Request read(byte[] body, int length, List<String> lists, List<String> allowed) {
+    /** @param allowed the members of a record */
+    static Request read(byte[] body, int length, List<String> allowed) {
         try {
             ConversionBody reader = new ConversionBody(JsonScanner.ofBody(body, 0, length, MAX_DEPTH));
             Request request = new Request(new ArrayList<>(), new HashMap<>());
-            reader.object(
-                    "", Stream.concat(Stream.of("records"), lists.stream()).toList(), name -> {
-                        if (name.equals("records")) {
-                            reader.array(
-                                    "/records",
-                                    MAX_RECORDS,
-                                    at -> request.items().add(reader.item(at, allowed)));
-                        } else {
-                            request.fields().put(name, reader.fields("/" + name));
-                        }
-                    });
+            reader.object("", List.of("records", "keyFields", "valueFields"), name -> {
+                if (name.equals("records")) {
+                    reader.array("/records", MAX_RECORDS, at -> request.items().add(reader.item(at, allowed)));
+                } else {
+                    request.fields().put(name, reader.fields("/" + name));
+                }
+            });
             reader.json.expectEnd();
             if (request.items().isEmpty()) {
                 throw BodyFields.invalid("/records", "At least one record is required.");
@@ -72,14 +64,14 @@ final class ConversionBody {
         }
     }
 
-    private ReaderFields fields(String at) {
+    private ClassFields fields(String at) {
         List<String> paths = new ArrayList<>();
         array(at, MAX_FIELDS, path -> {
             require('"', path, "a string");
             json.string();
             paths.add(BodyFields.text(path, JsonText.string(json.text()), MAX_PATH));
         });
-        return ReaderFields.of(paths);
+        return ClassFields.of(paths);
     }
 
     private Item item(String at, List<String> allowed) {

@@ -14,9 +14,9 @@ import io.jofka.node.rest.data.exchange.MediaTypes;
 import io.jofka.node.rest.data.exchange.RequestBody;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.json.JsonText;
+import io.jofka.node.rest.data.schema.ClassFields;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
-import io.jofka.node.rest.data.schema.ReaderFields;
 import io.jofka.node.rest.data.schema.RecordDecoder;
 import io.jofka.node.rest.data.schema.RecordEncoder;
 import io.jofka.node.rest.data.schema.RecordPart;
@@ -36,23 +36,20 @@ public record ConversionRoutes(DataContext context, MetadataImages images) {
     /** Writes the members of a result for one part, each followed by a comma. */
     @FunctionalInterface
     private interface Conversion {
-        void write(Item item, RecordPart part, ReaderFields fields, JsonOut out);
+        void write(Item item, RecordPart part, ClassFields fields, JsonOut out);
     }
 
     public void encode(ServerRequest request, ServerResponse response, String topic) {
         SchemaChoices choices = new SchemaChoices();
         Map<RecordPart, RecordEncoder> encoders = new EnumMap<>(RecordPart.class);
-        serve(request, response, topic, List.of(), List.of("keyText", "keyJson", "valueJson"), (item, part, _, out) -> {
+        serve(request, response, topic, List.of("keyText", "keyJson", "valueJson"), (item, part, fields, out) -> {
             RecordEncoder encoder = encoders.computeIfAbsent(
                     part, _ -> context.schemas().encoder(topic, part, RecordWriter.mayDescribe(), choices));
             ByteBuffer text = item.members().get(part.text() + "Text");
             ByteBuffer json = text == null ? item.members().get(part.text() + "Json") : quoted(text);
             if (json != null && encoder.isTyped()) {
-                // a key must have the bytes that other producers give it
-                ByteBuffer data = (part == RecordPart.KEY
-                                ? encoder.encode(checked(json), RecordEncoder.DEFAULT_SCHEMA, null, text != null, null)
-                                : encoder.encodeWithFittingVersion(checked(json)))
-                        .data();
+                ByteBuffer data =
+                        encoder.encodeFor(fields, checked(json), text != null).data();
                 int from = data.arrayOffset() + data.position();
                 out.string(part.text() + "Base64").raw(':');
                 out.base64(data.array(), from, from + data.remaining()).raw(',');
@@ -77,38 +74,26 @@ public record ConversionRoutes(DataContext context, MetadataImages images) {
     public void decode(ServerRequest request, ServerResponse response, String topic) {
         RecordDecoder decoder = context.schemas().decoder(RecordWriter.mayDescribe());
         JsonOut plain = new JsonOut(1 << 10);
-        serve(
-                request,
-                response,
-                topic,
-                List.of("keyFields", "valueFields"),
-                List.of("keyBase64", "valueBase64", "headers"),
-                (item, part, fields, out) -> {
-                    LogRecord record = new LogRecord(
-                            0,
-                            -1,
-                            item.members().get("keyBase64"),
-                            item.members().get("valueBase64"),
-                            item.headers());
-                    plain.length(0);
-                    JsonView view = new JsonView(null, JsonView.Longs.USUAL, fields);
-                    if (decoder.decode(topic, part, record, false, view, plain) != RecordDecoder.NO_SCHEMA) {
-                        out.string(part.text() + "Json").raw(':');
-                        if (!out.tryString(plain.array(), 0, plain.length())) {
-                            throw new InvalidValue("The data is not UTF-8.");
-                        }
-                        out.raw(',');
-                    }
-                });
+        serve(request, response, topic, List.of("keyBase64", "valueBase64", "headers"), (item, part, fields, out) -> {
+            LogRecord record = new LogRecord(
+                    0, -1, item.members().get("keyBase64"), item.members().get("valueBase64"), item.headers());
+            plain.length(0);
+            JsonView view = new JsonView(null, JsonView.Longs.USUAL, fields);
+            if (decoder.decode(topic, part, record, false, view, plain) != RecordDecoder.NO_SCHEMA) {
+                out.string(part.text() + "Json").raw(':');
+                if (!out.tryString(plain.array(), 0, plain.length())) {
+                    throw new InvalidValue("The data is not UTF-8.");
+                }
+                out.raw(',');
+                decoder.isExactFit()
+                        .ifPresent(isExact ->
+                                out.string(part.text() + "Fit").ascii(isExact ? ":\"exact\"," : ":\"partial\","));
+            }
+        });
     }
 
     private void serve(
-            ServerRequest request,
-            ServerResponse response,
-            String topic,
-            List<String> lists,
-            List<String> members,
-            Conversion conversion) {
+            ServerRequest request, ServerResponse response, String topic, List<String> members, Conversion conversion) {
         MediaTypes.ofResponse(request.headers(), JSON_ONLY);
         MediaTypes.ofBody(request.headers(), JSON_ONLY);
         Parameters.of(request.query());
@@ -121,7 +106,7 @@ public record ConversionRoutes(DataContext context, MetadataImages images) {
                 memory.enter(0);
                 memory.force(held);
                 try {
-                    JsonOut out = results(ConversionBody.read(body.array(), body.length(), lists, members), conversion);
+                    JsonOut out = results(ConversionBody.read(body.array(), body.length(), members), conversion);
                     memory.force(out.length());
                     held += out.length();
                     context.answers().json(response, out);
@@ -142,7 +127,7 @@ public record ConversionRoutes(DataContext context, MetadataImages images) {
                     conversion.write(
                             items.get(i),
                             part,
-                            request.fields().getOrDefault(part.text() + "Fields", ReaderFields.UNKNOWN),
+                            request.fields().getOrDefault(part.text() + "Fields", ClassFields.UNKNOWN),
                             out);
                 } catch (InvalidValue invalid) {
                     out.length(start);

@@ -20,6 +20,8 @@ final class AvroInput {
     /** Nulls and records take no bytes, so the length of the data alone does not limit the work. */
     private long valuesLeft;
 
+    private long counted;
+
     AvroInput(byte[] data, int from, int to) {
         this.data = data;
         at = from;
@@ -112,6 +114,12 @@ final class AvroInput {
                     + VALUES_PER_BYTE + " per byte.");
         }
         valuesLeft -= values;
+        counted += values;
+    }
+
+    /** The number of fields and items so far. */
+    long counted() {
+        return counted;
     }
 
     int position() {

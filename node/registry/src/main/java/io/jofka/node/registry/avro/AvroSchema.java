@@ -4,23 +4,33 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jofka.node.registry.format.InvalidSchema;
 import io.jofka.node.registry.format.ParsedSchema;
+import io.jofka.node.registry.format.SchemaFields;
 import io.jofka.node.registry.format.SchemaSource;
 import io.jofka.node.rest.data.json.JsonFault;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.apache.avro.Schema;
+import org.apache.avro.generic.GenericData;
+import org.apache.avro.generic.GenericDatumReader;
+import org.apache.avro.generic.GenericDatumWriter;
+import org.apache.avro.io.DecoderFactory;
+import org.apache.avro.io.EncoderFactory;
 import org.jspecify.annotations.Nullable;
 
 /** An Avro schema with the types that it references. */
 public final class AvroSchema implements ParsedSchema {
+    /** The heap that a value takes as an object. */
+    private static final int BYTES_PER_VALUE = 40;
+
     private final AvroType root;
     private final String text;
     private final List<String> importNames;
@@ -96,31 +106,44 @@ public final class AvroSchema implements ParsedSchema {
 
     @Override
     public void toJson(byte[] data, int from, int to, JsonView view, JsonOut out) {
-        print(null, data, from, to, view, out);
-    }
-
-    @Override
-    public void toJsonAs(ParsedSchema reader, byte[] data, int from, int to, JsonView view, JsonOut out) {
-        print(((AvroSchema) reader).root, data, from, to, view, out);
-    }
-
-    private void print(@Nullable AvroType reader, byte[] data, int from, int to, JsonView view, JsonOut out) {
         AvroInput in = input(data, from, to);
-        new AvroToJson(in, out, out.length(), maxOutput(to - from), view).value(root, reader, view.fields(), 0);
+        new AvroToJson(in, out, maxOutput(to - from), view.longs() == JsonView.Longs.STRINGS)
+                .value(root, view.fields(), 0);
         in.expectEnd();
     }
 
     @Override
-    public boolean hasField(List<String> path) {
-        Set<AvroType> types = Set.of(root);
-        for (String name : path) {
-            types = types.stream()
-                    .flatMap(AvroType::records)
-                    .filter(record -> record.indexOf(name) >= 0)
-                    .map(record -> record.children[record.indexOf(name)])
-                    .collect(Collectors.toSet());
+    public Optional<SchemaFields> fields(String recordName, Set<String> known) {
+        return root.branches().stream()
+                .filter(type -> type.kind == Schema.Type.RECORD && type.name().equals(recordName))
+                .findFirst()
+                .map(AvroFields::of);
+    }
+
+    @Override
+    public void toJsonAs(
+            ParsedSchema reader, boolean isOlder, byte[] data, int from, int to, JsonView view, JsonOut out) {
+        AvroSchema other = (AvroSchema) reader;
+        AvroInput in = input(data, from, to);
+        in.check(root, 0);
+        in.expectEnd();
+        // Avro's reader builds objects, and may give each record all defaults
+        if (in.counted() * (BYTES_PER_VALUE + other.defaultBytes) > 4 * MAX_EXPANSION) {
+            throw new InvalidValue("The value is too large to be converted to another version of its schema.");
         }
-        return !types.isEmpty();
+        // the aliases of the newer version also lead back to the older one's names
+        Schema target = isOlder ? Schema.applyAliases(other.root.schema, root.schema) : other.root.schema;
+        GenericData model = new GenericData().setFastReaderEnabled(false);
+        ByteArrayOutputStream resolved = new ByteArrayOutputStream(to - from);
+        try {
+            Object value = new GenericDatumReader<>(root.schema, target, model)
+                    .read(null, DecoderFactory.get().binaryDecoder(data, from, to - from, null));
+            new GenericDatumWriter<>(target, model)
+                    .write(value, EncoderFactory.get().directBinaryEncoder(resolved, null));
+        } catch (IOException | RuntimeException e) {
+            throw new InvalidValue("The version of the reader's class cannot read this record: " + e.getMessage());
+        }
+        other.toJson(resolved.toByteArray(), 0, resolved.size(), view, out);
     }
 
     @Override

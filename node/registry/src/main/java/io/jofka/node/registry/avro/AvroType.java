@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -102,38 +101,6 @@ final class AvroType {
     /** The branches of a union; any other type is its own only branch. */
     List<AvroType> branches() {
         return kind == Schema.Type.UNION ? Arrays.asList(children) : List.of(this);
-    }
-
-    /** This record, or those among the items and branches. */
-    Stream<AvroType> records() {
-        return kind == Schema.Type.RECORD
-                ? Stream.of(this)
-                : Arrays.stream(children).flatMap(AvroType::records);
-    }
-
-    /** The branch that reads a record, array or map of another version; null if there is none. */
-    @Nullable
-    AvroType readerOf(AvroType writer) {
-        List<AvroType> same =
-                branches().stream().filter(branch -> branch.kind == writer.kind).toList();
-        return same.stream()
-                .filter(branch -> same.size() == 1
-                        || branch.schema.getName().equals(writer.schema.getName())
-                        || branch.schema.getAliases().contains(writer.name()))
-                .findFirst()
-                .orElse(null);
-    }
-
-    /** Position of the field that has this name or alias, or -1. */
-    int fieldFor(String name) {
-        int exact = indexOf(name);
-        return exact >= 0
-                ? exact
-                : schema.getFields().stream()
-                        .filter(field -> field.aliases().contains(name))
-                        .mapToInt(Schema.Field::pos)
-                        .findFirst()
-                        .orElse(-1);
     }
 
     /** Position in {@link #names}, or -1. */

@@ -5,6 +5,7 @@ import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,13 +59,22 @@ public interface ParsedSchema {
     /** Appends the data as compact plain JSON on one line. After an exception, the caller truncates the output. */
     void toJson(byte[] data, int from, int to, JsonView view, JsonOut out);
 
-    /** Whether data can have a field at this path; arrays, maps and unions add no name. True if the format does not fix the fields. */
-    default boolean hasField(List<String> path) {
-        return true;
+    /**
+     * The fields of one of {@link #recordNames}; empty if the format does not fix them.
+     *
+     * @param known names that a client uses, which decide if a field has several
+     */
+    default Optional<SchemaFields> fields(String recordName, Set<String> known) {
+        return Optional.empty();
     }
 
-    /** Like {@link #toJson}, with the names and defaults of another version, which has the same type. */
-    default void toJsonAs(ParsedSchema reader, byte[] data, int from, int to, JsonView view, JsonOut out) {
+    /**
+     * Like {@link #toJson}, but shows the data as another version of the same type reads it, by the rules of the format.
+     *
+     * @param isOlder whether that version is older than this one
+     */
+    default void toJsonAs(
+            ParsedSchema reader, boolean isOlder, byte[] data, int from, int to, JsonView view, JsonOut out) {
         toJson(data, from, to, view, out);
     }
 

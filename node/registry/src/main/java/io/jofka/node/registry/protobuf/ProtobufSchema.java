@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import io.jofka.node.registry.format.InvalidSchema;
 import io.jofka.node.registry.format.ParsedSchema;
+import io.jofka.node.registry.format.SchemaFields;
 import io.jofka.node.registry.format.SchemaSource;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.json.Utf8;
@@ -13,6 +14,7 @@ import io.jofka.node.rest.data.schema.JsonView;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -81,29 +83,17 @@ public final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
-    public void toJsonAs(ParsedSchema reader, byte[] data, int from, int to, JsonView view, JsonOut out) {
-        var in = new WireReader(data, from);
-        MessageType written = messages.read(in, to);
-        ProtobufSchema other = (ProtobufSchema) reader;
-        MessageType same = other.messages.find(written.name());
-        new WireToJson(in, to, same == null ? types : other.types, view, out).write(same == null ? written : same);
+    public Optional<SchemaFields> fields(String recordName, Set<String> known) {
+        return Optional.ofNullable(messages.find(recordName)).map(message -> ProtobufFields.of(message, known));
     }
 
     @Override
-    public boolean hasField(List<String> path) {
-        return messages.names().stream().anyMatch(name -> hasField(messages.find(name), path));
-    }
-
-    private static boolean hasField(@Nullable MessageType message, List<String> path) {
-        MessageType type = message;
-        for (String name : path) {
-            MessageType.Field field = type == null ? null : type.field(name);
-            if (field == null) {
-                return false;
-            }
-            type = field.map ? field.messageType().fields[1].message : field.message;
-        }
-        return true;
+    public void toJsonAs(
+            ParsedSchema reader, boolean isOlder, byte[] data, int from, int to, JsonView view, JsonOut out) {
+        var in = new WireReader(data, from);
+        ProtobufSchema other = (ProtobufSchema) reader;
+        MessageType same = other.messages.named("." + messages.read(in, to).name());
+        new WireToJson(in, to, other.types, view, out).write(same);
     }
 
     @Override

@@ -199,8 +199,7 @@ final class WireToJson {
 
     /** The name as it is declared, unless the reader knows the field only by its JSON name. */
     private JsonOut name(Field field) {
-        Set<String> known = view.reader().names();
-        return !known.isEmpty() && !known.contains(field.name) && known.contains(field.descriptor.getJsonName())
+        return ProtobufFields.hasJsonName(field, view.reader().names())
                 ? out.string(field.descriptor.getJsonName())
                 : out.raw('"').ascii(field.name).raw('"');
     }

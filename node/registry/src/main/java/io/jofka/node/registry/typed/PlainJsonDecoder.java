@@ -2,12 +2,13 @@ package io.jofka.node.registry.typed;
 
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.RecordHeader;
+import io.jofka.node.registry.catalog.SchemaCatalog.Version;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.format.SchemaType;
 import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.schema.ClassFields;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
-import io.jofka.node.rest.data.schema.ReaderFields;
 import io.jofka.node.rest.data.schema.RecordDecoder;
 import io.jofka.node.rest.data.schema.RecordPart;
 import java.nio.ByteBuffer;
@@ -32,9 +33,10 @@ final class PlainJsonDecoder implements RecordDecoder {
     private final WireFormat wire = new WireFormat();
     private final Map<RecordPart, SchemaLookup.Subjects> recent = new EnumMap<>(RecordPart.class);
     private final Map<TopicSchema, Boolean> rights = new HashMap<>();
-    /** A reader has the same fields for all its keys, and for all its values. */
-    private final Map<TopicSchema, Optional<Integer>> readerVersions = new HashMap<>();
+    /** A reader has the same class for all its keys, and for all its values. */
+    private final Map<TopicSchema, ClassBinding> bindings = new HashMap<>();
 
+    private Optional<ClassBinding.Fit> fit = Optional.empty();
     private long index = -1;
     private Optional<String> message = Optional.empty();
 
@@ -85,7 +87,7 @@ final class PlainJsonDecoder implements RecordDecoder {
             index = now;
             recent.clear();
             rights.clear();
-            readerVersions.clear();
+            bindings.clear();
         }
         SchemaLookup.Subjects known = recent.get(part);
         if (known == null || !known.rule.topic().equals(topic)) {
@@ -125,15 +127,18 @@ final class PlainJsonDecoder implements RecordDecoder {
         }
         ParsedSchema parsed = schema.parsed();
         wire.load(data, data.position(), data.remaining(), schema.type);
-        Optional<ParsedSchema> reader = view.reader().paths().isEmpty()
-                ? Optional.empty()
-                : readerVersions
-                        .computeIfAbsent(schema, written -> readerVersion(written, view.reader()))
-                        .flatMap(lookup.catalog::parsed);
-        if (reader.isPresent()) {
-            parsed.toJsonAs(reader.get(), wire.array, wire.from, wire.to, view, out);
-        } else {
+        fit = view.reader().isKnown() && schema.type != SchemaType.JSON
+                ? parsed.recordName(wire.array, wire.from, wire.to).map(name -> bind(schema, name, view.reader()))
+                : Optional.empty();
+        Version reader = fit.map(ClassBinding.Fit::version).orElse(null);
+        if (reader == null || reader.id() == schema.id) {
             parsed.toJson(wire.array, wire.from, wire.to, view, out);
+        } else {
+            ParsedSchema other =
+                    lookup.catalog.parsed(reader.id()).orElseThrow(() -> SchemaLookup.behind("schema " + reader.id()));
+            boolean isOlder =
+                    schema.versions().stream().anyMatch(own -> own.id() == schema.id && own.number() > reader.number());
+            parsed.toJsonAs(other, isOlder, wire.array, wire.from, wire.to, view, out);
         }
         message = schema.type == SchemaType.PROTOBUF && wire.to > wire.from && wire.array[wire.from] != 0
                 ? parsed.recordName(wire.array, wire.from, wire.to)
@@ -141,26 +146,26 @@ final class PlainJsonDecoder implements RecordDecoder {
                 : Optional.empty();
     }
 
-    /** The id of the newest version that lacks the fewest of the reader's fields, if it lacks fewer than the record's own. */
-    private Optional<Integer> readerVersion(TopicSchema written, ReaderFields fields) {
-        long fewest = missing(written.parsed(), fields);
-        Optional<Integer> best = Optional.empty();
-        for (var versions = written.otherVersions().iterator(); fewest > 0 && versions.hasNext(); ) {
-            int id = versions.next().id();
-            long missing = lookup.catalog
-                    .parsed(id)
-                    .map(other -> missing(other, fields))
-                    .orElse(fewest);
-            if (missing < fewest && lookup.catalog.mayRead(id, mayDescribe)) {
-                fewest = missing;
-                best = Optional.of(id);
-            }
-        }
-        return best;
+    private ClassBinding.Fit bind(TopicSchema written, String recordName, ClassFields fields) {
+        ClassBinding binding = bindings.computeIfAbsent(
+                written,
+                _ -> new ClassBinding(
+                        lookup.catalog,
+                        written.versions().stream()
+                                .filter(version -> lookup.catalog.mayRead(version.id(), mayDescribe))
+                                .toList(),
+                        fields));
+        // an Avro record may have been renamed
+        boolean isOnlyRecord = written.type == SchemaType.AVRO
+                && written.parsed().recordNames().size() == 1;
+        return binding.forReading(written.id, recordName, isOnlyRecord)
+                .orElseThrow(
+                        () -> new InvalidValue("The record is a " + recordName + ", which lacks fields of the class."));
     }
 
-    private static long missing(ParsedSchema schema, ReaderFields fields) {
-        return fields.paths().stream().filter(path -> !schema.hasField(path)).count();
+    @Override
+    public Optional<Boolean> isExactFit() {
+        return fit.map(best -> best.otherFields() == 0);
     }
 
     @Override

@@ -5,8 +5,10 @@ import io.jofka.node.registry.catalog.SchemaCatalog.Version;
 import io.jofka.node.registry.format.SchemaType;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.schema.ClassFields;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.RecordEncoder;
+import io.jofka.node.rest.data.schema.RecordPart;
 import io.jofka.node.rest.data.schema.SchemaChoices;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -27,6 +29,7 @@ final class PlainJsonEncoder implements RecordEncoder {
     private final boolean isTyped;
     private final Map<String, Integer> newestByName = new HashMap<>();
     private final Map<Integer, TopicSchema> permitted = new HashMap<>();
+    private List<Target> targets = List.of();
     private long stableSince = -1;
 
     PlainJsonEncoder(
@@ -71,27 +74,48 @@ final class PlainJsonEncoder implements RecordEncoder {
         }
     }
 
-    /** Not for JSON Schema, whose older versions accept what the newest is meant to reject. */
     @Override
-    public Encoded encodeWithFittingVersion(ByteBuffer json) {
+    public Encoded encodeFor(ClassFields fields, ByteBuffer json, boolean coerce) {
+        InvalidValue first = null;
         try {
-            return encoded(json, DEFAULT_SCHEMA, null, false, null);
-        } catch (InvalidValue invalid) {
-            TopicSchema newest = permitted.get(newestByName.get(""));
-            List<Version> older = newest == null || newest.type == SchemaType.JSON
-                    ? List.of()
-                    : newest.otherVersions()
-                            .filter(version -> !version.deleted())
-                            .toList();
-            for (Version version : older) {
-                try {
-                    return encoded(json, version.id(), null, false, null);
-                } catch (InvalidValue _) {
-                    // the reason of the newest version is reported
-                }
+            if (targets.isEmpty()) {
+                targets = targets(
+                        permitted.computeIfAbsent(newestByName.computeIfAbsent("", this::newest), this::readable),
+                        fields);
             }
+        } catch (InvalidValue invalid) {
             throw reported(invalid);
         }
+        for (Target target : targets) {
+            try {
+                return encoded(json, target.id(), target.message(), coerce, null);
+            } catch (InvalidValue invalid) {
+                first = first == null ? invalid : first;
+            }
+        }
+        throw reported(
+                first != null
+                        ? first
+                        : new InvalidValue("All versions that have the fields of the class are deleted."));
+    }
+
+    private record Target(int id, @Nullable String message) {}
+
+    private List<Target> targets(TopicSchema newest, ClassFields fields) {
+        ClassBinding binding =
+                new ClassBinding(lookup.catalog, fields.isKnown() ? newest.versions() : List.of(), fields);
+        if (binding.hasRecords()) {
+            return binding.forWriting().stream()
+                    .map(fit -> new Target(
+                            fit.version().id(), newest.type == SchemaType.PROTOBUF ? fit.recordName() : null))
+                    .toList();
+        }
+        return rule.part() == RecordPart.KEY
+                ? newest.versions().stream()
+                        .filter(version -> !version.deleted())
+                        .map(version -> new Target(version.id(), null))
+                        .toList()
+                : List.of(new Target(newest.id, null));
     }
 
     private Encoded encoded(

@@ -10,13 +10,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A schema and its place in the subjects of a topic, at one revision of the registry. Thread-safe. */
 final class TopicSchema {
-    private static final int MAX_OTHER_VERSIONS = 50;
-
     final int id;
     final SchemaType type;
     /** Whether a subject of the topic has it, possibly soft-deleted. */
@@ -50,13 +47,12 @@ final class TopicSchema {
         isAllLive = isLive && liveSubjects.size() == subjects.size();
     }
 
-    /** The other versions in the topic's subjects that have this type, newest first and at most 50. */
-    Stream<Version> otherVersions() {
+    /** The versions in the topic's subjects that have this type, including this one; oldest first. */
+    List<Version> versions() {
         return subjects.stream()
-                .flatMap(subject -> catalog.versions(subject).reversed().stream())
-                .filter(version ->
-                        version.id() != id && catalog.type(version.id()).equals(Optional.of(type)))
-                .limit(MAX_OTHER_VERSIONS);
+                .flatMap(subject -> catalog.versions(subject).stream())
+                .filter(version -> catalog.type(version.id()).equals(Optional.of(type)))
+                .toList();
     }
 
     boolean isLiveIn(String subject) {

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * @param fields the top-level fields that are needed, or null for all; others may be left out
  * @param reader the fields that the reader expects
  */
-public record JsonView(@Nullable Set<String> fields, Longs longs, ReaderFields reader) {
+public record JsonView(@Nullable Set<String> fields, Longs longs, ClassFields reader) {
     public JsonView(@Nullable Set<String> fields, Longs longs) {
-        this(fields, longs, ReaderFields.UNKNOWN);
+        this(fields, longs, ClassFields.UNKNOWN);
     }
 
     public static final JsonView PLAIN = new JsonView(null, Longs.USUAL);

@@ -21,6 +21,11 @@ public interface RecordDecoder {
      */
     int decode(String topic, RecordPart part, LogRecord record, boolean anyId, JsonView view, JsonOut out);
 
+    /** If the last data was read for a class: whether the class has all fields of the version as which it is shown. */
+    default Optional<Boolean> isExactFit() {
+        return Optional.empty();
+    }
+
     /** The Protobuf message of the data that was decoded last, unless it is the first of its schema. */
     default Optional<String> message() {
         return Optional.empty();

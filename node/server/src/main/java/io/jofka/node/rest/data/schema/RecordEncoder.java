@@ -28,9 +28,14 @@ public interface RecordEncoder {
     Encoded encode(
             ByteBuffer json, int schemaId, @Nullable String message, boolean coerce, @Nullable ByteBuffer idHeader);
 
-    /** Encodes with the newest version that the JSON fits, so that a new version breaks no program that is running. */
-    default Encoded encodeWithFittingVersion(ByteBuffer json) {
-        return encode(json, DEFAULT_SCHEMA, null, false, null);
+    /**
+     * Encodes with a version that a new one does not displace: the oldest that describes the class or, for a key without a class,
+     * that it fits. Other values, and those with a JSON Schema, get the newest.
+     *
+     * @param fields the same for all calls
+     */
+    default Encoded encodeFor(ClassFields fields, ByteBuffer json, boolean coerce) {
+        return encode(json, DEFAULT_SCHEMA, null, coerce, null);
     }
 
     /** Whether the topic requires a schema. */

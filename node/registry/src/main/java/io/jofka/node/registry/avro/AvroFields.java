@@ -1,0 +1,63 @@
+package io.jofka.node.registry.avro;
+
+import io.jofka.node.registry.format.SchemaFields;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.avro.Schema;
+
+/** Lists the fields of a record. */
+final class AvroFields {
+    private final SchemaFields fields = new SchemaFields();
+    private final List<AvroType> enclosing = new ArrayList<>();
+
+    static SchemaFields of(AvroType record) {
+        AvroFields all = new AvroFields();
+        all.record(record, "");
+        return all.fields;
+    }
+
+    private void record(AvroType record, String prefix) {
+        enclosing.add(record);
+        for (int i = 0; i < record.children.length; i++) {
+            AvroType field = record.children[i];
+            String path = prefix + record.names.get(i);
+            boolean isNullable = field.branches().stream().anyMatch(branch -> branch.kind == Schema.Type.NULL);
+            fields.add(path, type(field, path) + (isNullable ? SchemaFields.NULLABLE : ""));
+        }
+        enclosing.removeLast();
+    }
+
+    private String type(AvroType type, String path) {
+        if (type.logical != null) {
+            return type.logical instanceof AvroDecimal
+                    ? "decimal"
+                    : "uuid".equals(type.schema.getProp("logicalType")) ? "text" : "time";
+        }
+        return switch (type.kind) {
+            case NULL -> SchemaFields.ANY;
+            case BOOLEAN -> "boolean";
+            case INT -> "int";
+            case LONG -> "long";
+            case FLOAT -> "float";
+            case DOUBLE -> "double";
+            case BYTES, FIXED -> "bytes";
+            case STRING -> "text";
+            case ENUM -> SchemaFields.enumOf(type.names);
+            case ARRAY, MAP -> type(type.children[0], path);
+            case UNION -> {
+                List<String> types = type.branches().stream()
+                        .filter(branch -> branch.kind != Schema.Type.NULL)
+                        .map(branch -> type(branch, path))
+                        .toList();
+                yield types.size() == 1 ? types.getFirst() : "union";
+            }
+            case RECORD -> {
+                if (enclosing.contains(type) || fields.isFull()) {
+                    yield SchemaFields.ANY;
+                }
+                record(type, path + ".");
+                yield SchemaFields.OBJECT;
+            }
+        };
+    }
+}

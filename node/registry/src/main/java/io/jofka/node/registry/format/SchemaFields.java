@@ -1,0 +1,37 @@
+package io.jofka.node.registry.format;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeSet;
+
+/** The fields of a record or message at all depths, with the paths and types in which clients describe their classes. */
+public final class SchemaFields {
+    public static final String ANY = "any";
+    public static final String OBJECT = "object";
+
+    /** Ends the type of a field that may be null or absent. */
+    public static final String NULLABLE = "?";
+
+    private static final int MAX_FIELDS = 5_000;
+
+    private final Map<String, String> types = new LinkedHashMap<>();
+
+    public static String enumOf(Collection<String> symbols) {
+        return "enum=" + String.join(",", new TreeSet<>(symbols));
+    }
+
+    /** Branches of a union that disagree about a field make it {@link #ANY}. */
+    public void add(String path, String type) {
+        types.merge(path, type, (one, other) -> one.equals(other) ? one : ANY);
+    }
+
+    /** Whether further objects must be added as {@link #ANY}, without their fields. */
+    public boolean isFull() {
+        return types.size() >= MAX_FIELDS;
+    }
+
+    public Map<String, String> types() {
+        return types;
+    }
+}

@@ -1,0 +1,236 @@
+package io.jofka.tests.sdk;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.is;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.jofka.api.model.SchemaSpec;
+import io.jofka.sdk.JofkaClient;
+import io.jofka.sdk.Producer;
+import io.jofka.sdk.Serde;
+import io.jofka.tests.harness.TestNode;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Classes of old and new services under changes of a schema: a value arrives as it was sent, or there is an error. */
+public class SchemaChangesIT {
+    @SuppressWarnings("NullAway.Init")
+    private static TestNode node;
+
+    private final SdkFixture sdk =
+            new SdkFixture(JofkaClient.connect(node.rest().toString()));
+    private final String topic = "t-" + UUID.randomUUID();
+
+    public record Amount(long amount) {}
+
+    public record Fraction(double amount) {}
+
+    public record Text(String reference) {}
+
+    public record Binary(byte[] reference) {}
+
+    public record Priced(long amount, String currency) {}
+
+    public record Net(long net, long amount) {}
+
+    public record Cents(long amountCents) {}
+
+    public enum Status {
+        UNKNOWN,
+        PENDING,
+        PAID
+    }
+
+    public record Payment(Status status) {}
+
+    public record Card(String last4) {}
+
+    public record Paid(@Nullable Card method) {}
+
+    public record Lines(List<? extends Cents> lines) {}
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+    @JsonSubTypes(@JsonSubTypes.Type(value = Debit.class, name = "debit"))
+    public sealed interface Event {}
+
+    public record Debit(long amountCents) implements Event {}
+
+    public static final class Created {
+        private final long amountCents;
+
+        @JsonCreator
+        public Created(@JsonProperty("amount_cents") long cents) {
+            amountCents = cents;
+        }
+    }
+
+    @BeforeAll
+    static void start() {
+        node = TestNode.start("schema-changes");
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @BeforeEach
+    void createTopic() {
+        node.api().createTopic(topic, 1, Map.of("schema.value", "full"));
+    }
+
+    @AfterEach
+    void close() {
+        sdk.close();
+    }
+
+    private void avro(String fields) {
+        String record = "{'type':'record','name':'R','fields':[" + fields + "]}";
+        sdk.client.admin().schemas().register(topic + "-value", SchemaSpec.avro(record.replace('\'', '"')));
+    }
+
+    private void protobuf(String messages) {
+        sdk.client
+                .admin()
+                .schemas()
+                .register(topic + "-value", SchemaSpec.protobuf("syntax = \"proto3\"; " + messages));
+    }
+
+    private <T> int send(Class<T> type, T value) {
+        try (Producer<String, T> producer = sdk.client.producer(Serde.text(), Serde.json(type))) {
+            return (int) producer.send(topic, value).join().offset();
+        }
+    }
+
+    /** Sends with the newest version. */
+    private void sendJson(String json) {
+        sdk.send(topic, 0, json.replace('\'', '"'));
+    }
+
+    private <T> T read(Class<T> type, int offset) {
+        TopicPartition only = new TopicPartition(topic, 0);
+        try (Consumer<String, T> consumer = sdk.client.consumer(new ConsumerConfig(), Serde.text(), Serde.json(type))) {
+            consumer.assign(List.of(only));
+            consumer.seek(only, offset);
+            return Objects.requireNonNull(consumer.poll(DEADLINE).getFirst().value());
+        }
+    }
+
+    private void assertUnreadable(Class<?> type, int offset) {
+        assertThat(
+                assertThrows(DataException.class, () -> read(type, offset))
+                        .unreadableRecord()
+                        .isPresent(),
+                is(true));
+    }
+
+    @Test
+    void aClassKeepsItsTypeWhenTheSchemaChangesIt() {
+        avro("{'name':'amount','type':'long'}");
+        avro("{'name':'amount','type':'double'}");
+        assertThat(
+                read(Amount.class, send(Amount.class, new Amount(9007199254740993L))),
+                is(new Amount(9007199254740993L)));
+        assertThat(read(Fraction.class, send(Fraction.class, new Fraction(1.5))), is(new Fraction(1.5)));
+        assertUnreadable(Amount.class, 1);
+    }
+
+    @Test
+    void textAndBytesReadEachOther() {
+        avro("{'name':'reference','type':'string'}");
+        avro("{'name':'reference','type':'bytes'}");
+        byte[] bytes = "INV20261".getBytes(StandardCharsets.UTF_8);
+        assertThat(read(Binary.class, send(Text.class, new Text("INV20261"))).reference(), is(bytes));
+        assertThat(read(Text.class, send(Binary.class, new Binary(bytes))), is(new Text("INV20261")));
+    }
+
+    @Test
+    void aLaterDefaultDoesNotChangeStoredRecords() {
+        avro("{'name':'amount','type':'long'}");
+        sendJson("{'amount':1}");
+        for (String currency : List.of("EUR", "USD")) {
+            avro("{'name':'amount','type':'long'},{'name':'currency','type':'string','default':'" + currency + "'}");
+            assertThat(read(Priced.class, 0), is(new Priced(1, "EUR")));
+        }
+    }
+
+    @Test
+    void nullIsNotZeroAndAFieldThatNoVersionHasIsReported() {
+        avro("{'name':'amount','type':'long'}");
+        avro("{'name':'amount','type':['null','long']}");
+        sendJson("{'amount':null}");
+        assertUnreadable(Amount.class, 0);
+        assertThat(
+                assertThrows(ProblemException.class, () -> read(Cents.class, 0)).getMessage(),
+                containsString("amountCents"));
+        assertThat(
+                assertThrows(CompletionException.class, () -> send(Cents.class, new Cents(1)))
+                        .getMessage(),
+                containsString("amountCents"));
+    }
+
+    @Test
+    void anOldClassGetsTheDefaultOfAnEnum() {
+        String status =
+                "{'name':'status','type':{'type':'enum','name':'S','default':'UNKNOWN','symbols':['UNKNOWN','PENDING','PAID'%s]}}";
+        avro(status.formatted(""));
+        avro(status.formatted(",'HELD'"));
+        sendJson("{'status':'HELD'}");
+        assertThat(read(Payment.class, 0), is(new Payment(Status.UNKNOWN)));
+    }
+
+    @Test
+    void aNewBranchLeavesTheOthersReadable() {
+        String card =
+                "{'name':'method','type':['null',{'type':'record','name':'Card','fields':[{'name':'last4','type':'string'}]}%s]}";
+        avro(card.formatted(""));
+        avro(card.formatted(",{'type':'record','name':'Sepa','fields':[{'name':'iban','type':'string'}]}"));
+        sendJson("{'method':{'Card':{'last4':'9999'}}}");
+        sendJson("{'method':{'Sepa':{'iban':'DE02'}}}");
+        assertThat(read(Paid.class, 0), is(new Paid(new Card("9999"))));
+        assertUnreadable(Paid.class, 1);
+    }
+
+    @Test
+    void aProtobufClassKeepsItsMessageAndItsFieldNumbers() {
+        protobuf("message Payment { int64 amount = 2; }");
+        protobuf(
+                "message Refund { string reason = 1; int64 amount = 2; } message Payment { int64 net = 2; int64 amount = 3; }");
+        assertThat(read(Net.class, send(Amount.class, new Amount(100))), is(new Net(100, 0)));
+        assertThat(read(Amount.class, send(Net.class, new Net(100, 119))), is(new Amount(100)));
+    }
+
+    @Test
+    void anUnknownProtobufEnumValueIsNoOtherConstant() {
+        String payment = "enum S { UNKNOWN = 0; PENDING = 1; PAID = 10; %s } message Payment { S status = 1; }";
+        protobuf(payment.formatted(""));
+        protobuf(payment.formatted("HELD = 2;"));
+        sendJson("{'status':'HELD'}");
+        assertUnreadable(Payment.class, 0);
+    }
+
+    @Test
+    void subclassesWildcardsAndCreatorsGetTheirFields() {
+        protobuf(
+                "message Event { string type = 1; int64 amount_cents = 2; repeated Line lines = 3; } message Line { int64 amount_cents = 1; }");
+        sendJson("{'type':'debit','amount_cents':1250,'lines':[{'amount_cents':5}]}");
+        assertThat(read(Created.class, 0).amountCents, is(1250L));
+        assertThat(read(Lines.class, 0), is(new Lines(List.of(new Cents(5)))));
+    }
+
+    @Test
+    void aSealedInterfaceIsWrittenAndRead() {
+        protobuf("message Event { string type = 1; int64 amount_cents = 2; }");
+        assertThat(read(Event.class, send(Event.class, new Debit(1250))), is(new Debit(1250)));
+    }
+}
