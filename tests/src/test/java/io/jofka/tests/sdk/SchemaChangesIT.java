@@ -1,20 +1,31 @@
 package io.jofka.tests.sdk;
 
+import static io.jofka.tests.sdk.SdkFixture.DEADLINE;
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.jofka.api.model.SchemaSpec;
+import io.jofka.sdk.Consumer;
+import io.jofka.sdk.ConsumerConfig;
 import io.jofka.sdk.JofkaClient;
 import io.jofka.sdk.Producer;
 import io.jofka.sdk.Serde;
+import io.jofka.sdk.TopicPartition;
+import io.jofka.sdk.error.DataException;
+import io.jofka.sdk.error.ProblemException;
 import io.jofka.tests.harness.TestNode;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;

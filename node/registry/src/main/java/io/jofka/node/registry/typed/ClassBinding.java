@@ -37,11 +37,14 @@ final class ClassBinding {
     /** @param versions oldest first */
     ClassBinding(SchemaCatalog catalog, List<Version> versions, ClassFields fields) {
         for (Version version : versions) {
-            ParsedSchema schema = catalog.parsed(version.id()).orElse(null);
-            for (String name : schema == null ? List.<String>of() : schema.recordNames()) {
-                schema.fields(name, fields.names())
-                        .ifPresent(own -> fits.add(fit(version, name, own.types(), fields.types())));
-            }
+            catalog.parsed(version.id()).ifPresent(schema -> add(version, schema, fields));
+        }
+    }
+
+    private void add(Version version, ParsedSchema schema, ClassFields fields) {
+        for (String name : schema.recordNames()) {
+            schema.fields(name, fields.names())
+                    .ifPresent(own -> fits.add(fit(version, name, own.types(), fields.types())));
         }
     }
 
