@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 /** What reflection tells of a class that is mapped to JSON, and of the classes of its fields. */
 final class ClassShape {
     private static final int MAX_FIELDS = 900;
+    private static final String LIST = "[]";
     private static final String ANY = "any";
     private static final Map<Class<?>, String> SCALARS = Map.ofEntries(
             Map.entry(Boolean.class, "boolean"),
@@ -48,8 +49,8 @@ final class ClassShape {
     ClassShape(Class<?> type, boolean isSnakeCase) {
         this.isSnakeCase = isSnakeCase;
         String root = type(type, "");
-        if (!root.equals("object") && !types.isEmpty()) {
-            types.put("", root);
+        if (!types.isEmpty() && root.equals("object")) {
+            types.put("@", type.getName().replaceAll(".*[.$]", ""));
         }
     }
 
@@ -89,10 +90,13 @@ final class ClassShape {
     private String type(Type type, String prefix) {
         if (type instanceof ParameterizedType generic && generic.getRawType() instanceof Class<?> raw) {
             Type[] arguments = generic.getActualTypeArguments();
-            return isOwn(raw) ? type(raw, prefix) : type(arguments[arguments.length - 1], prefix);
+            return isOwn(raw)
+                    ? type(raw, prefix)
+                    : type(arguments[arguments.length - 1], prefix)
+                            + (Iterable.class.isAssignableFrom(raw) ? LIST : "");
         }
         if (type instanceof GenericArrayType array) {
-            return type(array.getGenericComponentType(), prefix);
+            return type(array.getGenericComponentType(), prefix) + LIST;
         }
         if (type instanceof WildcardType wildcard) {
             return type(wildcard.getUpperBounds()[0], prefix);
@@ -104,11 +108,12 @@ final class ClassShape {
             return SCALARS.getOrDefault(plain, plain.getName());
         }
         if (plain.isArray()) {
-            return type(plain.getComponentType(), prefix);
+            return type(plain.getComponentType(), prefix) + LIST;
         }
         if (plain.isEnum()) {
-            return Arrays.stream(plain.getEnumConstants())
-                    .map(constant -> ((Enum<?>) constant).name())
+            return Arrays.stream(plain.getDeclaredFields())
+                    .filter(Field::isEnumConstant)
+                    .map(constant -> givenName(List.of(constant)).orElse(constant.getName()))
                     .sorted()
                     .collect(Collectors.joining(",", "enum=", ""));
         }
@@ -124,6 +129,9 @@ final class ClassShape {
         boolean isUnknown = Modifier.isAbstract(type.getModifiers())
                 || Iterable.class.isAssignableFrom(type)
                 || Map.class.isAssignableFrom(type)
+                || Arrays.stream(type.getAnnotations())
+                        .map(Annotation::toString)
+                        .anyMatch(ClassShape::changesFields)
                 || Stream.of("JsonUnwrapped", "JsonAny", "JsonValue", "JsonSubTypes")
                         .anyMatch(name -> hasAnnotation(members(type), name));
         subclassDepth += isUnknown ? 1 : 0;
@@ -136,6 +144,12 @@ final class ClassShape {
         subclassDepth -= isUnknown ? 1 : 0;
         enclosing.remove(type);
         return isUnknown ? ANY : "object";
+    }
+
+    /** Whether an annotation of a class renames or hides fields in a way that is not followed here. */
+    private static boolean changesFields(String annotation) {
+        return (annotation.contains("JsonNaming") && !annotation.contains("SnakeCase"))
+                || (annotation.contains("JsonIgnoreProperties") && !annotation.contains("value={}"));
     }
 
     private void field(Field field, String prefix) {
@@ -180,12 +194,19 @@ final class ClassShape {
         boolean hasSnakeCase = isSnakeCase
                 || Arrays.stream(field.getDeclaringClass().getAnnotations())
                         .anyMatch(annotation -> annotation.toString().contains("SnakeCase"));
+        // the property of a bean's isFragile() is fragile
+        String name = !field.getDeclaringClass().isRecord()
+                        && field.getName().matches("is[A-Z].*")
+                        && places.stream()
+                                .anyMatch(place -> place instanceof Method getter
+                                        && getter.getName().equals(field.getName()))
+                ? Character.toLowerCase(field.getName().charAt(2))
+                        + field.getName().substring(3)
+                : field.getName();
         return givenName(places)
                 .orElseGet(() -> hasSnakeCase
-                        ? field.getName()
-                                .replaceAll("(?<=[^A-Z_])([A-Z])", "_$1")
-                                .toLowerCase(Locale.ROOT)
-                        : field.getName());
+                        ? name.replaceAll("(?<=[^A-Z_])([A-Z])", "_$1").toLowerCase(Locale.ROOT)
+                        : name);
     }
 
     private static Optional<String> givenName(List<AnnotatedElement> places) {

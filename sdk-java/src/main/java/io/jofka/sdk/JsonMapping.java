@@ -1,5 +1,6 @@
 package io.jofka.sdk;
 
+import io.jofka.sdk.error.DataException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -167,12 +168,18 @@ final class JsonMapping<T> implements Serde<T> {
     private static void configure(Object builder, Class<?> features, String name, boolean isOn)
             throws ReflectiveOperationException {
         Object feature = features.getField(name).get(null);
-        Arrays.stream(builder.getClass().getMethods())
-                .filter(method ->
-                        method.getName().equals("configure") && method.getParameterTypes()[0].isInstance(feature))
+        method(builder.getClass(), "configure", feature).invoke(builder, feature, isOn);
+    }
+
+    /** The method of this name that takes the feature first. */
+    private static Method method(Class<?> type, String name, Object feature) throws NoSuchMethodException {
+        return Arrays.stream(type.getMethods())
+                .filter(method -> method.getName().equals(name)
+                        && !method.isVarArgs()
+                        && method.getParameterCount() > 0
+                        && method.getParameterTypes()[0].isInstance(feature))
                 .findFirst()
-                .orElseThrow(() -> new NoSuchMethodException("configure for " + name))
-                .invoke(builder, feature, isOn);
+                .orElseThrow(() -> new NoSuchMethodException(name + " for " + feature));
     }
 
     private static Optional<Class<?>> find(String name, @Nullable ClassLoader loader) {
@@ -192,7 +199,11 @@ final class JsonMapping<T> implements Serde<T> {
     List<String> fields() {
         List<String> known = fields;
         if (known == null) {
-            known = new ClassShape(mapped, usesSnakeCase()).fields();
+            String probe = probe();
+            // with another way of naming, the fields are unknown, and records are read as they were written
+            known = probe.contains("twoWords") || probe.contains("two_words")
+                    ? new ClassShape(mapped, probe.contains("two_words")).fields()
+                    : List.of();
             fields = known;
         }
         return known;
@@ -210,14 +221,19 @@ final class JsonMapping<T> implements Serde<T> {
     private Serde<T> strictJackson(boolean isExact) {
         try {
             Class<?> api = write.getDeclaringClass();
-            Class<?> features =
-                    Class.forName(api.getPackageName() + ".DeserializationFeature", true, api.getClassLoader());
             Method readerFor = api.getMethod("readerFor", Class.class);
             Class<?> readers = readerFor.getReturnType();
             Object reader = readerFor.invoke(mapper, mapped);
-            for (String feature : List.of("NULL_FOR_PRIMITIVES", "NUMBERS_FOR_ENUMS", "UNKNOWN_PROPERTIES")) {
-                reader = readers.getMethod(isExact || !feature.startsWith("UNKNOWN") ? "with" : "without", features)
-                        .invoke(reader, features.getField("FAIL_ON_" + feature).get(null));
+            for (String name : List.of("NULL_FOR_PRIMITIVES", "NUMBERS_FOR_ENUMS", "UNKNOWN_PROPERTIES")) {
+                boolean hasMoved = name.endsWith("ENUMS") && api.getName().startsWith(JACKSON_3);
+                Object feature = Class.forName(
+                                api.getPackageName() + (hasMoved ? ".cfg.EnumFeature" : ".DeserializationFeature"),
+                                true,
+                                api.getClassLoader())
+                        .getField("FAIL_ON_" + name)
+                        .get(null);
+                reader = method(readers, isExact || !name.startsWith("UNKNOWN") ? "with" : "without", feature)
+                        .invoke(reader, feature);
             }
             Object configured = reader;
             Method readValue = readers.getMethod("readValue", String.class);
@@ -232,15 +248,15 @@ final class JsonMapping<T> implements Serde<T> {
                 }
             });
         } catch (ReflectiveOperationException e) {
-            throw new UnmappableClass(e);
+            throw new DataException("This version of Jackson is not supported: " + e, e);
         }
     }
 
-    private boolean usesSnakeCase() {
+    private String probe() {
         try {
-            return call(mapper, write, new Probe(1)).toString().contains("two_words");
+            return call(mapper, write, new Probe(1)).toString();
         } catch (RuntimeException withoutRecords) {
-            return false;
+            return "twoWords";
         }
     }
 

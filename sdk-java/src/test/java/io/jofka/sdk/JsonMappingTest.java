@@ -18,6 +18,7 @@ import java.io.InputStream;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
@@ -44,6 +45,8 @@ public class JsonMappingTest {
     public record Renamed(@JsonProperty("order_id") long id) {}
 
     public record Outer(List<Renamed> lines, Map<String, Outer> parts, int totalCents) {}
+
+    public record Due(int id, DayOfWeek day) {}
 
     public record OfJsonb(@JsonbProperty("order_id") long id) {}
 
@@ -99,6 +102,21 @@ public class JsonMappingTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void bothVersionsOfJacksonGuessNothingInTypedTopics(boolean isVersion3) {
+        Object mapper = isVersion3 ? new tools.jackson.databind.ObjectMapper() : new ObjectMapper();
+        JsonMapping<Due> mapping = (JsonMapping<Due>) Serde.json(mapper, Due.class);
+        String valid = "{\"id\":1,\"day\":\"MONDAY\"}";
+        assertThat(readAndWrite(mapping.strict(true), valid), is(valid));
+        assertThat(readAndWrite(mapping.strict(false), valid.replace("}", ",\"more\":1}")), is(valid));
+        assertThrows(
+                JsonMapping.UnmappableClass.class, () -> readAndWrite(mapping.strict(true), "{\"id\":1,\"more\":1}"));
+        for (String guess : List.of("{\"id\":null}", "{\"id\":1,\"day\":2}", "{\"id\":5000000000}")) {
+            assertThrows(RuntimeException.class, () -> readAndWrite(mapping.strict(false), guess), guess);
+        }
+    }
+
     @Test
     void anApplicationWithoutALibraryIsToldWhichToAdd() throws IOException {
         Class<?> order = new Application("jakarta.json", "tools.jackson", "com.fasterxml").order();
@@ -112,7 +130,8 @@ public class JsonMappingTest {
     void fieldsAreNamedAsTheMapperNamesThem() {
         assertThat(
                 ((JsonMapping<Outer>) Serde.json(Outer.class)).fields(),
-                containsInAnyOrder("lines:object?", "lines.order_id:long", "parts:any?", "totalCents:int"));
+                containsInAnyOrder(
+                        "@:Outer", "lines:object[]?", "lines.order_id:long", "parts:any?", "totalCents:int"));
         ObjectMapper snakes = new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
         assertThat(((JsonMapping<Outer>) Serde.json(snakes, Outer.class)).fields(), hasItem("total_cents:int"));
     }

@@ -64,7 +64,7 @@ public class SchemaChangesIT {
 
     public record Payment(Status status) {}
 
-    public record Card(String last4) {}
+    public record Card(@Nullable String last4) {}
 
     public record Paid(@Nullable Card method) {}
 
@@ -82,6 +82,32 @@ public class SchemaChangesIT {
         @JsonCreator
         public Created(@JsonProperty("amount_cents") long cents) {
             amountCents = cents;
+        }
+    }
+
+    public record Named(@Nullable String status) {}
+
+    public record Small(int amount) {}
+
+    public record Delivered(long amount) {}
+
+    public record Tag(String tag) {}
+
+    public record Tags(List<String> tag) {}
+
+    public record Range<T>(T from) {}
+
+    public record Trip(Range<Amount> route) {}
+
+    public static final class Parcel {
+        private boolean isFragile;
+
+        public boolean isFragile() {
+            return isFragile;
+        }
+
+        public void setFragile(boolean fragile) {
+            isFragile = fragile;
         }
     }
 
@@ -237,6 +263,67 @@ public class SchemaChangesIT {
         sendJson("{'type':'debit','amount_cents':1250,'lines':[{'amount_cents':5}]}");
         assertThat(read(Created.class, 0).amountCents, is(1250L));
         assertThat(read(Lines.class, 0), is(new Lines(List.of(new Cents(5)))));
+    }
+
+    @Test
+    void aClassReadsAndWritesWhatItCanHoldInLaterVersions() {
+        avro("{'name':'status','type':{'type':'enum','name':'S','default':'NEW','symbols':['NEW']}}");
+        avro(
+                "{'name':'status','type':['null',{'type':'enum','name':'S','default':'NEW','symbols':['NEW','LOST']}]},{'name':'more','type':'int','default':0}");
+        for (Named sent : List.of(new Named("NEW"), new Named("LOST"), new Named(null))) {
+            assertThat(read(Named.class, send(Named.class, sent)), is(sent));
+        }
+    }
+
+    @Test
+    void aliasesLeadThroughAllVersions() {
+        avro("{'name':'tag','type':'string','default':''}");
+        avro("{'name':'label','type':'string','default':'','aliases':['tag']}");
+        avro("{'name':'reference','type':'string','default':'','aliases':['label']}");
+        assertThat(read(Text.class, send(Tag.class, new Tag("one"))), is(new Text("one")));
+        assertThat(read(Tag.class, send(Text.class, new Text("three"))), is(new Tag("three")));
+    }
+
+    @Test
+    void beansAndGenericClassesIgnoreNewFields() {
+        avro(
+                "{'name':'fragile','type':'boolean'},{'name':'route','type':{'type':'record','name':'Range','fields':[{'name':'from','type':"
+                        + "{'type':'record','name':'Stop','fields':[{'name':'amount','type':'long'},{'name':'more','type':'int'}]}}]}}");
+        sendJson("{'fragile':true,'route':{'from':{'amount':1,'more':2}}}");
+        assertThat(read(Parcel.class, 0).isFragile(), is(true));
+        assertThat(read(Trip.class, 0), is(new Trip(new Range<>(new Amount(1)))));
+    }
+
+    @Test
+    void aMessageIsChosenByNameOrNotAtAll() {
+        protobuf("message Picked { int64 amount = 1; } message Delivered { int64 amount = 1; }");
+        sendJson("{'amount':1}");
+        assertUnreadable(Delivered.class, 0);
+        assertThat(read(Delivered.class, send(Delivered.class, new Delivered(2))), is(new Delivered(2)));
+        assertThat(
+                assertThrows(CompletionException.class, () -> send(Amount.class, new Amount(3)))
+                        .getMessage(),
+                containsString("name of its message"));
+    }
+
+    @Test
+    void aWiderProtobufFieldIsNotTruncatedAndARepeatedOneIsRead() {
+        protobuf("message M { int32 amount = 1; string tag = 2; }");
+        sendJson("{'tag':'old'}");
+        protobuf("message M { int64 amount = 1; repeated string tag = 2; }");
+        sendJson("{'amount':5000000000,'tag':['new']}");
+        assertUnreadable(Small.class, 1);
+        assertThat(read(Tags.class, 0), is(new Tags(List.of("old"))));
+        assertThat(read(Tag.class, 1), is(new Tag("new")));
+    }
+
+    @Test
+    void anOptionalPropertyOfAJsonSchemaMayBeNullInAClass() {
+        String schema =
+                "{'type':'object','properties':{'method':{'type':'object','properties':{'last4':{'type':'string'}}}}}";
+        sdk.client.admin().schemas().register(topic + "-value", SchemaSpec.json(schema.replace("'", "\"")));
+        assertThat(read(Paid.class, send(Paid.class, new Paid(null))), is(new Paid(null)));
+        assertThat(read(Paid.class, send(Paid.class, new Paid(new Card(null)))), is(new Paid(new Card(null))));
     }
 
     @Test

@@ -43,7 +43,8 @@ final class AvroFields {
             case BYTES, FIXED -> "bytes";
             case STRING -> "text";
             case ENUM -> SchemaFields.enumOf(type.names);
-            case ARRAY, MAP -> type(type.children[0], path);
+            case ARRAY -> type(type.children[0], path) + SchemaFields.LIST;
+            case MAP -> type(type.children[0], path);
             case UNION -> {
                 List<String> types = type.branches().stream()
                         .filter(branch -> branch.kind != Schema.Type.NULL)

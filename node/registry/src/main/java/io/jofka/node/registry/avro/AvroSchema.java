@@ -122,7 +122,13 @@ public final class AvroSchema implements ParsedSchema {
 
     @Override
     public void toJsonAs(
-            ParsedSchema reader, boolean isOlder, byte[] data, int from, int to, JsonView view, JsonOut out) {
+            ParsedSchema reader,
+            List<ParsedSchema> history,
+            byte[] data,
+            int from,
+            int to,
+            JsonView view,
+            JsonOut out) {
         AvroSchema other = (AvroSchema) reader;
         AvroInput in = input(data, from, to);
         in.check(root, 0);
@@ -131,12 +137,18 @@ public final class AvroSchema implements ParsedSchema {
         if (in.counted() * (BYTES_PER_VALUE + other.defaultBytes) > 4 * MAX_EXPANSION) {
             throw new InvalidValue("The value is too large to be converted to another version of its schema.");
         }
-        // the aliases of the newer version also lead back to the older one's names
-        Schema target = isOlder ? Schema.applyAliases(other.root.schema, root.schema) : other.root.schema;
+        // the older of the two gets the names of the newer, through the aliases of all versions after it
+        Schema renamed = ((AvroSchema) history.getFirst()).root.schema;
+        for (ParsedSchema later : history.subList(1, history.size())) {
+            renamed = Schema.applyAliases(renamed, ((AvroSchema) later).root.schema);
+        }
+        boolean isOlder = history.getFirst().equals(reader);
+        Schema source = isOlder ? root.schema : renamed;
+        Schema target = isOlder ? renamed : other.root.schema;
         GenericData model = new GenericData().setFastReaderEnabled(false);
         ByteArrayOutputStream resolved = new ByteArrayOutputStream(to - from);
         try {
-            Object value = new GenericDatumReader<>(root.schema, target, model)
+            Object value = new GenericDatumReader<>(source, target, model)
                     .read(null, DecoderFactory.get().binaryDecoder(data, from, to - from, null));
             new GenericDatumWriter<>(target, model)
                     .write(value, EncoderFactory.get().directBinaryEncoder(resolved, null));

@@ -71,10 +71,16 @@ public interface ParsedSchema {
     /**
      * Like {@link #toJson}, but shows the data as another version of the same type reads it, by the rules of the format.
      *
-     * @param isOlder whether that version is older than this one
+     * @param history the versions from the older of the two to the newer, including both
      */
     default void toJsonAs(
-            ParsedSchema reader, boolean isOlder, byte[] data, int from, int to, JsonView view, JsonOut out) {
+            ParsedSchema reader,
+            List<ParsedSchema> history,
+            byte[] data,
+            int from,
+            int to,
+            JsonView view,
+            JsonOut out) {
         toJson(data, from, to, view, out);
     }
 

@@ -1,8 +1,10 @@
 package io.jofka.node.registry.format;
 
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 
 /** The fields of a record or message at all depths, with the paths and types in which clients describe their classes. */
@@ -13,9 +15,24 @@ public final class SchemaFields {
     /** Ends the type of a field that may be null or absent. */
     public static final String NULLABLE = "?";
 
+    /** Follows the type of the items of an array. */
+    public static final String LIST = "[]";
+
     private static final int MAX_FIELDS = 5_000;
 
     private final Map<String, String> types = new LinkedHashMap<>();
+
+    private final Map<String, Integer> numbers = new HashMap<>();
+
+    /** Notes the number by which Protobuf identifies a field. */
+    public void number(String path, int number) {
+        numbers.put(path, number);
+    }
+
+    /** Whether these names mean the same fields in another version. */
+    public boolean hasSameNumbers(SchemaFields other, Collection<String> paths) {
+        return paths.stream().allMatch(path -> Objects.equals(numbers.get(path), other.numbers.get(path)));
+    }
 
     public static String enumOf(Collection<String> symbols) {
         return "enum=" + String.join(",", new TreeSet<>(symbols));

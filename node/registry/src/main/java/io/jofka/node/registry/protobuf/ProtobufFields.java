@@ -34,6 +34,8 @@ final class ProtobufFields {
         for (Field field : message.fields) {
             String path = prefix + (hasJsonName(field, known) ? field.descriptor.getJsonName() : field.name);
             String type = type(field.map ? field.messageType().fields[1] : field, path);
+            type += field.repeated && !field.map ? SchemaFields.LIST : "";
+            fields.number(path, field.number);
             fields.add(path, type + (field.presence && !field.required ? SchemaFields.NULLABLE : ""));
         }
         enclosing.removeLast();

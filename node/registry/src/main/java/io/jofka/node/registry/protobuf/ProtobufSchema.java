@@ -89,7 +89,13 @@ public final class ProtobufSchema implements ParsedSchema {
 
     @Override
     public void toJsonAs(
-            ParsedSchema reader, boolean isOlder, byte[] data, int from, int to, JsonView view, JsonOut out) {
+            ParsedSchema reader,
+            List<ParsedSchema> history,
+            byte[] data,
+            int from,
+            int to,
+            JsonView view,
+            JsonOut out) {
         var in = new WireReader(data, from);
         ProtobufSchema other = (ProtobufSchema) reader;
         MessageType same = other.messages.named("." + messages.read(in, to).name());

@@ -8,87 +8,50 @@ import io.jofka.node.registry.format.SchemaFields;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.schema.ClassFields;
+import io.jofka.node.rest.data.schema.InvalidValue;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The versions of an Avro or Protobuf schema that describe a client's class: they have all its fields, the fewest with another type,
- * and the fewest others. They depend on no record, and a later version displaces them only if it describes the class better.
+ * How a client's class relates to the versions of an Avro or Protobuf schema. Its own version is the oldest that has all its
+ * fields, the fewest with another type, and the fewest others. A record is read as it was written if the class can hold it, and
+ * otherwise as that version. Its Protobuf message is the one with its name, or the only one that had its fields first.
  */
 final class ClassBinding {
-    /** The type of a field that only some subclasses have. */
-    private static final String OPTIONAL = "optional";
-
     private static final Comparator<Fit> BEST_FIRST = Comparator.<Fit>comparingInt(
-                    fit -> fit.missing().size())
-            .thenComparingInt(Fit::otherTypes)
-            .thenComparingInt(Fit::otherFields);
+                    fit -> fit.match().missing().size())
+            .thenComparingInt(fit -> fit.match().notHeld())
+            .thenComparingInt(fit -> fit.match().otherTypes())
+            .thenComparingInt(fit -> fit.match().otherFields());
 
+    private final ClassFields fields;
     /** Oldest version first. */
     private final List<Fit> fits = new ArrayList<>();
 
-    /** How well a record or message of one version describes the class. */
-    record Fit(Version version, String recordName, List<String> missing, int otherTypes, int otherFields) {}
+    /** A record or message of one version. */
+    record Fit(Version version, String recordName, SchemaFields fields, FieldMatch match) {
+        boolean isComplete() {
+            return match.missing().isEmpty();
+        }
+    }
 
     /** @param versions oldest first */
     ClassBinding(SchemaCatalog catalog, List<Version> versions, ClassFields fields) {
+        this.fields = fields;
         for (Version version : versions) {
-            catalog.parsed(version.id()).ifPresent(schema -> add(version, schema, fields));
+            catalog.parsed(version.id()).ifPresent(schema -> add(version, schema));
         }
     }
 
-    private void add(Version version, ParsedSchema schema, ClassFields fields) {
+    private void add(Version version, ParsedSchema schema) {
         for (String name : schema.recordNames()) {
             schema.fields(name, fields.names())
-                    .ifPresent(own -> fits.add(fit(version, name, own.types(), fields.types())));
+                    .ifPresent(
+                            own -> fits.add(new Fit(version, name, own, FieldMatch.of(own.types(), fields.types()))));
         }
-    }
-
-    private static Fit fit(Version version, String name, Map<String, String> schema, Map<String, String> type) {
-        List<String> missing = new ArrayList<>();
-        int otherTypes = 0;
-        for (Map.Entry<String, String> field : type.entrySet()) {
-            String path = field.getKey();
-            String declared = schema.get(path);
-            if (declared != null) {
-                otherTypes += differs(declared, field.getValue()) ? 1 : 0;
-            } else if (!path.isEmpty() && !field.getValue().equals(OPTIONAL) && !isInsideValue(path, schema)) {
-                missing.add(path);
-            }
-        }
-        int otherFields = (int) schema.keySet().stream()
-                .filter(path -> !type.containsKey(path) && !isInsideValue(path, type))
-                .count();
-        return new Fit(version, name, missing, otherTypes, otherFields);
-    }
-
-    /** Whether the other side has something else than an object with fields above this path. */
-    private static boolean isInsideValue(String path, Map<String, String> other) {
-        return Stream.iterate(parent(path), above -> true, ClassBinding::parent)
-                .limit(path.chars().filter(next -> next == '.').count() + 1)
-                .map(other::get)
-                .anyMatch(type ->
-                        type != null && !List.of(SchemaFields.OBJECT, "union").contains(plain(type)));
-    }
-
-    private static String parent(String path) {
-        return path.substring(0, Math.max(0, path.lastIndexOf('.')));
-    }
-
-    private static String plain(String type) {
-        return type.endsWith(SchemaFields.NULLABLE) ? type.substring(0, type.length() - 1) : type;
-    }
-
-    private static boolean differs(String declared, String ofClass) {
-        if (List.of(SchemaFields.ANY, OPTIONAL).contains(plain(ofClass))) {
-            return false;
-        }
-        boolean losesNull = declared.endsWith(SchemaFields.NULLABLE) && !ofClass.endsWith(SchemaFields.NULLABLE);
-        return losesNull || !List.of(SchemaFields.ANY, plain(ofClass)).contains(plain(declared));
     }
 
     /** False for schemas without records, such as a string. */
@@ -96,37 +59,78 @@ final class ClassBinding {
         return !fits.isEmpty();
     }
 
-    /** The versions to write with, oldest first. */
-    List<Fit> forWriting() {
-        return best(fits.stream().filter(fit -> !fit.version().deleted()).toList());
+    /**
+     * The class's own version, followed by later ones for values that it rejects.
+     *
+     * @param hasMessages whether the records of a version are different kinds of messages
+     */
+    List<Fit> forWriting(boolean hasMessages) {
+        Optional<String> message = hasMessages ? Optional.of(message()) : Optional.empty();
+        List<Fit> usable = complete()
+                .filter(fit -> !fit.version().deleted()
+                        && message.map(fit.recordName()::equals).orElse(true))
+                .toList();
+        return usable.stream()
+                .min(BEST_FIRST)
+                .map(own -> usable.subList(usable.indexOf(own), usable.size()))
+                .orElse(List.of());
     }
 
-    /** The version as which to read a record: its own if that is as good as any, otherwise the oldest. Empty for another kind of record. */
-    Optional<Fit> forReading(int id, String recordName, boolean isOnlyRecord) {
-        List<Fit> best = best(fits.stream()
-                .filter(fit -> isOnlyRecord || fit.recordName().equals(recordName))
-                .toList());
-        return best.stream()
-                .filter(fit -> fit.version().id() == id)
+    private String message() {
+        List<Fit> complete = complete().toList();
+        List<String> first = complete.stream()
+                .filter(fit -> fit.version().equals(complete.getFirst().version()))
+                .map(Fit::recordName)
+                .toList();
+        return namedAsClass().orElseGet(() -> {
+            if (first.size() > 1) {
+                throw new ProblemException(
+                        Fault.INVALID_BODY,
+                        "The messages " + first.get(0) + " and " + first.get(1)
+                                + " both have the fields of the class. Give the class the name of its message.");
+            }
+            return first.getFirst();
+        });
+    }
+
+    private Optional<String> namedAsClass() {
+        return complete()
+                .map(Fit::recordName)
+                .filter(name -> name.substring(name.lastIndexOf('.') + 1).equals(fields.className()))
+                .findFirst();
+    }
+
+    /** The version as which to read a record. An Avro schema with one record may have renamed it. */
+    Fit forReading(int id, String recordName, boolean isOnlyRecord) {
+        boolean isOfClass =
+                isOnlyRecord || namedAsClass().map(recordName::equals).orElse(true);
+        List<Fit> usable = complete()
+                .filter(fit -> isOfClass && (isOnlyRecord || fit.recordName().equals(recordName)))
+                .toList();
+        Fit own = usable.stream()
+                .min(BEST_FIRST)
+                .orElseThrow(() ->
+                        new InvalidValue("The record is a " + recordName + ", which the class does not describe."));
+        return usable.stream()
+                .filter(written -> written.version().id() == id
+                        && written.match().notHeld() <= own.match().notHeld()
+                        && written.fields()
+                                .hasSameNumbers(own.fields(), fields.types().keySet()))
                 .findFirst()
-                .or(() -> best.stream().findFirst());
+                .orElse(own);
     }
 
-    /** Throws a problem if the class fits no record at all, which is not the fault of any record. */
-    private List<Fit> best(List<Fit> some) {
+    /** Throws a problem if no record has all fields of the class, which is not the fault of any record. */
+    private Stream<Fit> complete() {
         Fit nearest = fits.reversed().stream().min(BEST_FIRST).orElseThrow();
-        if (!nearest.missing().isEmpty()) {
+        if (!nearest.isComplete()) {
             throw new ProblemException(
                     Fault.INVALID_BODY,
                     "No version of subject '" + nearest.version().subject() + "' has all fields of the class. Version "
                             + nearest.version().number() + " lacks '"
-                            + Parameters.shown(nearest.missing().getFirst())
+                            + Parameters.shown(nearest.match().missing().getFirst())
                             + "'. Register the schema of the class, or have its mapper rename or ignore the field.");
         }
-        Optional<Fit> first =
-                some.stream().filter(fit -> fit.missing().isEmpty()).min(BEST_FIRST);
-        return some.stream()
-                .filter(fit -> first.isPresent() && BEST_FIRST.compare(fit, first.get()) == 0)
-                .toList();
+        return fits.stream().filter(Fit::isComplete);
     }
 }

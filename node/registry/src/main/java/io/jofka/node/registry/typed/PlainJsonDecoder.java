@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -134,11 +135,27 @@ final class PlainJsonDecoder implements RecordDecoder {
         if (reader == null || reader.id() == schema.id) {
             parsed.toJson(wire.array, wire.from, wire.to, view, out);
         } else {
-            ParsedSchema other =
-                    lookup.catalog.parsed(reader.id()).orElseThrow(() -> SchemaLookup.behind("schema " + reader.id()));
-            boolean isOlder =
-                    schema.versions().stream().anyMatch(own -> own.id() == schema.id && own.number() > reader.number());
-            parsed.toJsonAs(other, isOlder, wire.array, wire.from, wire.to, view, out);
+            List<Version> versions = schema.versions().stream()
+                    .filter(version -> version.subject().equals(reader.subject()))
+                    .toList();
+            int written = versions.stream().map(Version::id).toList().indexOf(schema.id);
+            int read = versions.indexOf(reader);
+            if (written < 0 || read < 0) {
+                throw SchemaLookup.behind("schema " + reader.id());
+            }
+            List<ParsedSchema> history = versions.subList(Math.min(written, read), Math.max(written, read) + 1).stream()
+                    .map(version -> lookup.catalog
+                            .parsed(version.id())
+                            .orElseThrow(() -> SchemaLookup.behind("schema " + version.id())))
+                    .toList();
+            parsed.toJsonAs(
+                    read < written ? history.getFirst() : history.getLast(),
+                    history,
+                    wire.array,
+                    wire.from,
+                    wire.to,
+                    view,
+                    out);
         }
         message = schema.type == SchemaType.PROTOBUF && wire.to > wire.from && wire.array[wire.from] != 0
                 ? parsed.recordName(wire.array, wire.from, wire.to)
@@ -155,17 +172,14 @@ final class PlainJsonDecoder implements RecordDecoder {
                                 .filter(version -> lookup.catalog.mayRead(version.id(), mayDescribe))
                                 .toList(),
                         fields));
-        // an Avro record may have been renamed
         boolean isOnlyRecord = written.type == SchemaType.AVRO
                 && written.parsed().recordNames().size() == 1;
-        return binding.forReading(written.id, recordName, isOnlyRecord)
-                .orElseThrow(
-                        () -> new InvalidValue("The record is a " + recordName + ", which lacks fields of the class."));
+        return binding.forReading(written.id, recordName, isOnlyRecord);
     }
 
     @Override
     public Optional<Boolean> isExactFit() {
-        return fit.map(best -> best.otherFields() == 0);
+        return fit.map(best -> best.match().otherFields() == 0);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.jofka.node.registry.catalog.SchemaCatalog.Version;
 import io.jofka.node.registry.format.SchemaType;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.data.json.NullMembers;
 import io.jofka.node.rest.data.schema.ClassFields;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.RecordEncoder;
@@ -93,6 +94,12 @@ final class PlainJsonEncoder implements RecordEncoder {
                 first = first == null ? invalid : first;
             }
         }
+        if (fields.isKnown()
+                && !targets.isEmpty()
+                && lookup.catalog.type(targets.getFirst().id()).equals(Optional.of(SchemaType.JSON))) {
+            // a class cannot leave a field out, and a JSON Schema may allow that rather than null
+            return encode(NullMembers.without(json), targets.getFirst().id(), null, coerce, null);
+        }
         throw reported(
                 first != null
                         ? first
@@ -105,7 +112,7 @@ final class PlainJsonEncoder implements RecordEncoder {
         ClassBinding binding =
                 new ClassBinding(lookup.catalog, fields.isKnown() ? newest.versions() : List.of(), fields);
         if (binding.hasRecords()) {
-            return binding.forWriting().stream()
+            return binding.forWriting(newest.type == SchemaType.PROTOBUF).stream()
                     .map(fit -> new Target(
                             fit.version().id(), newest.type == SchemaType.PROTOBUF ? fit.recordName() : null))
                     .toList();

@@ -3,6 +3,7 @@ package io.jofka.node.rest.data.schema;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -10,9 +11,10 @@ import java.util.stream.Collectors;
  * The fields of the class that a client maps to JSON. They select the version of the schema as which it reads and writes.
  *
  * @param types by paths such as {@code address.city}, in which arrays, maps and unions add no name. The OpenAPI document lists the types
+ * @param className the simple name; empty if unknown
  * @param names all names in the paths
  */
-public record ClassFields(Map<String, String> types, Set<String> names) {
+public record ClassFields(Map<String, String> types, Set<String> names, String className) {
     public static final ClassFields UNKNOWN = of(List.of());
 
     /** @param fields each a path, a colon and a type */
@@ -22,10 +24,11 @@ public record ClassFields(Map<String, String> types, Set<String> names) {
             String[] parts = field.split(":", 2);
             types.put(parts[0], parts.length == 2 ? parts[1] : "any");
         }
+        String className = Objects.requireNonNullElse(types.remove("@"), "");
         Set<String> names = types.keySet().stream()
                 .flatMap(path -> List.of(path.split("\\.", -1)).stream())
                 .collect(Collectors.toUnmodifiableSet());
-        return new ClassFields(types, names);
+        return new ClassFields(types, names, className);
     }
 
     public boolean isKnown() {

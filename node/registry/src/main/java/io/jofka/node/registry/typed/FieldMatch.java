@@ -1,0 +1,96 @@
+package io.jofka.node.registry.typed;
+
+import io.jofka.node.registry.format.SchemaFields;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * How the fields of a record compare with those of a client's class.
+ *
+ * @param missing fields of the class that the record lacks
+ * @param notHeld the number of fields whose JSON the class would misread or reject
+ * @param otherTypes the number of fields with another type, held or not
+ * @param otherFields the number of fields that the class is not known to have
+ */
+record FieldMatch(List<String> missing, int notHeld, int otherTypes, int otherFields) {
+    /** The type of a field that only some subclasses have. */
+    private static final String OPTIONAL = "optional";
+
+    private static final String ENUM = "enum=";
+    private static final Set<String> INTEGERS = Set.of("int", "long", "short", "byte");
+    private static final Set<String> FRACTIONS = Set.of("float", "double", "decimal");
+
+    static FieldMatch of(Map<String, String> schema, Map<String, String> ofClass) {
+        List<String> missing = new ArrayList<>();
+        int notHeld = 0;
+        int otherTypes = 0;
+        for (Map.Entry<String, String> field : ofClass.entrySet()) {
+            String path = field.getKey();
+            String declared = schema.get(path);
+            if (declared != null && differs(declared, field.getValue())) {
+                otherTypes++;
+                notHeld += holds(notNull(field.getValue()), notNull(declared)) ? 0 : 1;
+            } else if (declared == null
+                    && !path.isEmpty()
+                    && !field.getValue().equals(OPTIONAL)
+                    && !isInValue(path, schema)) {
+                missing.add(path);
+            }
+        }
+        int otherFields = (int) schema.keySet().stream()
+                .filter(path -> !ofClass.containsKey(path))
+                .count();
+        return new FieldMatch(missing, notHeld, otherTypes, otherFields);
+    }
+
+    /** Whether the schema has a single value above this path, into which the mapper turns an object of the class. */
+    private static boolean isInValue(String path, Map<String, String> schema) {
+        for (int dot = path.lastIndexOf('.'); dot > 0; dot = path.lastIndexOf('.', dot - 1)) {
+            String above = schema.get(path.substring(0, dot));
+            if (above != null) {
+                return !above.startsWith(SchemaFields.OBJECT) && !above.startsWith("union");
+            }
+        }
+        return false;
+    }
+
+    private static String notNull(String type) {
+        return type.endsWith(SchemaFields.NULLABLE) ? type.substring(0, type.length() - 1) : type;
+    }
+
+    private static boolean differs(String declared, String ofClass) {
+        if (ofClass.startsWith(SchemaFields.ANY) || ofClass.equals(OPTIONAL) || declared.startsWith(SchemaFields.ANY)) {
+            return false;
+        }
+        boolean losesNull = declared.endsWith(SchemaFields.NULLABLE) && !ofClass.endsWith(SchemaFields.NULLABLE);
+        return losesNull || !notNull(declared).equals(notNull(ofClass));
+    }
+
+    /** A mapper rejects an integer that is too large and a null for a primitive, so these need no other version. */
+    private static boolean holds(String ofClass, String declared) {
+        if (ofClass.endsWith(SchemaFields.LIST) && declared.endsWith(SchemaFields.LIST)) {
+            return holds(element(ofClass), element(declared));
+        }
+        if (ofClass.endsWith(SchemaFields.LIST) || declared.endsWith(SchemaFields.LIST)) {
+            return false;
+        }
+        if (declared.startsWith(ENUM)) {
+            return ofClass.equals("text")
+                    || (ofClass.startsWith(ENUM) && symbols(ofClass).containsAll(symbols(declared)));
+        }
+        return ofClass.equals(declared)
+                || (ofClass.equals("text") && declared.equals("time"))
+                || (INTEGERS.contains(ofClass) && INTEGERS.contains(declared))
+                || (FRACTIONS.contains(ofClass) && (INTEGERS.contains(declared) || FRACTIONS.contains(declared)));
+    }
+
+    private static String element(String list) {
+        return list.substring(0, list.length() - SchemaFields.LIST.length());
+    }
+
+    private static List<String> symbols(String type) {
+        return List.of(type.substring(ENUM.length()).split(",", -1));
+    }
+}
