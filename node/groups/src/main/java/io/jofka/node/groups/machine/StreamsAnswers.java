@@ -28,7 +28,9 @@ record StreamsAnswers(MemberHeartbeats heartbeats) {
         Topology topology = group.topology().orElse(Topology.NONE);
         PartitionSet assigned = member.current().assigned();
         Optional<TaskLists> tasks = Optional.empty();
-        if (member.presence.hasNews(assigned)) {
+        // Kafka Streams does not report an empty set of tasks again after a lost response, so only a report to this
+        // coordinator proves that the member has its assignment.
+        if (member.presence.reported == null || member.presence.hasNews(assigned)) {
             tasks = Optional.of(TaskNames.of(topology, assigned));
             member.presence.told = assigned;
         }
