@@ -75,7 +75,7 @@ final class DeadLetters {
                     if (record.offset() < ends.getOrDefault(record.topicPartition(), 0L)
                             && isError(record)
                             && !isRepetition(record)) {
-                        stored.add(producer.send(again(record)));
+                        stored.add(send(producer, again(record)));
                     }
                 }
                 stored.forEach(DeadLetters::await);
@@ -100,6 +100,20 @@ final class DeadLetters {
         Map<TopicPartition, Long> positions = new HashMap<>();
         ends.forEach((partition, end) -> positions.put(partition, Math.min(end, consumer.position(partition))));
         return positions;
+    }
+
+    /** With a callback, the producer leaves it to this command to report a failure. */
+    private static CompletableFuture<RecordMetadata> send(
+            Producer<byte[], byte[]> producer, ProducerRecord<byte[], byte[]> record) {
+        CompletableFuture<RecordMetadata> stored = new CompletableFuture<>();
+        producer.send(record, (place, failure) -> {
+            if (failure == null) {
+                stored.complete(place);
+            } else {
+                stored.completeExceptionally(failure);
+            }
+        });
+        return stored;
     }
 
     private static void await(CompletableFuture<RecordMetadata> stored) {
