@@ -45,6 +45,8 @@ class ResourcesTest {
     /** Below the same roots, served by the data path. */
     private static final Set<String> DATA = Set.of(
             "GET /api/v1/topics/{topic}/offsets",
+            "POST /api/v1/topics/{topic}/schemas/encode",
+            "POST /api/v1/topics/{topic}/schemas/decode",
             "PUT /api/v1/groups/{group}/members/{member}",
             "DELETE /api/v1/groups/{group}/members/{member}");
 
