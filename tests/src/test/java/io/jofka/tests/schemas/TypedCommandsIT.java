@@ -268,9 +268,9 @@ class TypedCommandsIT {
             pipe.write(orders(0, 1).getBytes(StandardCharsets.UTF_8));
             producing = CompletableFuture.supplyAsync(() -> cli.feed(in, "produce piped --acks none"));
             assertThat(
-                    "a tail gets the stored bytes",
+                    "a tail of text gets plain JSON",
                     Objects.requireNonNull(tail.next(Duration.ofSeconds(30))).value(),
-                    endsWith("\4o0\0"));
+                    is(orders(0, 1).strip()));
         }
         producing.join().ok();
     }
@@ -321,7 +321,7 @@ class TypedCommandsIT {
                 .ok();
         assertThat(
                 Files.readString(cli.folder().resolve("plain")), is(orders(0, 1).strip()));
-        assertThat(Files.readString(cli.folder().resolve("raw")), endsWith("\4o0\0"));
+        assertThat(Files.readString(cli.folder().resolve("raw")), is(orders(0, 1).strip()));
     }
 
     @Test
