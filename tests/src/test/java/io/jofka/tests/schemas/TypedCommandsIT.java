@@ -321,7 +321,7 @@ class TypedCommandsIT {
                 .ok();
         assertThat(
                 Files.readString(cli.folder().resolve("plain")), is(orders(0, 1).strip()));
-        assertThat(Files.readString(cli.folder().resolve("raw")), is(orders(0, 1).strip()));
+        assertThat(Files.readString(cli.folder().resolve("raw")), endsWith("\4o0\0"));
     }
 
     @Test
