@@ -1,6 +1,7 @@
 package io.jofka.tests.contract;
 
 import io.jofka.tests.contract.AnswerCheck.Answer;
+import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Rest;
 import java.net.URI;
 import java.util.LinkedHashMap;
@@ -101,6 +102,7 @@ final class ContractFuzz implements AutoCloseable {
                     .forEach(wrong -> client.send(nodes.getFirst(), wrong));
         }
         Answer answer = client.send(nodes.getFirst(), example);
+        awaitElectionAfter(example);
         if (answer.succeeded()) {
             served.add(example.operation().id());
         }
@@ -155,6 +157,22 @@ final class ContractFuzz implements AutoCloseable {
         Answer answer = client.send(node, call);
         if (answer.succeeded()) {
             undo(call, answer).ifPresent(reverse -> client.send(node, reverse));
+        }
+        awaitElectionAfter(call);
+    }
+
+    /** A transfer with a short timeout returns during its election, while the cluster is not healthy. */
+    private void awaitElectionAfter(Call call) {
+        if (!call.operation().id().equals("transferLeadership")) {
+            return;
+        }
+        for (URI node : nodes) {
+            Rest rest = new Rest(node, ContractClient.DEADLINE);
+            // only an active controller can confirm that a topic does not exist
+            Await.until(
+                    ContractClient.DEADLINE,
+                    node + " reaches the active controller",
+                    () -> rest.get("/topics/never-created").status() == 404);
         }
     }
 

@@ -11,8 +11,8 @@ public interface MetadataImages {
     boolean await(long index, int timeoutMs) throws InterruptedException;
 
     /**
-     * Waits until this node has applied all metadata that was committed before the call. Returns false on timeout, or if
-     * no active controller answers. Always true for a single node, which applies metadata before it responds.
+     * Waits until this node has applied all metadata that was committed before the call, also through a change of the
+     * active controller. Returns false on timeout, or if the contact is lost. Always true for a single node, which applies metadata before it responds.
      */
     default boolean catchUp(int timeoutMs) throws InterruptedException {
         return true;

@@ -22,6 +22,8 @@ import java.util.function.Supplier;
  * that a listener that is being added neither misses a change nor receives one twice.
  */
 final class LocalMetadataImages implements MetadataImages {
+    private static final int RETRY_PAUSE_MS = 25;
+
     private final ReentrantLock listening = new ReentrantLock();
 
     @GuardedBy("listening")
@@ -113,13 +115,25 @@ final class LocalMetadataImages implements MetadataImages {
 
     @Override
     public boolean catchUp(int timeoutMs) throws InterruptedException {
-        long began = System.nanoTime();
-        try {
-            long index = committed.read().get(timeoutMs, TimeUnit.MILLISECONDS);
-            return await(index, timeoutMs - (int) TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began));
-        } catch (ExecutionException | TimeoutException noAnswer) {
-            return false;
+        long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        while (true) {
+            try {
+                long index = committed.read().get(leftMs(deadlineNanos), TimeUnit.MILLISECONDS);
+                return await(index, leftMs(deadlineNanos));
+            } catch (TimeoutException noAnswer) {
+                return false;
+            } catch (ExecutionException noController) {
+                // an election usually ends in time, unless the contact has been lost for long
+                if (leftMs(deadlineNanos) <= RETRY_PAUSE_MS || contact() == ControllerContact.LOST) {
+                    return false;
+                }
+                var _ = await(current.index() + 1, RETRY_PAUSE_MS);
+            }
         }
+    }
+
+    private static int leftMs(long deadlineNanos) {
+        return (int) TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
     }
 
     @Override
