@@ -39,6 +39,7 @@ public interface Consumer<K, V> extends AutoCloseable {
     /**
      * Returns the next records as soon as some are available, or an empty list after {@code longest} or {@link
      * #wakeUp}. Rebalances take effect during this call. While no node responds, it warns and returns no records.
+     * If a loop over the last result has ended early, the records that it has not reached are returned again.
      *
      * @throws io.jofka.sdk.error.DataException if the next record cannot be deserialized; see {@link
      *     ConsumerConfig#onUnreadable}
@@ -48,7 +49,7 @@ public interface Consumer<K, V> extends AutoCloseable {
     /** Makes a waiting {@code poll}, or else the next one, return without records. May be called from any thread. */
     void wakeUp();
 
-    /** Commits all records that {@code poll} has returned so far. */
+    /** Commits all records that {@code poll} has returned, except those that a loop over them has not reached. */
     void commit();
 
     /** Commits these offsets: for each partition, the offset of the next record to read. */

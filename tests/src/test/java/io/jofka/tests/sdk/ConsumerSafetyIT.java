@@ -91,6 +91,53 @@ class ConsumerSafetyIT {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"for", "forEach", "stream", "commit-each", "seek"})
+    void aLoopThatCatchesAnExceptionAndPollsAgainSkipsNothing(String loop) {
+        String topic = "caught-" + loop;
+        TopicPartition partition = new TopicPartition(topic, 0);
+        sdk.numbers(topic, 1, 8);
+        List<Integer> seen = new ArrayList<>();
+        try (Consumer<String, Integer> consumer = client.consumer(topic, Serde.text(), NUMBERS)) {
+            consumer.subscribe(topic);
+            java.util.function.Consumer<ConsumerRecord<String, Integer>> handler = record -> {
+                seen.add(record.value());
+                if (seen.size() == 4) {
+                    throw new ArithmeticException("the handler fails");
+                } else if (loop.equals("commit-each")) {
+                    consumer.commit();
+                }
+            };
+            Await.until(DEADLINE, "the last record", () -> {
+                try {
+                    handleAll(loop, consumer.poll(Duration.ofMillis(100)), handler);
+                } catch (ArithmeticException expected) {
+                    consumer.commit();
+                    assertThat(consumer.committed(), is(Map.of(partition, 4L)));
+                    if (loop.equals("seek")) {
+                        consumer.seek(partition, 3);
+                    }
+                }
+                return seen.contains(7);
+            });
+            assertThat(consumer.position(partition), is(8L));
+        }
+        assertThat(
+                seen, is(loop.equals("seek") ? List.of(0, 1, 2, 3, 3, 4, 5, 6, 7) : List.of(0, 1, 2, 3, 4, 5, 6, 7)));
+    }
+
+    private static <T> void handleAll(String loop, List<T> records, java.util.function.Consumer<T> handler) {
+        switch (loop) {
+            case "forEach" -> records.forEach(handler);
+            case "stream" -> records.stream().filter(Objects::nonNull).forEach(handler);
+            default -> {
+                for (T record : records) {
+                    handler.accept(record);
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"close", "commit-on-revoke", "other-thread", "interrupt", "subscribe"})
     void theLastPollIsNotCommittedUnlessItIsConfirmed(String end) {
         sdk.numbers(end, 1, 10);
