@@ -2,7 +2,9 @@ package io.jofka.sdk;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,17 +41,38 @@ public interface Consumer<K, V> extends AutoCloseable {
     /**
      * Returns the next records as soon as some are available, or an empty list after {@code longest} or {@link
      * #wakeUp}. Rebalances take effect during this call. While no node responds, it warns and returns no records.
-     * If a loop over the last result has ended early, the records that it has not reached are returned again.
+     * The next poll confirms all of them, so a loop that catches exceptions needs the variant with a handler.
      *
      * @throws io.jofka.sdk.error.DataException if the next record cannot be deserialized; see {@link
      *     ConsumerConfig#onUnreadable}
      */
     List<ConsumerRecord<K, V>> poll(Duration longest);
 
+    /**
+     * Polls, and passes the records to the handler unless there are none. They count as processed only if it returns. If it
+     * throws, so does this method, and the next poll returns all of them again.
+     */
+    default void poll(Duration longest, java.util.function.Consumer<? super List<ConsumerRecord<K, V>>> handler) {
+        List<ConsumerRecord<K, V>> records = poll(longest);
+        if (records.isEmpty()) {
+            return;
+        }
+        try {
+            handler.accept(new ArrayList<>(records));
+        } catch (Throwable failure) {
+            Map<TopicPartition, Long> starts = new HashMap<>();
+            records.forEach(record -> starts.putIfAbsent(record.topicPartition(), record.offset()));
+            // the handler may have closed the consumer
+            starts.keySet().retainAll(assignment());
+            starts.forEach(this::seek);
+            throw failure;
+        }
+    }
+
     /** Makes a waiting {@code poll}, or else the next one, return without records. May be called from any thread. */
     void wakeUp();
 
-    /** Commits all records that {@code poll} has returned, except those that a loop over them has not reached. */
+    /** Commits all records that {@code poll} has returned so far. */
     void commit();
 
     /** Commits these offsets: for each partition, the offset of the next record to read. */

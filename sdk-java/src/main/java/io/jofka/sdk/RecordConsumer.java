@@ -51,8 +51,6 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
     /** Lets another thread close the consumer between two calls. */
     private final ReentrantLock lock = new ReentrantLock();
 
-    private PolledRecords<ConsumerRecord<K, V>> lastPoll = new PolledRecords<>(List.of(), List.of());
-
     /** @param firstUnhandled of a listener: the first offset of a partition that it has polled and not handled */
     RecordConsumer(
             ClientContext context,
@@ -129,7 +127,6 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
                 listener.onLost(TopicPartition.of(names));
             }
         };
-        lastPoll.stopTracking();
         locked(() -> poller.use(from -> new GroupAssignment(
                 nodes, fetcher, config.member(topics, pattern), from.committing(translated), metrics)));
     }
@@ -146,7 +143,6 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
     @Override
     public void assign(Collection<TopicPartition> partitions) {
         Set<PartitionName> names = names(partitions);
-        lastPoll.stopTracking();
         locked(() -> poller.useNow(from -> new ManualAssignment(
                 nodes, fetcher, admin, polling.group(), config.reading().reset(), names)));
         lags.track(names);
@@ -161,30 +157,21 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
         long endNanos = Timeouts.endNanos(longest);
         lock.lock();
         try {
-            Map<PartitionName, Long> unreached = lastPoll.unreached();
-            lastPoll.stopTracking();
-            if (!unreached.isEmpty()) {
-                unreached.keySet().retainAll(fetcher.partitions());
-                fetcher.seek(unreached);
-            }
-            lastPoll = read(poller.poll(polling.maxRecords(), longest), endNanos);
-            return lastPoll;
+            return read(poller.poll(polling.maxRecords(), longest), endNanos);
         } finally {
             lock.unlock();
         }
     }
 
     /** Whatever fails, the next poll starts with the first record that is not returned. */
-    private PolledRecords<ConsumerRecord<K, V>> read(List<FetchedRecord> fetched, long endNanos) {
+    private List<ConsumerRecord<K, V>> read(List<FetchedRecord> fetched, long endNanos) {
         RecordReader<K, V>.Batch batch = reader.batch(fetched);
         List<ConsumerRecord<K, V>> records = new ArrayList<>(fetched.size());
-        List<FetchedRecord> sources = new ArrayList<>(fetched.size());
         int done = 0;
         try {
             for (; done < fetched.size(); done++) {
                 try {
                     records.add(batch.read(done));
-                    sources.add(fetched.get(done));
                 } catch (DataException failure) {
                     UnreadableRecord unreadable = failure.unreadableRecord().orElseThrow(() -> failure);
                     polling.onUnreadable().orElseThrow(() -> failure).accept(unreadable);
@@ -198,7 +185,7 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
                 throw failure;
             }
         }
-        return new PolledRecords<>(records, sources);
+        return records;
     }
 
     /** For a listener, which deserializes in the threads of its handlers. */
@@ -225,15 +212,7 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void commit() {
-        locked(() -> poller.commit(reachedPositions()));
-    }
-
-    private Map<PartitionName, Long> reachedPositions() {
-        Map<PartitionName, Long> positions = poller.positions();
-        lastPoll.unreached()
-                .forEach(
-                        (partition, first) -> positions.computeIfPresent(partition, (same, at) -> Math.min(at, first)));
-        return positions;
+        locked(() -> poller.commit(poller.positions()));
     }
 
     @Override
@@ -247,7 +226,7 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
     public CompletableFuture<Void> commitAsync() {
         lock.lock();
         try {
-            return poller.commitAsync(reachedPositions());
+            return poller.commitAsync(poller.positions());
         } finally {
             lock.unlock();
         }
@@ -258,7 +237,6 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
         if (polling.autoCommit().isPresent()) {
             throw new IllegalStateException("The consumer commits by itself. Create it with autoCommit(false).");
         }
-        lastPoll.stopTracking();
         return poller.unconfirmedPositions();
     }
 
@@ -277,7 +255,6 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
 
     /** Returns all records again that are not committed. */
     void rewind() {
-        lastPoll.stopTracking();
         poller.rewind();
     }
 
@@ -317,7 +294,7 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void seek(TopicPartition partition, long offset) {
-        seek(Map.of(partition.name(), offset));
+        locked(() -> poller.seek(Map.of(partition.name(), offset)));
     }
 
     @Override
@@ -343,14 +320,7 @@ final class RecordConsumer<K, V> implements Consumer<K, V> {
             offsets.putAll(ManualAssignment.offsets(admin, topic, "latest", names));
             offsets.putAll(ManualAssignment.offsets(admin, topic, to, names));
         });
-        seek(offsets);
-    }
-
-    private void seek(Map<PartitionName, Long> offsets) {
-        locked(() -> {
-            poller.seek(offsets);
-            lastPoll.sought(offsets.keySet());
-        });
+        locked(() -> poller.seek(offsets));
     }
 
     @Override

@@ -90,51 +90,34 @@ class ConsumerSafetyIT {
         return values;
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"for", "forEach", "stream", "commit-each", "seek"})
-    void aLoopThatCatchesAnExceptionAndPollsAgainSkipsNothing(String loop) {
-        String topic = "caught-" + loop;
-        TopicPartition partition = new TopicPartition(topic, 0);
-        sdk.numbers(topic, 1, 8);
-        List<Integer> seen = new ArrayList<>();
-        try (Consumer<String, Integer> consumer = client.consumer(topic, Serde.text(), NUMBERS)) {
-            consumer.subscribe(topic);
-            java.util.function.Consumer<ConsumerRecord<String, Integer>> handler = record -> {
-                seen.add(record.value());
-                if (seen.size() == 4) {
-                    throw new ArithmeticException("the handler fails");
-                } else if (loop.equals("commit-each")) {
-                    consumer.commit();
-                }
-            };
+    @Test
+    void aLoopThatCatchesTheExceptionOfItsHandlerSkipsNothing() {
+        sdk.numbers("caught", 1, 8);
+        TopicPartition partition = new TopicPartition("caught", 0);
+        List<Integer> saved = new ArrayList<>();
+        AtomicInteger calls = new AtomicInteger();
+        try (Consumer<String, Integer> consumer =
+                client.consumer(new ConsumerConfig("caught").maxRecords(3), Serde.text(), NUMBERS)) {
+            consumer.subscribe("caught");
             Await.until(DEADLINE, "the last record", () -> {
                 try {
-                    handleAll(loop, consumer.poll(Duration.ofMillis(100)), handler);
+                    consumer.poll(Duration.ofMillis(100), records -> {
+                        List<Integer> values =
+                                records.stream().map(ConsumerRecord::value).toList();
+                        records.clear();
+                        if (calls.incrementAndGet() % 2 == 0) {
+                            throw new ArithmeticException("the handler fails");
+                        }
+                        saved.addAll(values);
+                    });
                 } catch (ArithmeticException expected) {
                     consumer.commit();
-                    assertThat(consumer.committed(), is(Map.of(partition, 4L)));
-                    if (loop.equals("seek")) {
-                        consumer.seek(partition, 3);
-                    }
+                    assertThat(consumer.committed(), is(Map.of(partition, (long) saved.size())));
                 }
-                return seen.contains(7);
+                return saved.contains(7);
             });
-            assertThat(consumer.position(partition), is(8L));
         }
-        assertThat(
-                seen, is(loop.equals("seek") ? List.of(0, 1, 2, 3, 3, 4, 5, 6, 7) : List.of(0, 1, 2, 3, 4, 5, 6, 7)));
-    }
-
-    private static <T> void handleAll(String loop, List<T> records, java.util.function.Consumer<T> handler) {
-        switch (loop) {
-            case "forEach" -> records.forEach(handler);
-            case "stream" -> records.stream().filter(Objects::nonNull).forEach(handler);
-            default -> {
-                for (T record : records) {
-                    handler.accept(record);
-                }
-            }
-        }
+        assertThat(saved, contains(0, 1, 2, 3, 4, 5, 6, 7));
     }
 
     @ParameterizedTest
