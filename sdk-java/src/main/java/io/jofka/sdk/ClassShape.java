@@ -12,6 +12,8 @@ import java.lang.reflect.WildcardType;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,6 +32,8 @@ final class ClassShape {
     private static final String ANY = "any";
     private static final Map<Class<?>, String> SCALARS = Map.ofEntries(
             Map.entry(Boolean.class, "boolean"),
+            Map.entry(Byte.class, "byte"),
+            Map.entry(Short.class, "short"),
             Map.entry(Integer.class, "int"),
             Map.entry(Long.class, "long"),
             Map.entry(Float.class, "float"),
@@ -43,7 +47,13 @@ final class ClassShape {
     private final Set<Class<?>> classes = new LinkedHashSet<>();
     private final Map<String, String> types = new LinkedHashMap<>();
     private final List<Class<?>> enclosing = new ArrayList<>();
+    private final Set<String> ignored = new HashSet<>();
+    private final ValueCheck values = new ValueCheck();
+    private Map<Type, Argument> typeArguments = Map.of();
     private int subclassDepth;
+
+    /** @param scope the type arguments where this one was written */
+    private record Argument(Type type, Map<Type, Argument> scope) {}
 
     /** @param isSnakeCase whether the mapper writes {@code orderId} as {@code order_id} */
     ClassShape(Class<?> type, boolean isSnakeCase) {
@@ -62,12 +72,16 @@ final class ClassShape {
                 .toList();
     }
 
+    ValueCheck values() {
+        return values;
+    }
+
     /** The application's own classes. */
     Set<Class<?>> classes() {
         return classes;
     }
 
-    /** Whether the name of an annotation, on a class or one of its members, has this text. */
+    /** Whether the name of an annotation, on a class or one of its members, has this text. An opening parenthesis ends the name. */
     boolean hasAnnotation(String part) {
         return classes.stream().anyMatch(type -> hasAnnotation(members(type), part));
     }
@@ -83,17 +97,24 @@ final class ClassShape {
 
     private static boolean hasAnnotation(Stream<AnnotatedElement> elements, String part) {
         return elements.flatMap(element -> Arrays.stream(element.getAnnotations()))
-                .anyMatch(annotation -> annotation.annotationType().getName().contains(part));
+                .anyMatch(annotation -> (annotation.annotationType().getName() + "(").contains(part));
     }
 
     /** Returns the type of a value, and adds its fields. Lists, maps and optionals have the type of their content. */
     private String type(Type type, String prefix) {
         if (type instanceof ParameterizedType generic && generic.getRawType() instanceof Class<?> raw) {
             Type[] arguments = generic.getActualTypeArguments();
-            return isOwn(raw)
-                    ? type(raw, prefix)
-                    : type(arguments[arguments.length - 1], prefix)
-                            + (Iterable.class.isAssignableFrom(raw) ? LIST : "");
+            if (isOwn(raw)) {
+                return with(bind(generic), raw, prefix);
+            }
+            if (Map.class.isAssignableFrom(raw)) {
+                values.addMap(prefix);
+            }
+            return type(arguments[arguments.length - 1], prefix) + (Iterable.class.isAssignableFrom(raw) ? LIST : "");
+        }
+        Argument argument = typeArguments.get(type);
+        if (argument != null) {
+            return with(argument.scope(), argument.type(), prefix);
         }
         if (type instanceof GenericArrayType array) {
             return type(array.getGenericComponentType(), prefix) + LIST;
@@ -123,6 +144,23 @@ final class ClassShape {
         return enclosing.contains(plain) || types.size() >= MAX_FIELDS ? ANY : object(plain, prefix);
     }
 
+    private Map<Type, Argument> bind(ParameterizedType generic) {
+        Map<Type, Argument> bound = new HashMap<>();
+        Type[] variables = ((Class<?>) generic.getRawType()).getTypeParameters();
+        for (int i = 0; i < variables.length; i++) {
+            bound.put(variables[i], new Argument(generic.getActualTypeArguments()[i], typeArguments));
+        }
+        return bound;
+    }
+
+    private String with(Map<Type, Argument> scope, Type type, String prefix) {
+        Map<Type, Argument> outer = typeArguments;
+        typeArguments = scope;
+        String found = type(type, prefix);
+        typeArguments = outer;
+        return found;
+    }
+
     private String object(Class<?> type, String prefix) {
         classes.add(type);
         enclosing.add(type);
@@ -135,9 +173,13 @@ final class ClassShape {
                 || Stream.of("JsonUnwrapped", "JsonAny", "JsonValue", "JsonSubTypes")
                         .anyMatch(name -> hasAnnotation(members(type), name));
         subclassDepth += isUnknown ? 1 : 0;
+        Map<Type, Argument> own = typeArguments;
         for (Class<?> level = type; level != null && isOwn(level); level = level.getSuperclass()) {
+            ignoreListed(level, prefix);
             Arrays.stream(level.getDeclaredFields()).forEach(field -> field(field, prefix));
+            typeArguments = level.getGenericSuperclass() instanceof ParameterizedType parent ? bind(parent) : Map.of();
         }
+        typeArguments = own;
         if (type.isSealed()) {
             Arrays.stream(type.getPermittedSubclasses()).forEach(subclass -> type(subclass, prefix));
         }
@@ -146,25 +188,39 @@ final class ClassShape {
         return isUnknown ? ANY : "object";
     }
 
-    /** Whether an annotation of a class renames or hides fields in a way that is not followed here. */
+    /** Whether an annotation of a class renames fields in a way that is not followed here. */
     private static boolean changesFields(String annotation) {
-        return (annotation.contains("JsonNaming") && !annotation.contains("SnakeCase"))
-                || (annotation.contains("JsonIgnoreProperties") && !annotation.contains("value={}"));
+        return annotation.contains("JsonNaming") && !annotation.contains("SnakeCase");
+    }
+
+    /** Adds the fields that an annotation of a class, or of the field that holds it, hides. */
+    private void ignoreListed(AnnotatedElement element, String prefix) {
+        for (Annotation annotation : element.getAnnotations()) {
+            if (annotation.annotationType().getSimpleName().equals("JsonIgnoreProperties")
+                    && value(annotation) instanceof String[] names) {
+                Arrays.stream(names).forEach(name -> ignored.add(prefix + name));
+            }
+        }
     }
 
     private void field(Field field, String prefix) {
         List<AnnotatedElement> places = places(field);
         boolean isProperty =
                 places.size() > 1 || Modifier.isPublic(field.getModifiers()) || hasAnnotation(places.stream(), "Json");
+        String path = prefix + name(field, places);
         if (!isProperty
+                || ignored.contains(path)
                 || field.isSynthetic()
                 || (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) != 0
-                || hasAnnotation(places.stream(), "JsonIgnore")
+                || hasAnnotation(places.stream(), "JsonIgnore(")
                 || hasAnnotation(places.stream(), "JsonbTransient")) {
             return;
         }
-        String path = prefix + name(field, places);
+        places.forEach(place -> ignoreListed(place, path + "."));
         String type = type(field.getGenericType(), path + ".");
+        if (Stream.of("Deserialize", "Adapter").noneMatch(custom -> hasAnnotation(places.stream(), custom))) {
+            values.addField(path + ".", type, field.getType().isPrimitive());
+        }
         types.put(path, subclassDepth > 0 ? "optional" : field.getType().isPrimitive() ? type : type + "?");
     }
 
@@ -214,14 +270,14 @@ final class ClassShape {
                 .flatMap(element -> Arrays.stream(element.getAnnotations()))
                 .filter(annotation ->
                         annotation.annotationType().getSimpleName().matches("Jsonb?Property"))
-                .map(ClassShape::value)
+                .map(annotation -> value(annotation).toString())
                 .filter(name -> !name.isEmpty())
                 .findFirst();
     }
 
-    private static String value(Annotation annotation) {
+    private static Object value(Annotation annotation) {
         try {
-            return String.valueOf(annotation.annotationType().getMethod("value").invoke(annotation));
+            return annotation.annotationType().getMethod("value").invoke(annotation);
         } catch (ReflectiveOperationException another) {
             return "";
         }

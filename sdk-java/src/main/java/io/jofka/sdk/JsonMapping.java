@@ -31,7 +31,9 @@ final class JsonMapping<T> implements Serde<T> {
 
     private final Class<T> mapped;
     private final Map<Boolean, Serde<T>> strictSerdes = new ConcurrentHashMap<>();
-    private volatile @Nullable List<String> fields;
+    private volatile @Nullable Description description;
+
+    private record Description(List<String> fields, ValueCheck values) {}
 
     /** Shows how a mapper names fields. */
     public record Probe(int twoWords) {}
@@ -197,24 +199,33 @@ final class JsonMapping<T> implements Serde<T> {
 
     /** The fields of the class as the mapper names them, by which a node selects the version of a schema. */
     List<String> fields() {
-        List<String> known = fields;
+        return described().fields();
+    }
+
+    private Description described() {
+        Description known = description;
         if (known == null) {
             String probe = probe();
+            ClassShape shape = new ClassShape(mapped, probe.contains("two_words"));
             // with another way of naming, the fields are unknown, and records are read as they were written
-            known = probe.contains("twoWords") || probe.contains("two_words")
-                    ? new ClassShape(mapped, probe.contains("two_words")).fields()
-                    : List.of();
-            fields = known;
+            known = new Description(
+                    probe.contains("twoWords") || probe.contains("two_words") ? shape.fields() : List.of(),
+                    shape.values());
+            description = known;
         }
         return known;
     }
 
     /**
-     * For JSON that a node has shaped for the class. Jackson then guesses nothing: null is no 0, a number is no enum constant, and
-     * if the class should have all fields, an unknown one is an error.
+     * For JSON that a node has decoded. No mapper then guesses: null is no 0, and a number is not truncated and is no enum constant.
+     * With Jackson, an unknown field is an error if the class should have all.
      */
     Serde<T> strict(boolean isExact) {
-        return write.getName().equals("toJson") ? this : strictSerdes.computeIfAbsent(isExact, this::strictJackson);
+        return isJsonb() ? this : strictSerdes.computeIfAbsent(isExact, this::strictJackson);
+    }
+
+    private boolean isJsonb() {
+        return write.getName().equals("toJson");
     }
 
     @SuppressWarnings("unchecked")
@@ -232,14 +243,17 @@ final class JsonMapping<T> implements Serde<T> {
                                 api.getClassLoader())
                         .getField("FAIL_ON_" + name)
                         .get(null);
-                reader = method(readers, isExact || !name.startsWith("UNKNOWN") ? "with" : "without", feature)
-                        .invoke(reader, feature);
+                // Jackson takes an absent primitive for a null, so ValueCheck looks for nulls
+                boolean fails = name.endsWith("ENUMS") || (isExact && name.startsWith("UNKNOWN"));
+                reader = method(readers, fails ? "with" : "without", feature).invoke(reader, feature);
             }
             Object configured = reader;
             Method readValue = readers.getMethod("readValue", String.class);
             return Serde.of(this::toBytes, json -> {
+                String text = new String(json, StandardCharsets.UTF_8);
+                described().values().check(text);
                 try {
-                    return (T) call(configured, readValue, new String(json, StandardCharsets.UTF_8));
+                    return (T) call(configured, readValue, text);
                 } catch (RuntimeException e) {
                     Throwable cause = e instanceof IllegalArgumentException && e.getCause() != null ? e.getCause() : e;
                     throw cause.getClass().getSimpleName().equals("UnrecognizedPropertyException")
@@ -269,14 +283,16 @@ final class JsonMapping<T> implements Serde<T> {
     @SuppressWarnings("unchecked")
     public T fromBytes(ByteBuffer bytes) {
         try {
-            return (T) call(
-                    mapper,
-                    read,
-                    StandardCharsets.UTF_8
-                            .newDecoder()
-                            .decode(bytes.duplicate())
-                            .toString(),
-                    type);
+            String json = StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(bytes.duplicate())
+                    .toString();
+            T value = (T) call(mapper, read, json, type);
+            if (isJsonb()) {
+                // it truncates numbers, and has no setting against that
+                described().values().check(json);
+            }
+            return value;
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException("the data is not UTF-8", e);
         }

@@ -161,4 +161,13 @@ public class JsonMappingTest {
         assertThat(readAndWrite(JsonSerde.of(JsonbBuilder.create(), Renamed.class), "{\"id\":7}"), is("{\"id\":7}"));
         assertThrows(IllegalArgumentException.class, () -> Serde.json("a mapper", Order.class));
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"5000000000", "2.5", "1e30"})
+    void jsonbTruncatesNoNumber(String number) {
+        Serde<JsonMapping.Probe> serde = Serde.json(JsonbBuilder.create(), JsonMapping.Probe.class);
+        var failure = assertThrows(
+                IllegalArgumentException.class, () -> readAndWrite(serde, "{\"twoWords\":" + number + "}"));
+        assertThat(failure.getMessage(), containsString("'twoWords' cannot hold"));
+    }
 }

@@ -7,6 +7,9 @@ import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -98,6 +101,20 @@ public class SchemaChangesIT {
     public record Range<T>(T from) {}
 
     public record Trip(Range<Amount> route) {}
+
+    public record Boxed(@Nullable Integer amount) {}
+
+    public record Noted(int amount, String status, String note) {}
+
+    public record Ledger(Map<String, List<Noted>> entries) {}
+
+    public record Fare(Range<Cents> route) {}
+
+    @JsonIgnoreProperties("legacy")
+    public record Tolerant(String reference, @JsonIgnore boolean seen) {}
+
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Sparse(@Nullable Integer amount) {}
 
     public static final class Parcel {
         private boolean isFragile;
@@ -330,5 +347,73 @@ public class SchemaChangesIT {
     void aSealedInterfaceIsWrittenAndRead() {
         protobuf("message Event { string type = 1; int64 amount_cents = 2; }");
         assertThat(read(Event.class, send(Event.class, new Debit(1250))), is(new Debit(1250)));
+    }
+
+    @Test
+    void aValueGoesToTheVersionThatDoesNotRoundIt() {
+        avro("{'name':'amount','type':'float'}");
+        avro("{'name':'amount','type':['null','double']}");
+        assertThat(read(Fraction.class, send(Fraction.class, new Fraction(1234567.89))), is(new Fraction(1234567.89)));
+    }
+
+    @Test
+    void aProtobufNullStaysNullOnceItsFieldIsOptional() {
+        protobuf("message M { int32 amount = 1; }");
+        protobuf("message M { optional int32 amount = 1; }");
+        assertThat(read(Boxed.class, send(Boxed.class, new Boxed(null))), is(new Boxed(null)));
+        assertThat(read(Small.class, 0), is(new Small(0)));
+    }
+
+    @Test
+    void aRemovedFieldDoesNotChangeTheOthers() {
+        protobuf("message M { enum S { NEW = 0; } int32 amount = 1; S status = 2; string note = 3; }");
+        protobuf("message M { enum S { NEW = 0; PAID = 1; } int64 amount = 1; S status = 2; }");
+        sendJson("{'amount':7,'status':'PAID'}");
+        sendJson("{'amount':5000000000}");
+        assertThat(read(Noted.class, 0), is(new Noted(7, "PAID", "")));
+        assertUnreadable(Noted.class, 1);
+    }
+
+    @Test
+    void fieldsInMapsAndArraysAreConvertedOneByOne() {
+        String entries =
+                "{'name':'entries','type':{'type':'map','values':{'type':'array','items':{'type':'record','name':'E','fields':["
+                        + "{'name':'amount','type':'int'},{'name':'status','type':{'type':'enum','name':'S','default':'NEW','symbols':['NEW'%s]}}%s]}}}}";
+        avro(entries.formatted("", ",{'name':'note','type':'string','default':'none'}"));
+        avro(entries.formatted(",'PAID'", ""));
+        sendJson("{'entries':{'status':[{'amount':1,'status':'NEW'},{'amount':2,'status':'PAID'}],'ü':[]}}");
+        List<Noted> both = List.of(new Noted(1, "NEW", "none"), new Noted(2, "PAID", "none"));
+        assertThat(read(Ledger.class, 0), is(new Ledger(Map.of("status", both, "ü", List.of()))));
+    }
+
+    @Test
+    void typeArgumentsGetTheirFields() {
+        protobuf(
+                "message Fare { Range route = 1; } message Range { Cents from = 1; } message Cents { int64 amount_cents = 1; }");
+        Fare fare = new Fare(new Range<>(new Cents(5)));
+        assertThat(read(Fare.class, send(Fare.class, fare)), is(fare));
+    }
+
+    @Test
+    void ignoredFieldsDoNotHideTheOthers() {
+        avro("{'name':'tag','type':'string','default':''}");
+        avro("{'name':'reference','type':'string','default':'','aliases':['tag']}");
+        assertThat(read(Tolerant.class, send(Tag.class, new Tag("a"))), is(new Tolerant("a", false)));
+    }
+
+    @Test
+    void aNullThatTheMapperLeavesOutIsNotTheDefault() {
+        avro("{'name':'amount','type':['int','null'],'default':1}");
+        assertThat(read(Sparse.class, send(Sparse.class, new Sparse(null))), is(new Sparse(null)));
+    }
+
+    @Test
+    void aPrimitiveGetsTheDefaultOfAJsonSchemaButNoNull() {
+        String schema = "{'type':'object','properties':{'amount':{'type':['integer','null'],'default':1}}}";
+        sdk.client.admin().schemas().register(topic + "-value", SchemaSpec.json(schema.replace("'", "\"")));
+        sendJson("{}");
+        sendJson("{'amount':null}");
+        assertThat(read(Small.class, 0), is(new Small(1)));
+        assertUnreadable(Small.class, 1);
     }
 }

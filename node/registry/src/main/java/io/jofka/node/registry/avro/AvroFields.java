@@ -44,7 +44,10 @@ final class AvroFields {
             case STRING -> "text";
             case ENUM -> SchemaFields.enumOf(type.names);
             case ARRAY -> type(type.children[0], path) + SchemaFields.LIST;
-            case MAP -> type(type.children[0], path);
+            case MAP -> {
+                fields.map(path);
+                yield type(type.children[0], path);
+            }
             case UNION -> {
                 List<String> types = type.branches().stream()
                         .filter(branch -> branch.kind != Schema.Type.NULL)

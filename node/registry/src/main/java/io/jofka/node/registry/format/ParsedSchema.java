@@ -68,6 +68,11 @@ public interface ParsedSchema {
         return Optional.empty();
     }
 
+    /** As JSON, the default of a field such as {@code address.city}, in a format whose data may leave it out. */
+    default Optional<String> defaultOf(String path) {
+        return Optional.empty();
+    }
+
     /**
      * Like {@link #toJson}, but shows the data as another version of the same type reads it, by the rules of the format.
      *

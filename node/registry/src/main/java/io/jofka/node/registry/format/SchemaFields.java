@@ -23,6 +23,7 @@ public final class SchemaFields {
     private final Map<String, String> types = new LinkedHashMap<>();
 
     private final Map<String, Integer> numbers = new HashMap<>();
+    private final Map<String, Integer> mapDepths = new HashMap<>();
 
     /** Notes the number by which Protobuf identifies a field. */
     public void number(String path, int number) {
@@ -50,5 +51,14 @@ public final class SchemaFields {
 
     public Map<String, String> types() {
         return types;
+    }
+
+    /** Notes that the values of a field are inside one more map. */
+    public void map(String path) {
+        mapDepths.merge(path, 1, Integer::sum);
+    }
+
+    public Map<String, Integer> mapDepths() {
+        return mapDepths;
     }
 }

@@ -20,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,7 @@ public final class JsonSchema implements ParsedSchema {
     private static final long STEPS_PER_BYTE = 100;
     private static final long STEPS_PER_SCHEMA_PART = 4;
     private static final long STEPS_FOR_COLUMNS = 1_000_000;
+    private static final int MAX_INDIRECTIONS = 8;
 
     /** A tree takes up to 50 times the bytes of its JSON, so large records take turns in a fifth of the heap. */
     private static final int BYTES_AT_ONCE =
@@ -89,6 +91,29 @@ public final class JsonSchema implements ParsedSchema {
                 .filter(title -> !title.isEmpty())
                 .limit(1)
                 .toList();
+    }
+
+    @Override
+    public Optional<String> defaultOf(String path) {
+        JsonNode schema = tree;
+        for (String name : path.split("\\.", -1)) {
+            schema = keyword(schema, "properties", MAX_INDIRECTIONS).path(name);
+        }
+        return Optional.of(keyword(schema, "default", MAX_INDIRECTIONS))
+                .filter(value -> value.isNumber() || value.isBoolean())
+                .map(JsonNode::toString);
+    }
+
+    /** Looks through arrays and references within the document. */
+    private JsonNode keyword(JsonNode schema, String name, int indirections) {
+        if (schema.has(name) || indirections == 0) {
+            return schema.path(name);
+        }
+        String reference = schema.path("$ref").asText();
+        return keyword(
+                reference.startsWith("#/") ? tree.at(reference.substring(1)) : schema.path("items"),
+                name,
+                indirections - 1);
     }
 
     @Override

@@ -36,6 +36,9 @@ final class ProtobufFields {
             String type = type(field.map ? field.messageType().fields[1] : field, path);
             type += field.repeated && !field.map ? SchemaFields.LIST : "";
             fields.number(path, field.number);
+            if (field.map) {
+                fields.map(path);
+            }
             fields.add(path, type + (field.presence && !field.required ? SchemaFields.NULLABLE : ""));
         }
         enclosing.removeLast();

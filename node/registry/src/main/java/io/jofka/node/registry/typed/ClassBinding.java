@@ -12,13 +12,17 @@ import io.jofka.node.rest.data.schema.InvalidValue;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * How a client's class relates to the versions of an Avro or Protobuf schema. Its own version is the oldest that has all its
- * fields, the fewest with another type, and the fewest others. A record is read as it was written if the class can hold it, and
- * otherwise as that version. Its Protobuf message is the one with its name, or the only one that had its fields first.
+ * fields, the fewest with another type, and the fewest others. Each field is read as it was written if the class can hold it, and
+ * otherwise as in that version. Its Protobuf message is the one with its name, or the only one that had its fields first.
  */
 final class ClassBinding {
     private static final Comparator<Fit> BEST_FIRST = Comparator.<Fit>comparingInt(
@@ -63,8 +67,9 @@ final class ClassBinding {
      * The class's own version, followed by later ones for values that it rejects.
      *
      * @param hasMessages whether the records of a version are different kinds of messages
+     * @param isKey a key keeps its version, and so its partition; a value goes first to the versions that change it least
      */
-    List<Fit> forWriting(boolean hasMessages) {
+    List<Fit> forWriting(boolean hasMessages, boolean isKey) {
         Optional<String> message = hasMessages ? Optional.of(message()) : Optional.empty();
         List<Fit> usable = complete()
                 .filter(fit -> !fit.version().deleted()
@@ -72,8 +77,52 @@ final class ClassBinding {
                 .toList();
         return usable.stream()
                 .min(BEST_FIRST)
-                .map(own -> usable.subList(usable.indexOf(own), usable.size()))
+                .map(own -> usable.subList(usable.indexOf(own), usable.size()).stream()
+                        .filter(later -> later.fields()
+                                .hasSameNumbers(own.fields(), fields.types().keySet()))
+                        .sorted(Comparator.comparingInt(
+                                fit -> isKey ? 0 : FieldMatch.loss(fit.fields().types(), fields.types(), hasMessages)))
+                        .toList())
                 .orElse(List.of());
+    }
+
+    /** The fields that a mapper may leave out for null, which Avro would replace with their defaults. */
+    Map<String, String> nulls(Fit target) {
+        Map<String, String> types = target.fields().types();
+        return fields.types().entrySet().stream()
+                .filter(field -> field.getValue().endsWith(SchemaFields.NULLABLE))
+                .map(Map.Entry::getKey)
+                .filter(path ->
+                        types.getOrDefault(path, "").endsWith(SchemaFields.NULLABLE) && isInObjects(path, types))
+                .collect(Collectors.toMap(path -> path, _ -> "null"));
+    }
+
+    /** The fields of a record that need no conversion when others must be read as in another version. */
+    Set<String> unconverted(int id, String recordName, Fit reader) {
+        return fits.stream()
+                .filter(written ->
+                        written.version().id() == id && written.recordName().equals(recordName))
+                .map(Fit::fields)
+                .flatMap(written -> fields.types().entrySet().stream()
+                        .filter(field -> FieldMatch.isHeld(
+                                written.types().getOrDefault(field.getKey(), SchemaFields.ANY), field.getValue()))
+                        .map(Map.Entry::getKey)
+                        .filter(path -> isInObjects(path, written.types())
+                                && written.hasSameNumbers(reader.fields(), parents(path + "."))))
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether no union is above a field, so that its path tells where it is. */
+    private static boolean isInObjects(String path, Map<String, String> types) {
+        return parents(path).stream()
+                .allMatch(parent -> types.getOrDefault(parent, "").startsWith(SchemaFields.OBJECT));
+    }
+
+    private static List<String> parents(String path) {
+        return IntStream.range(0, path.length())
+                .filter(at -> path.charAt(at) == '.')
+                .mapToObj(dot -> path.substring(0, dot))
+                .toList();
     }
 
     private String message() {

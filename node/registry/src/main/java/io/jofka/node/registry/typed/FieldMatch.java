@@ -45,6 +45,39 @@ record FieldMatch(List<String> missing, int notHeld, int otherTypes, int otherFi
         return new FieldMatch(missing, notHeld, otherTypes, otherFields);
     }
 
+    /** Whether a field without further fields in it arrives unchanged in the class, or is rejected. */
+    static boolean isHeld(String declared, String ofClass) {
+        return !declared.startsWith(SchemaFields.OBJECT)
+                && !declared.startsWith(SchemaFields.ANY)
+                && !declared.startsWith("union")
+                && (!differs(declared, ofClass) || holds(notNull(ofClass), notNull(declared)));
+    }
+
+    /** How much a version would change the values of a class without rejecting them: by rounding, or by storing zero for null. */
+    static int loss(Map<String, String> schema, Map<String, String> ofClass, boolean storesZeroForNull) {
+        int loss = 0;
+        for (Map.Entry<String, String> field : ofClass.entrySet()) {
+            String declared = schema.getOrDefault(field.getKey(), "");
+            if (declared.startsWith("float") || declared.startsWith("double")) {
+                loss += Math.max(0, precision(field.getValue()) - precision(declared));
+            }
+            if (storesZeroForNull
+                    && field.getValue().endsWith(SchemaFields.NULLABLE)
+                    && !declared.endsWith(SchemaFields.NULLABLE)) {
+                loss++;
+            }
+        }
+        return loss;
+    }
+
+    private static int precision(String type) {
+        return switch (notNull(type).replace(SchemaFields.LIST, "")) {
+            case "float", "short", "byte" -> 0;
+            case "double", "int" -> 1;
+            default -> 2;
+        };
+    }
+
     /** Whether the schema has a single value above this path, into which the mapper turns an object of the class. */
     private static boolean isInValue(String path, Map<String, String> schema) {
         for (int dot = path.lastIndexOf('.'); dot > 0; dot = path.lastIndexOf('.', dot - 1)) {
@@ -68,7 +101,7 @@ record FieldMatch(List<String> missing, int notHeld, int otherTypes, int otherFi
         return losesNull || !notNull(declared).equals(notNull(ofClass));
     }
 
-    /** A mapper rejects an integer that is too large and a null for a primitive, so these need no other version. */
+    /** The client rejects an integer that is too large and a null for a primitive, so these need no other version. */
     private static boolean holds(String ofClass, String declared) {
         if (ofClass.endsWith(SchemaFields.LIST) && declared.endsWith(SchemaFields.LIST)) {
             return holds(element(ofClass), element(declared));

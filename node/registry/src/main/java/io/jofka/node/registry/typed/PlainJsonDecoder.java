@@ -2,11 +2,9 @@ package io.jofka.node.registry.typed;
 
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.RecordHeader;
-import io.jofka.node.registry.catalog.SchemaCatalog.Version;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.format.SchemaType;
 import io.jofka.node.rest.data.json.JsonOut;
-import io.jofka.node.rest.data.schema.ClassFields;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
 import io.jofka.node.rest.data.schema.RecordDecoder;
@@ -15,7 +13,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -35,9 +32,11 @@ final class PlainJsonDecoder implements RecordDecoder {
     private final Map<RecordPart, SchemaLookup.Subjects> recent = new EnumMap<>(RecordPart.class);
     private final Map<TopicSchema, Boolean> rights = new HashMap<>();
     /** A reader has the same class for all its keys, and for all its values. */
-    private final Map<TopicSchema, ClassBinding> bindings = new HashMap<>();
+    private final Map<Written, ClassReading> readings = new HashMap<>();
 
-    private Optional<ClassBinding.Fit> fit = Optional.empty();
+    private record Written(TopicSchema schema, String recordName) {}
+
+    private Optional<Boolean> isExact = Optional.empty();
     private long index = -1;
     private Optional<String> message = Optional.empty();
 
@@ -84,11 +83,11 @@ final class PlainJsonDecoder implements RecordDecoder {
 
     private SchemaLookup.Subjects subjects(String topic, RecordPart part) {
         long now = lookup.images.current().index();
-        if (now != index || rights.size() > MAX_RIGHTS) {
+        if (now != index || Math.max(rights.size(), readings.size()) > MAX_RIGHTS) {
             index = now;
             recent.clear();
             rights.clear();
-            bindings.clear();
+            readings.clear();
         }
         SchemaLookup.Subjects known = recent.get(part);
         if (known == null || !known.rule.topic().equals(topic)) {
@@ -128,34 +127,21 @@ final class PlainJsonDecoder implements RecordDecoder {
         }
         ParsedSchema parsed = schema.parsed();
         wire.load(data, data.position(), data.remaining(), schema.type);
-        fit = view.reader().isKnown() && schema.type != SchemaType.JSON
-                ? parsed.recordName(wire.array, wire.from, wire.to).map(name -> bind(schema, name, view.reader()))
-                : Optional.empty();
-        Version reader = fit.map(ClassBinding.Fit::version).orElse(null);
-        if (reader == null || reader.id() == schema.id) {
-            parsed.toJson(wire.array, wire.from, wire.to, view, out);
-        } else {
-            List<Version> versions = schema.versions().stream()
-                    .filter(version -> version.subject().equals(reader.subject()))
-                    .toList();
-            int written = versions.stream().map(Version::id).toList().indexOf(schema.id);
-            int read = versions.indexOf(reader);
-            if (written < 0 || read < 0) {
-                throw SchemaLookup.behind("schema " + reader.id());
-            }
-            List<ParsedSchema> history = versions.subList(Math.min(written, read), Math.max(written, read) + 1).stream()
-                    .map(version -> lookup.catalog
-                            .parsed(version.id())
-                            .orElseThrow(() -> SchemaLookup.behind("schema " + version.id())))
-                    .toList();
-            parsed.toJsonAs(
-                    read < written ? history.getFirst() : history.getLast(),
-                    history,
-                    wire.array,
-                    wire.from,
-                    wire.to,
-                    view,
-                    out);
+        int start = out.length();
+        parsed.toJson(wire.array, wire.from, wire.to, view, out);
+        isExact = Optional.empty();
+        if (view.reader().isKnown()) {
+            ByteBuffer json = ByteBuffer.wrap(out.array(), start, out.length() - start);
+            String name = schema.type == SchemaType.JSON
+                    ? ""
+                    : parsed.recordName(wire.array, wire.from, wire.to).orElse("");
+            ClassReading reading = readings.computeIfAbsent(
+                    new Written(schema, name),
+                    _ -> new ClassReading(lookup.catalog, schema, name, view.reader(), mayDescribe));
+            ByteBuffer read = reading.read(wire, json, view);
+            out.length(start);
+            out.raw(read.array(), read.position(), read.limit());
+            isExact = Optional.of(reading.isExact());
         }
         message = schema.type == SchemaType.PROTOBUF && wire.to > wire.from && wire.array[wire.from] != 0
                 ? parsed.recordName(wire.array, wire.from, wire.to)
@@ -163,23 +149,9 @@ final class PlainJsonDecoder implements RecordDecoder {
                 : Optional.empty();
     }
 
-    private ClassBinding.Fit bind(TopicSchema written, String recordName, ClassFields fields) {
-        ClassBinding binding = bindings.computeIfAbsent(
-                written,
-                _ -> new ClassBinding(
-                        lookup.catalog,
-                        written.versions().stream()
-                                .filter(version -> lookup.catalog.mayRead(version.id(), mayDescribe))
-                                .toList(),
-                        fields));
-        boolean isOnlyRecord = written.type == SchemaType.AVRO
-                && written.parsed().recordNames().size() == 1;
-        return binding.forReading(written.id, recordName, isOnlyRecord);
-    }
-
     @Override
     public Optional<Boolean> isExactFit() {
-        return fit.map(best -> best.match().otherFields() == 0);
+        return isExact;
     }
 
     @Override

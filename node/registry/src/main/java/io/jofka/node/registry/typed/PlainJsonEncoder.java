@@ -89,7 +89,12 @@ final class PlainJsonEncoder implements RecordEncoder {
         }
         for (Target target : targets) {
             try {
-                return encoded(json, target.id(), target.message(), coerce, null);
+                return encoded(
+                        FieldEdits.withDefaults(json, target.nulls(), target.mapDepths()),
+                        target.id(),
+                        target.message(),
+                        coerce,
+                        null);
             } catch (InvalidValue invalid) {
                 first = first == null ? invalid : first;
             }
@@ -106,15 +111,24 @@ final class PlainJsonEncoder implements RecordEncoder {
                         : new InvalidValue("All versions that have the fields of the class are deleted."));
     }
 
-    private record Target(int id, @Nullable String message) {}
+    private record Target(int id, @Nullable String message, Map<String, String> nulls, Map<String, Integer> mapDepths) {
+        Target(int id, @Nullable String message) {
+            this(id, message, Map.of(), Map.of());
+        }
+    }
 
     private List<Target> targets(TopicSchema newest, ClassFields fields) {
         ClassBinding binding =
                 new ClassBinding(lookup.catalog, fields.isKnown() ? newest.versions() : List.of(), fields);
         if (binding.hasRecords()) {
-            return binding.forWriting(newest.type == SchemaType.PROTOBUF).stream()
-                    .map(fit -> new Target(
-                            fit.version().id(), newest.type == SchemaType.PROTOBUF ? fit.recordName() : null))
+            return binding.forWriting(newest.type == SchemaType.PROTOBUF, rule.part() == RecordPart.KEY).stream()
+                    .map(fit -> newest.type == SchemaType.PROTOBUF
+                            ? new Target(fit.version().id(), fit.recordName())
+                            : new Target(
+                                    fit.version().id(),
+                                    null,
+                                    binding.nulls(fit),
+                                    fit.fields().mapDepths()))
                     .toList();
         }
         return rule.part() == RecordPart.KEY

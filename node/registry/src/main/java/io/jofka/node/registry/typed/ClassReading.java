@@ -1,0 +1,113 @@
+package io.jofka.node.registry.typed;
+
+import io.jofka.node.registry.catalog.SchemaCatalog;
+import io.jofka.node.registry.catalog.SchemaCatalog.Version;
+import io.jofka.node.registry.format.ParsedSchema;
+import io.jofka.node.registry.format.SchemaFields;
+import io.jofka.node.registry.format.SchemaType;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.schema.ClassFields;
+import io.jofka.node.rest.data.schema.JsonView;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Shows the records of one version to a client's class. Only the fields that it cannot take as they were written are converted. */
+final class ClassReading {
+    private final ParsedSchema written;
+
+    /** Of a JSON Schema, for primitive fields, which cannot show that they are absent. */
+    private final Map<String, String> defaults = new HashMap<>();
+
+    private final boolean isExact;
+    private final Optional<Conversion> conversion;
+
+    /** @param history the versions from the older of writer and reader to the newer */
+    private record Conversion(
+            ParsedSchema reader, List<ParsedSchema> history, Set<String> unconverted, Map<String, Integer> mapDepths) {}
+
+    /** @param recordName empty if the format does not fix the fields of the data */
+    ClassReading(
+            SchemaCatalog catalog,
+            TopicSchema schema,
+            String recordName,
+            ClassFields fields,
+            Predicate<String> mayDescribe) {
+        written = schema.parsed();
+        List<Version> readable = schema.versions().stream()
+                .filter(version -> catalog.mayRead(version.id(), mayDescribe))
+                .toList();
+        if (recordName.isEmpty()) {
+            // the first default counts, so that a later one does not change stored records
+            readable.stream()
+                    .dropWhile(version -> version.id() != schema.id)
+                    .forEach(version -> addDefaults(parsed(catalog, version), fields));
+            isExact = false;
+            conversion = Optional.empty();
+            return;
+        }
+        ClassBinding binding = new ClassBinding(catalog, readable, fields);
+        ClassBinding.Fit fit = binding.forReading(
+                schema.id,
+                recordName,
+                schema.type == SchemaType.AVRO && written.recordNames().size() == 1);
+        isExact = fit.match().otherFields() == 0;
+        conversion = fit.version().id() == schema.id
+                ? Optional.empty()
+                : Optional.of(conversion(catalog, schema, fit, binding.unconverted(schema.id, recordName, fit)));
+    }
+
+    private void addDefaults(ParsedSchema version, ClassFields fields) {
+        fields.types().forEach((path, type) -> {
+            if (!type.endsWith(SchemaFields.NULLABLE)) {
+                version.defaultOf(path).ifPresent(json -> defaults.putIfAbsent(path, json));
+            }
+        });
+    }
+
+    private static Conversion conversion(
+            SchemaCatalog catalog, TopicSchema schema, ClassBinding.Fit fit, Set<String> unconverted) {
+        Version reader = fit.version();
+        List<Version> versions = schema.versions().stream()
+                .filter(version -> version.subject().equals(reader.subject()))
+                .toList();
+        int from = versions.stream().map(Version::id).toList().indexOf(schema.id);
+        int to = versions.indexOf(reader);
+        if (from < 0 || to < 0) {
+            throw SchemaLookup.behind("schema " + reader.id());
+        }
+        List<ParsedSchema> history = versions.subList(Math.min(from, to), Math.max(from, to) + 1).stream()
+                .map(version -> parsed(catalog, version))
+                .toList();
+        return new Conversion(
+                to < from ? history.getFirst() : history.getLast(),
+                history,
+                unconverted,
+                fit.fields().mapDepths());
+    }
+
+    private static ParsedSchema parsed(SchemaCatalog catalog, Version version) {
+        return catalog.parsed(version.id()).orElseThrow(() -> SchemaLookup.behind("schema " + version.id()));
+    }
+
+    /** Whether the class has all fields of the JSON. */
+    boolean isExact() {
+        return isExact;
+    }
+
+    /** @param json the data as it was written */
+    ByteBuffer read(WireFormat data, ByteBuffer json, JsonView view) {
+        if (conversion.isEmpty()) {
+            return FieldEdits.withDefaults(json, defaults, Map.of());
+        }
+        Conversion to = conversion.get();
+        JsonOut converted = new JsonOut(json.remaining());
+        written.toJsonAs(to.reader(), to.history(), data.array, data.from, data.to, view, converted);
+        return FieldEdits.withFieldsOf(
+                ByteBuffer.wrap(converted.array(), 0, converted.length()), json, to.unconverted(), to.mapDepths());
+    }
+}
