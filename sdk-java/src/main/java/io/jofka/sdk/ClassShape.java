@@ -46,7 +46,7 @@ final class ClassShape {
     private final boolean isSnakeCase;
     private final Set<Class<?>> classes = new LinkedHashSet<>();
     private final Map<String, String> types = new LinkedHashMap<>();
-    private final List<Class<?>> enclosing = new ArrayList<>();
+    private final Map<Class<?>, String> enclosing = new HashMap<>();
     private final Set<String> ignored = new HashSet<>();
     private final ValueCheck values = new ValueCheck();
     private Map<Type, Argument> typeArguments = Map.of();
@@ -141,7 +141,11 @@ final class ClassShape {
         if (!isOwn(plain)) {
             return plain.getName().startsWith("java.time.") ? "time" : ANY;
         }
-        return enclosing.contains(plain) || types.size() >= MAX_FIELDS ? ANY : object(plain, prefix);
+        String outer = enclosing.get(plain);
+        if (outer != null && plain.getTypeParameters().length == 0) {
+            values.addRecursion(prefix, outer);
+        }
+        return outer != null || types.size() >= MAX_FIELDS ? ANY : object(plain, prefix);
     }
 
     private Map<Type, Argument> bind(ParameterizedType generic) {
@@ -163,7 +167,7 @@ final class ClassShape {
 
     private String object(Class<?> type, String prefix) {
         classes.add(type);
-        enclosing.add(type);
+        enclosing.put(type, prefix);
         boolean isUnknown = Modifier.isAbstract(type.getModifiers())
                 || Iterable.class.isAssignableFrom(type)
                 || Map.class.isAssignableFrom(type)
@@ -219,7 +223,7 @@ final class ClassShape {
         places.forEach(place -> ignoreListed(place, path + "."));
         String type = type(field.getGenericType(), path + ".");
         if (Stream.of("Deserialize", "Adapter").noneMatch(custom -> hasAnnotation(places.stream(), custom))) {
-            values.addField(path + ".", type, field.getType().isPrimitive());
+            values.addField(path + ".", type, field.getType());
         }
         types.put(path, subclassDepth > 0 ? "optional" : field.getType().isPrimitive() ? type : type + "?");
     }

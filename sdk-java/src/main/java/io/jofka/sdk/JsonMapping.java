@@ -30,6 +30,10 @@ final class JsonMapping<T> implements Serde<T> {
     private final Object type;
 
     private final Class<T> mapped;
+
+    /** In plain topics, a Jackson mapper of the application keeps its settings. */
+    private final boolean isAlwaysStrict;
+
     private final Map<Boolean, Serde<T>> strictSerdes = new ConcurrentHashMap<>();
     private volatile @Nullable Description description;
 
@@ -47,7 +51,9 @@ final class JsonMapping<T> implements Serde<T> {
         }
     }
 
-    private JsonMapping(Object mapper, Method write, Method read, Class<T> mapped, Object type) {
+    private JsonMapping(
+            Object mapper, Method write, Method read, Class<T> mapped, Object type, boolean isAlwaysStrict) {
+        this.isAlwaysStrict = isAlwaysStrict;
         this.mapped = mapped;
         this.mapper = mapper;
         this.write = write;
@@ -56,6 +62,10 @@ final class JsonMapping<T> implements Serde<T> {
     }
 
     static <T> Serde<T> of(Object mapper, Class<T> type) {
+        return of(mapper, type, false);
+    }
+
+    private static <T> Serde<T> of(Object mapper, Class<T> type, boolean isOwn) {
         ClassLoader loader = mapper.getClass().getClassLoader();
         Class<?> api = Stream.of(JSONB + "Jsonb", JACKSON_3 + "ObjectMapper", JACKSON_2 + "ObjectMapper")
                 .flatMap(name -> find(name, loader).stream())
@@ -70,7 +80,8 @@ final class JsonMapping<T> implements Serde<T> {
                         api.getMethod("toJson", Object.class),
                         api.getMethod("fromJson", String.class, Type.class),
                         type,
-                        type);
+                        type,
+                        false);
             }
             Method typeOf = api.getMethod("constructType", Type.class);
             return new JsonMapping<>(
@@ -78,7 +89,8 @@ final class JsonMapping<T> implements Serde<T> {
                     api.getMethod("writeValueAsString", Object.class),
                     api.getMethod("readValue", String.class, typeOf.getReturnType()),
                     type,
-                    typeOf.invoke(mapper, type));
+                    typeOf.invoke(mapper, type),
+                    isOwn);
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException("This version of " + api.getName() + " is not supported.", e);
         }
@@ -108,7 +120,8 @@ final class JsonMapping<T> implements Serde<T> {
                             () -> new IllegalStateException(
                                     "Serde.json needs JSON-B or Jackson. Add"
                                             + " org.eclipse:yasson or com.fasterxml.jackson.core:jackson-databind to the application.")),
-                    type);
+                    type,
+                    true);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("Cannot create a JSON mapper. Pass your own to Serde.json.", e);
         }
@@ -156,7 +169,7 @@ final class JsonMapping<T> implements Serde<T> {
         builder.getClass().getMethod("findAndAddModules").invoke(builder);
         Class<?> reading = loader.loadClass(version + "DeserializationFeature");
         configure(builder, reading, "FAIL_ON_UNKNOWN_PROPERTIES", false);
-        configure(builder, reading, "FAIL_ON_NULL_FOR_PRIMITIVES", false);
+        configure(builder, reading, "USE_BIG_DECIMAL_FOR_FLOATS", true);
         configure(builder, reading, "FAIL_ON_TRAILING_TOKENS", true);
         configure(builder, reading, "ACCEPT_FLOAT_AS_INT", false);
         boolean isOld = version.equals(JACKSON_2);
@@ -251,9 +264,10 @@ final class JsonMapping<T> implements Serde<T> {
             Method readValue = readers.getMethod("readValue", String.class);
             return Serde.of(this::toBytes, json -> {
                 String text = new String(json, StandardCharsets.UTF_8);
-                described().values().check(text);
                 try {
-                    return (T) call(configured, readValue, text);
+                    T value = (T) call(configured, readValue, text);
+                    described().values().check(text);
+                    return value;
                 } catch (RuntimeException e) {
                     Throwable cause = e instanceof IllegalArgumentException && e.getCause() != null ? e.getCause() : e;
                     throw cause.getClass().getSimpleName().equals("UnrecognizedPropertyException")
@@ -287,12 +301,14 @@ final class JsonMapping<T> implements Serde<T> {
                     .newDecoder()
                     .decode(bytes.duplicate())
                     .toString();
-            T value = (T) call(mapper, read, json, type);
+            if (isAlwaysStrict) {
+                return strict(false).fromBytes(bytes);
+            }
             if (isJsonb()) {
                 // it truncates numbers, and has no setting against that
                 described().values().check(json);
             }
-            return value;
+            return (T) call(mapper, read, json, type);
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException("the data is not UTF-8", e);
         }

@@ -170,4 +170,10 @@ public class JsonMappingTest {
                 IllegalArgumentException.class, () -> readAndWrite(serde, "{\"twoWords\":" + number + "}"));
         assertThat(failure.getMessage(), containsString("'twoWords' cannot hold"));
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{'id':null}", "{'id':''}", "{'id':1,'day':2}", "{'id':1,'day':'1'}"})
+    void theOwnMapperGuessesNothingInPlainTopics(String json) {
+        assertThrows(RuntimeException.class, () -> readAndWrite(Serde.json(Due.class), json.replace("'", "\"")));
+    }
 }

@@ -23,6 +23,7 @@ import io.jofka.sdk.TopicPartition;
 import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.ProblemException;
 import io.jofka.tests.harness.TestNode;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** Classes of old and new services under changes of a schema: a value arrives as it was sent, or there is an error. */
 public class SchemaChangesIT {
@@ -101,6 +103,12 @@ public class SchemaChangesIT {
     public record Range<T>(T from) {}
 
     public record Trip(Range<Amount> route) {}
+
+    public record Exact(BigDecimal amount) {}
+
+    public record Tree(long amount, List<Tree> parts) {}
+
+    public record Index(Map<String, Small> entries) {}
 
     public record Boxed(@Nullable Integer amount) {}
 
@@ -415,5 +423,63 @@ public class SchemaChangesIT {
         sendJson("{'amount':null}");
         assertThat(read(Small.class, 0), is(new Small(1)));
         assertUnreadable(Small.class, 1);
+    }
+
+    @Test
+    void aClassGetsEverySymbolThatItHas() {
+        String status =
+                "{'name':'status','type':{'type':'enum','name':'S','default':'UNKNOWN','symbols':['UNKNOWN'%s]}}";
+        avro(status.formatted(""));
+        avro(status.formatted(",'PAID','VOID'"));
+        assertThat(read(Payment.class, send(Payment.class, new Payment(Status.PAID))), is(new Payment(Status.PAID)));
+    }
+
+    @Test
+    void renamedAndWidenedFieldsKeepTheirValuesAtAnyDepth() {
+        protobuf("message Tree { int32 amount = 1; repeated Tree parts = 2; }");
+        protobuf("message Tree { int64 total = 1; repeated Tree items = 2; }");
+        sendJson("{'total':1,'items':[{'total':5000000000}]}");
+        assertThat(read(Tree.class, 0), is(new Tree(1, List.of(new Tree(5000000000L, List.of())))));
+    }
+
+    @Test
+    void aFieldThatHasMovedToAnotherNumberIsFoundByItsName() {
+        protobuf("message M { int64 amount = 1; }");
+        protobuf("message M { reserved 1; double amount = 2; }");
+        sendJson("{'amount':2.5}");
+        assertThat(read(Exact.class, 0), is(new Exact(new BigDecimal("2.5"))));
+    }
+
+    @Test
+    void aNumberThatWouldBeRoundedOrZeroedIsRejected() {
+        protobuf("message M { float amount = 1; }");
+        Exact price = new Exact(new BigDecimal("19.99"));
+        assertThat(read(Exact.class, send(Exact.class, price)), is(price));
+        for (Executable send : List.<Executable>of(
+                () -> send(Exact.class, new Exact(new BigDecimal("1234567.89"))),
+                () -> send(Boxed.class, new Boxed(null)))) {
+            assertThat(
+                    assertThrows(CompletionException.class, send).getMessage(),
+                    containsString("'amount' cannot store"));
+        }
+    }
+
+    @Test
+    void anotherBranchWithTheSameFieldsIsNotTakenForTheClass() {
+        String card = "{'type':'record','name':'Card','fields':[{'name':'last4','type':'string'}]}";
+        avro("{'name':'method','type':" + card + "}");
+        avro("{'name':'method','type':[" + card + "," + card.replace("Card", "Refund") + "]}");
+        sendJson("{'method':{'Refund':{'last4':'9999'}}}");
+        assertUnreadable(Paid.class, 0);
+    }
+
+    @Test
+    void defaultsApplyInMapsAndNullsAreFoundInRecursions() {
+        String schema =
+                "{'properties':{'entries':{'additionalProperties':{'oneOf':[{'type':'null'},{'type':'object','properties':{'amount':{'default':1}}}]}}}}";
+        sdk.client.admin().schemas().register(topic + "-value", SchemaSpec.json(schema.replace("'", "\"")));
+        sendJson("{'entries':{'a':{}},'amount':1,'parts':[{'amount':null}]}");
+        assertThat(read(Index.class, 0), is(new Index(Map.of("a", new Small(1)))));
+        assertUnreadable(Tree.class, 0);
     }
 }

@@ -10,8 +10,6 @@ import io.jofka.node.rest.data.json.JsonFault;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,17 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.avro.Schema;
-import org.apache.avro.generic.GenericData;
-import org.apache.avro.generic.GenericDatumReader;
-import org.apache.avro.generic.GenericDatumWriter;
-import org.apache.avro.io.DecoderFactory;
-import org.apache.avro.io.EncoderFactory;
 import org.jspecify.annotations.Nullable;
 
 /** An Avro schema with the types that it references. */
 public final class AvroSchema implements ParsedSchema {
-    /** The heap that a value takes as an object. */
-    private static final int BYTES_PER_VALUE = 40;
 
     private final AvroType root;
     private final String text;
@@ -131,12 +122,6 @@ public final class AvroSchema implements ParsedSchema {
             JsonOut out) {
         AvroSchema other = (AvroSchema) reader;
         AvroInput in = input(data, from, to);
-        in.check(root, 0);
-        in.expectEnd();
-        // Avro's reader builds objects, and may give each record all defaults
-        if (in.counted() * (BYTES_PER_VALUE + other.defaultBytes) > 4 * MAX_EXPANSION) {
-            throw new InvalidValue("The value is too large to be converted to another version of its schema.");
-        }
         // the older of the two gets the names of the newer, through the aliases of all versions after it
         Schema renamed = ((AvroSchema) history.getFirst()).root.schema;
         for (ParsedSchema later : history.subList(1, history.size())) {
@@ -145,17 +130,9 @@ public final class AvroSchema implements ParsedSchema {
         boolean isOlder = history.getFirst().equals(reader);
         Schema source = isOlder ? root.schema : renamed;
         Schema target = isOlder ? renamed : other.root.schema;
-        GenericData model = new GenericData().setFastReaderEnabled(false);
-        ByteArrayOutputStream resolved = new ByteArrayOutputStream(to - from);
-        try {
-            Object value = new GenericDatumReader<>(source, target, model)
-                    .read(null, DecoderFactory.get().binaryDecoder(data, from, to - from, null));
-            new GenericDatumWriter<>(target, model)
-                    .write(value, EncoderFactory.get().directBinaryEncoder(resolved, null));
-        } catch (IOException | RuntimeException e) {
-            throw new InvalidValue("The version of the reader's class cannot read this record: " + e.getMessage());
-        }
-        other.toJson(resolved.toByteArray(), 0, resolved.size(), view, out);
+        new AvroProjection(in, out, maxOutput(to - from) + other.defaultBytes, view)
+                .value(new AvroProjection.Side(root, source), new AvroProjection.Side(other.root, target), "", 0);
+        in.expectEnd();
     }
 
     @Override

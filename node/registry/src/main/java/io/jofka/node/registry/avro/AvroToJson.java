@@ -96,6 +96,11 @@ final class AvroToJson {
     }
 
     private void items(AvroType type, int depth) {
+        items(type, depth, () -> value(type.children[0], null, depth));
+    }
+
+    /** @param item reads and prints the next value */
+    void items(AvroType type, int depth, Runnable item) {
         boolean map = type.kind == Schema.Type.MAP;
         out.raw(map ? '{' : '[');
         in.items(type, depth, (index, keyStart) -> {
@@ -106,7 +111,7 @@ final class AvroToJson {
                 out.tryString(in.data, keyStart, in.position());
                 out.raw(':');
             }
-            value(type.children[0], null, depth);
+            item.run();
         });
         out.raw(map ? '}' : ']');
     }

@@ -4,6 +4,7 @@ import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -68,13 +69,13 @@ public interface ParsedSchema {
         return Optional.empty();
     }
 
-    /** As JSON, the default of a field such as {@code address.city}, in a format whose data may leave it out. */
-    default Optional<String> defaultOf(String path) {
+    /** As JSON, the default of a field such as {@code address.city}, in a format whose data may leave it out. Notes how many maps are nested in the fields above it. */
+    default Optional<String> defaultOf(String path, Map<String, Integer> mapDepths) {
         return Optional.empty();
     }
 
     /**
-     * Like {@link #toJson}, but shows the data as another version of the same type reads it, by the rules of the format.
+     * Like {@link #toJson}, but with the field names and defaults of another version of the same type. No value is narrowed.
      *
      * @param history the versions from the older of the two to the newer, including both
      */

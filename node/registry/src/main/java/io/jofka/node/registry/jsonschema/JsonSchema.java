@@ -17,11 +17,15 @@ import io.jofka.node.rest.data.json.Utf8;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +35,7 @@ public final class JsonSchema implements ParsedSchema {
     private static final long STEPS_PER_BYTE = 100;
     private static final long STEPS_PER_SCHEMA_PART = 4;
     private static final long STEPS_FOR_COLUMNS = 1_000_000;
-    private static final int MAX_INDIRECTIONS = 8;
+    private static final int MAX_VISITS = 32;
 
     /** A tree takes up to 50 times the bytes of its JSON, so large records take turns in a fifth of the heap. */
     private static final int BYTES_AT_ONCE =
@@ -94,26 +98,41 @@ public final class JsonSchema implements ParsedSchema {
     }
 
     @Override
-    public Optional<String> defaultOf(String path) {
+    public Optional<String> defaultOf(String path, Map<String, Integer> mapDepths) {
         JsonNode schema = tree;
+        String above = "";
         for (String name : path.split("\\.", -1)) {
-            schema = keyword(schema, "properties", MAX_INDIRECTIONS).path(name);
+            Nested owner = find(schema, part -> part.path("properties").has(name));
+            mapDepths.merge(above, owner.maps(), Math::max);
+            schema = owner.schema().path("properties").path(name);
+            above = above.isEmpty() ? name : above + "." + name;
         }
-        return Optional.of(keyword(schema, "default", MAX_INDIRECTIONS))
+        return Optional.of(find(schema, part -> part.has("default")).schema().path("default"))
                 .filter(value -> value.isNumber() || value.isBoolean())
                 .map(JsonNode::toString);
     }
 
-    /** Looks through arrays and references within the document. */
-    private JsonNode keyword(JsonNode schema, String name, int indirections) {
-        if (schema.has(name) || indirections == 0) {
-            return schema.path(name);
+    /** A part of a schema that applies inside this many maps. */
+    private record Nested(JsonNode schema, int maps) {}
+
+    /** Looks through arrays, maps, combinations and references within the document. The result may be a missing node. */
+    private Nested find(JsonNode schema, Predicate<JsonNode> wanted) {
+        Deque<Nested> open = new ArrayDeque<>(List.of(new Nested(schema, 0)));
+        for (int visits = 0; visits < MAX_VISITS && !open.isEmpty(); visits++) {
+            Nested next = open.remove();
+            JsonNode part = next.schema();
+            if (wanted.test(part)) {
+                return next;
+            }
+            String reference = part.path("$ref").asText();
+            open.add(new Nested(
+                    reference.startsWith("#/") ? tree.at(reference.substring(1)) : part.path("items"), next.maps()));
+            open.add(new Nested(part.path("additionalProperties"), next.maps() + 1));
+            Stream.of("allOf", "anyOf", "oneOf")
+                    .forEach(name -> part.path(name).forEach(one -> open.add(new Nested(one, next.maps()))));
+            open.removeIf(candidate -> !candidate.schema().isObject());
         }
-        String reference = schema.path("$ref").asText();
-        return keyword(
-                reference.startsWith("#/") ? tree.at(reference.substring(1)) : schema.path("items"),
-                name,
-                indirections - 1);
+        return new Nested(JsonNodeFactory.instance.missingNode(), 0);
     }
 
     @Override

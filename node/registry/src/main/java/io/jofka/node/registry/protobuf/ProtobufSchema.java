@@ -98,8 +98,8 @@ public final class ProtobufSchema implements ParsedSchema {
             JsonOut out) {
         var in = new WireReader(data, from);
         ProtobufSchema other = (ProtobufSchema) reader;
-        MessageType same = other.messages.named("." + messages.read(in, to).name());
-        new WireToJson(in, to, other.types, view, out).write(same);
+        MessageType written = messages.read(in, to);
+        new WireToJson(in, to, types, view, out).writeAs(written, other.messages.named("." + written.name()));
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes one record as JSON. On the wire, fields can come in any order and more than once. So each message is first scanned
@@ -38,6 +39,9 @@ final class WireToJson {
     private int top;
     private int depth;
 
+    /** The current message in the version whose field names are wanted, if that is another one. */
+    private @Nullable MessageType expected;
+
     WireToJson(WireReader in, int end, MessageTypes types, JsonView view, JsonOut out) {
         this.in = in;
         this.end = end;
@@ -46,6 +50,12 @@ final class WireToJson {
         this.out = out;
         long size = (long) end - in.at;
         limit = out.length() + Math.min((2 << 20) + 256 * size, ParsedSchema.MAX_EXPANSION + 8 * size);
+    }
+
+    /** Writes the values as they are, with the fields that the message has in another version. */
+    void writeAs(MessageType type, MessageType other) {
+        expected = other;
+        write(type);
     }
 
     void write(MessageType type) {
@@ -179,6 +189,10 @@ final class WireToJson {
     }
 
     private void members(MessageType type, int base) {
+        if (expected != null) {
+            membersAs(type, expected, base);
+            return;
+        }
         Set<String> wanted = depth == 1 ? view.fields() : null;
         int from = base;
         for (Field field : type.fields) {
@@ -195,6 +209,49 @@ final class WireToJson {
             }
             from = to;
         }
+    }
+
+    private void membersAs(MessageType type, MessageType other, int base) {
+        spend(other.fields.length);
+        int[] starts = new int[type.fields.length + 1];
+        starts[0] = base;
+        for (Field field : type.fields) {
+            starts[field.index + 1] = endOf(field.index, starts[field.index]);
+        }
+        for (Field wanted : other.fields) {
+            Field written = type.counterpart(wanted, other);
+            int from = written == null ? base : starts[written.index];
+            int to = written == null ? base : starts[written.index + 1];
+            Field field = written == null || isReinterpreted(written, wanted, from, to) ? wanted : written;
+            if (to > from || wanted.repeated || !(field.presence || field.descriptor.isExtension())) {
+                MessageType inner = wanted.map ? wanted.messageType().fields[1].message : wanted.message;
+                expected = inner != null && inner.shape == MessageType.Shape.OBJECT ? inner : null;
+                name(wanted).raw(':');
+                if (wanted.repeated && !field.repeated) {
+                    list(field, from, to);
+                } else if (!wanted.repeated && !field.packable && !field.map && to - from <= 1) {
+                    value(field, from, to);
+                } else {
+                    field(field, from, to);
+                }
+                out.raw(',');
+            }
+        }
+        expected = other;
+    }
+
+    /** Whether the other version has a name for the same number, or takes the same bytes for another kind of value. */
+    private boolean isReinterpreted(Field written, Field wanted, int from, int to) {
+        if (written.number != wanted.number || written.wireType != wanted.wireType) {
+            return false;
+        }
+        return switch (wanted.type.getJavaType()) {
+            case ENUM ->
+                !written.repeated
+                        && wanted.descriptor.getEnumType().findValueByNumber((int) lastNumber(from, to)) != null;
+            case INT, LONG -> written.type == FieldDescriptor.Type.ENUM || written.type == FieldDescriptor.Type.BOOL;
+            default -> written.type != wanted.type;
+        };
     }
 
     /** The name as it is declared, unless the reader knows the field only by its JSON name. */

@@ -9,22 +9,24 @@ import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.schema.ClassFields;
 import io.jofka.node.rest.data.schema.InvalidValue;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * How a client's class relates to the versions of an Avro or Protobuf schema. Its own version is the oldest that has all its
- * fields, the fewest with another type, and the fewest others. Each field is read as it was written if the class can hold it, and
- * otherwise as in that version. Its Protobuf message is the one with its name, or the only one that had its fields first.
+ * fields, the fewest with another type, and the fewest others. Values are read as they were written, if necessary with the
+ * field names and defaults of that version. Its Protobuf message is the one with its name, or the only one that had its fields first.
  */
 final class ClassBinding {
+    private static final int MAX_DIGITS = 400;
     private static final Comparator<Fit> BEST_FIRST = Comparator.<Fit>comparingInt(
                     fit -> fit.match().missing().size())
             .thenComparingInt(fit -> fit.match().notHeld())
@@ -86,30 +88,46 @@ final class ClassBinding {
                 .orElse(List.of());
     }
 
-    /** The fields that a mapper may leave out for null, which Avro would replace with their defaults. */
-    Map<String, String> nulls(Fit target) {
+    /** Keeps a version from changing values: Avro would store its default for a null that a mapper leaves out. */
+    FieldRules rulesForWriting(Fit target, boolean isProtobuf) {
         Map<String, String> types = target.fields().types();
-        return fields.types().entrySet().stream()
-                .filter(field -> field.getValue().endsWith(SchemaFields.NULLABLE))
-                .map(Map.Entry::getKey)
-                .filter(path ->
-                        types.getOrDefault(path, "").endsWith(SchemaFields.NULLABLE) && isInObjects(path, types))
-                .collect(Collectors.toMap(path -> path, _ -> "null"));
+        Map<String, String> nulls = new HashMap<>();
+        Map<String, Consumer<String>> checks = new HashMap<>();
+        fields.types().forEach((path, ofClass) -> {
+            String declared = types.get(path);
+            if (declared == null || !isInObjects(path, types)) {
+                return;
+            }
+            if (!isProtobuf && ofClass.endsWith(SchemaFields.NULLABLE) && declared.endsWith(SchemaFields.NULLABLE)) {
+                nulls.put(path, "null");
+            }
+            boolean zeroesNull = isProtobuf
+                    && ofClass.endsWith(SchemaFields.NULLABLE)
+                    && declared.matches("int|long|float|double|boolean")
+                    && !target.fields().mapDepths().containsKey(path);
+            boolean mayRound = declared.matches("(float|double).*") && ofClass.matches("(decimal|long|int).*");
+            if (zeroesNull || mayRound) {
+                checks.put(path, json -> {
+                    if (json.equals("null")
+                            ? zeroesNull
+                            : (mayRound && isRounded(json, declared.startsWith("float")))) {
+                        throw new InvalidValue("The " + declared.replaceAll("\\W", "") + " field '"
+                                + Parameters.shown(path) + "' cannot store " + Parameters.shown(json) + " unchanged.");
+                    }
+                });
+            }
+        });
+        return new FieldRules(nulls, checks, target.fields().mapDepths());
     }
 
-    /** The fields of a record that need no conversion when others must be read as in another version. */
-    Set<String> unconverted(int id, String recordName, Fit reader) {
-        return fits.stream()
-                .filter(written ->
-                        written.version().id() == id && written.recordName().equals(recordName))
-                .map(Fit::fields)
-                .flatMap(written -> fields.types().entrySet().stream()
-                        .filter(field -> FieldMatch.isHeld(
-                                written.types().getOrDefault(field.getKey(), SchemaFields.ANY), field.getValue()))
-                        .map(Map.Entry::getKey)
-                        .filter(path -> isInObjects(path, written.types())
-                                && written.hasSameNumbers(reader.fields(), parents(path + "."))))
-                .collect(Collectors.toSet());
+    private static boolean isRounded(String json, boolean isFloat) {
+        try {
+            String stored =
+                    isFloat ? Float.toString(Float.parseFloat(json)) : Double.toString(Double.parseDouble(json));
+            return json.length() > MAX_DIGITS || new BigDecimal(stored).compareTo(new BigDecimal(json)) != 0;
+        } catch (NumberFormatException judgedByTheFormat) {
+            return false;
+        }
     }
 
     /** Whether no union is above a field, so that its path tells where it is. */

@@ -13,22 +13,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
-/** Shows the records of one version to a client's class. Only the fields that it cannot take as they were written are converted. */
+/** Shows the records of one version to a client's class. */
 final class ClassReading {
     private final ParsedSchema written;
 
     /** Of a JSON Schema, for primitive fields, which cannot show that they are absent. */
     private final Map<String, String> defaults = new HashMap<>();
 
+    private final Map<String, Integer> mapDepths = new HashMap<>();
     private final boolean isExact;
     private final Optional<Conversion> conversion;
 
     /** @param history the versions from the older of writer and reader to the newer */
-    private record Conversion(
-            ParsedSchema reader, List<ParsedSchema> history, Set<String> unconverted, Map<String, Integer> mapDepths) {}
+    private record Conversion(ParsedSchema reader, List<ParsedSchema> history) {}
 
     /** @param recordName empty if the format does not fix the fields of the data */
     ClassReading(
@@ -56,21 +55,18 @@ final class ClassReading {
                 recordName,
                 schema.type == SchemaType.AVRO && written.recordNames().size() == 1);
         isExact = fit.match().otherFields() == 0;
-        conversion = fit.version().id() == schema.id
-                ? Optional.empty()
-                : Optional.of(conversion(catalog, schema, fit, binding.unconverted(schema.id, recordName, fit)));
+        conversion = fit.version().id() == schema.id ? Optional.empty() : Optional.of(conversion(catalog, schema, fit));
     }
 
     private void addDefaults(ParsedSchema version, ClassFields fields) {
         fields.types().forEach((path, type) -> {
             if (!type.endsWith(SchemaFields.NULLABLE)) {
-                version.defaultOf(path).ifPresent(json -> defaults.putIfAbsent(path, json));
+                version.defaultOf(path, mapDepths).ifPresent(json -> defaults.putIfAbsent(path, json));
             }
         });
     }
 
-    private static Conversion conversion(
-            SchemaCatalog catalog, TopicSchema schema, ClassBinding.Fit fit, Set<String> unconverted) {
+    private static Conversion conversion(SchemaCatalog catalog, TopicSchema schema, ClassBinding.Fit fit) {
         Version reader = fit.version();
         List<Version> versions = schema.versions().stream()
                 .filter(version -> version.subject().equals(reader.subject()))
@@ -83,11 +79,7 @@ final class ClassReading {
         List<ParsedSchema> history = versions.subList(Math.min(from, to), Math.max(from, to) + 1).stream()
                 .map(version -> parsed(catalog, version))
                 .toList();
-        return new Conversion(
-                to < from ? history.getFirst() : history.getLast(),
-                history,
-                unconverted,
-                fit.fields().mapDepths());
+        return new Conversion(to < from ? history.getFirst() : history.getLast(), history);
     }
 
     private static ParsedSchema parsed(SchemaCatalog catalog, Version version) {
@@ -99,15 +91,17 @@ final class ClassReading {
         return isExact;
     }
 
-    /** @param json the data as it was written */
-    ByteBuffer read(WireFormat data, ByteBuffer json, JsonView view) {
-        if (conversion.isEmpty()) {
-            return FieldEdits.withDefaults(json, defaults, Map.of());
+    void write(WireFormat data, JsonView view, JsonOut out) {
+        if (conversion.isPresent()) {
+            written.toJsonAs(
+                    conversion.get().reader(), conversion.get().history(), data.array, data.from, data.to, view, out);
+            return;
         }
-        Conversion to = conversion.get();
-        JsonOut converted = new JsonOut(json.remaining());
-        written.toJsonAs(to.reader(), to.history(), data.array, data.from, data.to, view, converted);
-        return FieldEdits.withFieldsOf(
-                ByteBuffer.wrap(converted.array(), 0, converted.length()), json, to.unconverted(), to.mapDepths());
+        int start = out.length();
+        written.toJson(data.array, data.from, data.to, view, out);
+        ByteBuffer json = new FieldRules(defaults, Map.of(), mapDepths)
+                .apply(ByteBuffer.wrap(out.array(), start, out.length() - start));
+        out.length(start);
+        out.raw(json.array(), json.position(), json.limit());
     }
 }

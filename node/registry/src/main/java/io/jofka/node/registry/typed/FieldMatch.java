@@ -29,7 +29,12 @@ record FieldMatch(List<String> missing, int notHeld, int otherTypes, int otherFi
         for (Map.Entry<String, String> field : ofClass.entrySet()) {
             String path = field.getKey();
             String declared = schema.get(path);
-            if (declared != null && differs(declared, field.getValue())) {
+            if (declared != null
+                    && declared.startsWith("union")
+                    && field.getValue().startsWith(SchemaFields.OBJECT)) {
+                // the JSON names the branch, so none of the fields of the class would be filled
+                missing.add(path + " as one record; it is a union");
+            } else if (declared != null && differs(declared, field.getValue())) {
                 otherTypes++;
                 notHeld += holds(notNull(field.getValue()), notNull(declared)) ? 0 : 1;
             } else if (declared == null
@@ -43,14 +48,6 @@ record FieldMatch(List<String> missing, int notHeld, int otherTypes, int otherFi
                 .filter(path -> !ofClass.containsKey(path))
                 .count();
         return new FieldMatch(missing, notHeld, otherTypes, otherFields);
-    }
-
-    /** Whether a field without further fields in it arrives unchanged in the class, or is rejected. */
-    static boolean isHeld(String declared, String ofClass) {
-        return !declared.startsWith(SchemaFields.OBJECT)
-                && !declared.startsWith(SchemaFields.ANY)
-                && !declared.startsWith("union")
-                && (!differs(declared, ofClass) || holds(notNull(ofClass), notNull(declared)));
     }
 
     /** How much a version would change the values of a class without rejecting them: by rounding, or by storing zero for null. */

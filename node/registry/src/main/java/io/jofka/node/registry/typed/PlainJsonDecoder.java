@@ -127,21 +127,18 @@ final class PlainJsonDecoder implements RecordDecoder {
         }
         ParsedSchema parsed = schema.parsed();
         wire.load(data, data.position(), data.remaining(), schema.type);
-        int start = out.length();
-        parsed.toJson(wire.array, wire.from, wire.to, view, out);
         isExact = Optional.empty();
         if (view.reader().isKnown()) {
-            ByteBuffer json = ByteBuffer.wrap(out.array(), start, out.length() - start);
             String name = schema.type == SchemaType.JSON
                     ? ""
                     : parsed.recordName(wire.array, wire.from, wire.to).orElse("");
             ClassReading reading = readings.computeIfAbsent(
                     new Written(schema, name),
                     _ -> new ClassReading(lookup.catalog, schema, name, view.reader(), mayDescribe));
-            ByteBuffer read = reading.read(wire, json, view);
-            out.length(start);
-            out.raw(read.array(), read.position(), read.limit());
+            reading.write(wire, view, out);
             isExact = Optional.of(reading.isExact());
+        } else {
+            parsed.toJson(wire.array, wire.from, wire.to, view, out);
         }
         message = schema.type == SchemaType.PROTOBUF && wire.to > wire.from && wire.array[wire.from] != 0
                 ? parsed.recordName(wire.array, wire.from, wire.to)

@@ -89,12 +89,7 @@ final class PlainJsonEncoder implements RecordEncoder {
         }
         for (Target target : targets) {
             try {
-                return encoded(
-                        FieldEdits.withDefaults(json, target.nulls(), target.mapDepths()),
-                        target.id(),
-                        target.message(),
-                        coerce,
-                        null);
+                return encoded(target.rules().apply(json), target.id(), target.message(), coerce, null);
             } catch (InvalidValue invalid) {
                 first = first == null ? invalid : first;
             }
@@ -111,9 +106,9 @@ final class PlainJsonEncoder implements RecordEncoder {
                         : new InvalidValue("All versions that have the fields of the class are deleted."));
     }
 
-    private record Target(int id, @Nullable String message, Map<String, String> nulls, Map<String, Integer> mapDepths) {
+    private record Target(int id, @Nullable String message, FieldRules rules) {
         Target(int id, @Nullable String message) {
-            this(id, message, Map.of(), Map.of());
+            this(id, message, FieldRules.NONE);
         }
     }
 
@@ -123,12 +118,8 @@ final class PlainJsonEncoder implements RecordEncoder {
         if (binding.hasRecords()) {
             return binding.forWriting(newest.type == SchemaType.PROTOBUF, rule.part() == RecordPart.KEY).stream()
                     .map(fit -> newest.type == SchemaType.PROTOBUF
-                            ? new Target(fit.version().id(), fit.recordName())
-                            : new Target(
-                                    fit.version().id(),
-                                    null,
-                                    binding.nulls(fit),
-                                    fit.fields().mapDepths()))
+                            ? new Target(fit.version().id(), fit.recordName(), binding.rulesForWriting(fit, true))
+                            : new Target(fit.version().id(), null, binding.rulesForWriting(fit, false)))
                     .toList();
         }
         return rule.part() == RecordPart.KEY

@@ -1,0 +1,136 @@
+package io.jofka.node.registry.avro;
+
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.schema.InvalidValue;
+import io.jofka.node.rest.data.schema.JsonView;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.apache.avro.Schema;
+
+/**
+ * Prints data with the field names and defaults of another version. Values stay as they were written, so that none is narrowed
+ * on its way to a client that could hold it.
+ */
+final class AvroProjection {
+    private final AvroInput in;
+    private final JsonOut out;
+    private final Function<AvroInput, AvroToJson> printers;
+    private final AvroToJson printer;
+    private final Map<String, String> classTypes;
+    private final long maxLength;
+
+    /** @param renamed the same type with the names of the newer of the two versions */
+    record Side(AvroType type, Schema renamed) {
+        Side child(int index) {
+            return new Side(
+                    type.children[index],
+                    switch (type.kind) {
+                        case RECORD -> renamed.getFields().get(index).schema();
+                        case UNION -> renamed.getTypes().get(index);
+                        case MAP -> renamed.getValueType();
+                        default -> renamed.getElementType();
+                    });
+        }
+
+        /** Without null. */
+        List<Side> branches() {
+            return type.kind == Schema.Type.UNION
+                    ? IntStream.range(0, type.children.length)
+                            .mapToObj(this::child)
+                            .filter(branch -> branch.type.kind != Schema.Type.NULL)
+                            .toList()
+                    : List.of(this);
+        }
+    }
+
+    AvroProjection(AvroInput in, JsonOut out, long maxBytes, JsonView view) {
+        this.in = in;
+        this.out = out;
+        this.printers = from -> new AvroToJson(from, out, maxBytes, view.longs() == JsonView.Longs.STRINGS);
+        this.printer = printers.apply(in);
+        this.classTypes = view.reader().types();
+        this.maxLength = out.length() + maxBytes;
+    }
+
+    void value(Side declared, Side expected, String path, int depth) {
+        if (out.length() > maxLength) {
+            throw new InvalidValue("The value is too large to be converted to another version of its schema.");
+        }
+        List<Side> readers = expected.branches();
+        if (readers.size() != 1) {
+            printer.value(declared.type, null, depth);
+            return;
+        }
+        Side reader = readers.getFirst();
+        Side writer = declared.type.kind == Schema.Type.UNION ? declared.child(in.index(declared.type)) : declared;
+        Schema.Type kind = writer.type.kind;
+        if (kind != Schema.Type.NULL && declared.branches().size() > 1 && isOtherBranch(writer, reader)) {
+            throw new InvalidValue("The value is a " + writer.type + ", which the class does not describe.");
+        }
+        switch (kind == reader.type.kind ? kind : Schema.Type.NULL) {
+            case RECORD -> record(writer, reader, path.isEmpty() ? "" : path + ".", AvroInput.deeper(depth));
+            case ARRAY, MAP -> items(writer, reader, path, AvroInput.deeper(depth));
+            case ENUM -> out.string(symbol(writer.type.names.get(in.index(writer.type)), reader, path));
+            default ->
+                printer.value(isReinterpreted(writer.type, reader.type) ? reader.type : writer.type, null, depth);
+        }
+    }
+
+    private static boolean isOtherBranch(Side writer, Side reader) {
+        Set<Schema.Type> numbers = EnumSet.range(Schema.Type.INT, Schema.Type.DOUBLE);
+        return !writer.renamed.getFullName().equals(reader.renamed.getFullName())
+                && !(numbers.contains(writer.type.kind) && numbers.contains(reader.type.kind));
+    }
+
+    /** Whether the same bytes have become text, or have gained or lost a logical type. */
+    private static boolean isReinterpreted(AvroType writer, AvroType reader) {
+        Set<Schema.Type> texts = EnumSet.of(Schema.Type.STRING, Schema.Type.BYTES);
+        return writer.kind == reader.kind
+                ? writer.kind != Schema.Type.FIXED && (writer.logical == null) != (reader.logical == null)
+                : texts.contains(writer.kind) && texts.contains(reader.kind);
+    }
+
+    /** The default stands in only for a symbol that the class lacks. */
+    private String symbol(String written, Side reader, String path) {
+        List<String> known = List.of(classTypes.getOrDefault(path, "").split("[=,?\\[]", -1));
+        String fallback = reader.type.schema.getEnumDefault();
+        return fallback != null && known.getFirst().equals("enum") && !known.contains(written) ? fallback : written;
+    }
+
+    private void record(Side writer, Side reader, String prefix, int depth) {
+        in.count(writer.type.children.length);
+        int start = out.raw('{').length();
+        for (Schema.Field field : writer.renamed.getFields()) {
+            Schema.Field same = reader.renamed.getField(field.name());
+            if (same == null) {
+                in.check(writer.type.children[field.pos()], depth);
+            } else {
+                String name = reader.type.names.get(same.pos());
+                out.ascii(out.length() > start ? "," : "").string(name).raw(':');
+                value(writer.child(field.pos()), reader.child(same.pos()), prefix + name, depth);
+            }
+        }
+        for (Schema.Field field : reader.renamed.getFields()) {
+            if (writer.renamed.getField(field.name()) == null) {
+                String name = reader.type.names.get(field.pos());
+                byte[] fallback = reader.type.defaults[field.pos()];
+                if (fallback == null) {
+                    throw new InvalidValue("The record lacks '" + AvroText.shorten(prefix + name)
+                            + "', which has no default in the version of the class.");
+                }
+                out.ascii(out.length() > start ? "," : "").string(name).raw(':');
+                printers.apply(new AvroInput(fallback, 0, fallback.length))
+                        .value(reader.type.children[field.pos()], null, depth);
+            }
+        }
+        out.raw('}');
+    }
+
+    private void items(Side writer, Side reader, String path, int depth) {
+        printer.items(writer.type, depth, () -> value(writer.child(0), reader.child(0), path, depth));
+    }
+}

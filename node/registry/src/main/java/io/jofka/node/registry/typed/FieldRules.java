@@ -1,0 +1,87 @@
+package io.jofka.node.registry.typed;
+
+import io.jofka.node.registry.format.ParsedSchema;
+import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.json.JsonScanner;
+import io.jofka.node.rest.data.schema.InvalidValue;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Completes and checks the fields of valid JSON. A field has a path such as {@code lines.price}, to which arrays and maps add no name.
+ *
+ * @param defaults the JSON of fields that objects lack
+ * @param checks take the JSON of each single value of a field, and may throw {@link InvalidValue}
+ * @param mapDepths how many maps are nested in each field
+ */
+record FieldRules(Map<String, String> defaults, Map<String, Consumer<String>> checks, Map<String, Integer> mapDepths) {
+    static final FieldRules NONE = new FieldRules(Map.of(), Map.of(), Map.of());
+
+    /** @param valid JSON of limited depth, in an array */
+    ByteBuffer apply(ByteBuffer valid) {
+        if (defaults.isEmpty() && checks.isEmpty()) {
+            return valid;
+        }
+        int from = valid.arrayOffset() + valid.position();
+        JsonOut out = new JsonOut(valid.remaining());
+        JsonScanner json = new JsonScanner(valid.array(), from, from + valid.remaining(), 1);
+        new Copy(this, valid.array(), json, out, valid.remaining() + ParsedSchema.MAX_EXPANSION).value("", 0);
+        return ByteBuffer.wrap(out.array(), 0, out.length());
+    }
+
+    private record Copy(FieldRules rules, byte[] bytes, JsonScanner json, JsonOut out, long maxBytes) {
+        void value(String path, int mapDepth) {
+            if (out.length() > maxBytes) {
+                throw new InvalidValue("The JSON would be too large with the fields of the class.");
+            }
+            if (json.take('{')) {
+                object(path, mapDepth);
+            } else if (json.take('[')) {
+                int first = out.raw('[').length();
+                for (boolean hasMore = !json.take(']'); hasMore; hasMore = json.more(']')) {
+                    out.ascii(out.length() > first ? "," : "");
+                    value(path, mapDepth);
+                }
+                out.raw(']');
+            } else {
+                int start = json.position();
+                json.value();
+                Consumer<String> check = rules.checks.get(path);
+                if (check != null) {
+                    check.accept(textFrom(start).strip());
+                }
+                out.raw(bytes, start, json.position());
+            }
+        }
+
+        private void object(String path, int mapDepth) {
+            boolean isMap = mapDepth < rules.mapDepths.getOrDefault(path, 0);
+            String prefix = path.isEmpty() ? "" : path + ".";
+            Map<String, String> missing = new TreeMap<>(isMap ? Map.of() : rules.defaults);
+            missing.keySet().removeIf(field -> !field.startsWith(prefix) || field.indexOf('.', prefix.length()) >= 0);
+            int first = out.raw('{').length();
+            for (boolean hasMore = !json.take('}'); hasMore; hasMore = json.more('}')) {
+                int start = json.position();
+                json.name();
+                String quoted = textFrom(start);
+                String field = prefix + quoted.substring(quoted.indexOf('"') + 1, quoted.lastIndexOf('"'));
+                // a name with escapes may be that of any default
+                missing.keySet().removeIf(other -> other.equals(field) || quoted.contains("\\"));
+                out.ascii(out.length() > first ? "," : "").raw(bytes, start, json.position());
+                value(isMap ? path : field, isMap ? mapDepth + 1 : 0);
+            }
+            missing.forEach((field, value) -> out.ascii(out.length() > first ? "," : "")
+                    .string(field.substring(prefix.length()))
+                    .raw(':')
+                    .ascii(value));
+            out.raw('}');
+        }
+
+        private String textFrom(int start) {
+            return new String(bytes, start, json.position() - start, StandardCharsets.UTF_8);
+        }
+    }
+}
