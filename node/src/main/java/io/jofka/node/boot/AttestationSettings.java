@@ -1,12 +1,12 @@
 package io.jofka.node.boot;
 
 import io.jofka.api.TextFiles;
+import io.jofka.node.access.CertificateNames;
 import io.jofka.node.kafka.CertificateRules;
 import io.jofka.node.security.Attestations;
 import io.jofka.node.security.TokenCheck;
 import io.jofka.node.settings.Settings;
 import io.jofka.node.tls.BadKeys;
-import io.jofka.node.tls.CertificateNames;
 import io.jofka.node.tls.KeyFiles;
 import java.io.IOException;
 import java.net.MalformedURLException;

@@ -1,7 +1,7 @@
 package io.jofka.node.kafka;
 
 import io.jofka.node.access.AuthenticationFailure;
-import io.jofka.node.tls.CertificateNames;
+import io.jofka.node.access.CertificateNames;
 import java.io.IOException;
 import org.apache.kafka.common.security.ssl.SslPrincipalMapper;
 

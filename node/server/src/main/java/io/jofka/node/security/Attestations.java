@@ -1,6 +1,6 @@
 package io.jofka.node.security;
 
-import io.jofka.node.tls.CertificateNames;
+import io.jofka.node.access.CertificateNames;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,4 @@
-package io.jofka.node.tls;
-
-import io.jofka.node.access.AuthenticationFailure;
+package io.jofka.node.access;
 
 /** Maps certificates to user names. Thread-safe. */
 @FunctionalInterface
