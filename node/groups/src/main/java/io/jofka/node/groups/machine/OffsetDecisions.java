@@ -77,7 +77,12 @@ final class OffsetDecisions {
         for (NewOffset offset : request.offsets()) {
             Optional<Fault> fault =
                     mayCommit.test(offset.partition()) ? problem(step, offset) : Optional.of(Fault.STALE_MEMBER_EPOCH);
-            if (fault.isEmpty() && !(request.forwardOnly() && isBehind(step, request.group(), offset))) {
+            // a consumer can lose a partition while it is still taking it over, and then commits where it has started
+            boolean forwardOnly = request.forwardOnly()
+                    || (sender.isPresent()
+                            && classic.isEmpty()
+                            && !group.orElseThrow().isFreeFor(request.member(), offset.partition()));
+            if (fault.isEmpty() && !(forwardOnly && isBehind(step, request.group(), offset))) {
                 transaction.ifPresentOrElse(
                         open -> PendingOffsets.keep(step, open, offset), () -> keep(step, request, offset));
             }
