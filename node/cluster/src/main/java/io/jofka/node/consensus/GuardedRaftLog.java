@@ -27,6 +27,9 @@ final class GuardedRaftLog implements RaftLog {
     private final Mark mark;
     private final RaftDamage damage;
 
+    /** The first offset that this node has appended as the leader, and not flushed. */
+    private long unflushedFrom = Long.MAX_VALUE;
+
     private GuardedRaftLog(RaftLog log, Mark mark, RaftDamage damage) {
         this.damage = damage;
         this.log = log;
@@ -125,6 +128,7 @@ final class GuardedRaftLog implements RaftLog {
 
     @Override
     public LogAppendInfo appendAsLeader(Records records, int epoch) {
+        unflushedFrom = Math.min(unflushedFrom, log.endOffset().offset());
         return log.appendAsLeader(records, epoch);
     }
 
@@ -170,6 +174,11 @@ final class GuardedRaftLog implements RaftLog {
 
     @Override
     public void updateHighWatermark(LogOffsetMetadata highWatermark) {
+        if (highWatermark.offset() > unflushedFrom) {
+            // the engine counts the leader's own log before it flushes it, so a single voter would commit what a power
+            // cut can take back
+            flush(false);
+        }
         log.updateHighWatermark(highWatermark);
     }
 
@@ -180,6 +189,7 @@ final class GuardedRaftLog implements RaftLog {
 
     @Override
     public void flush(boolean forceFlushActiveSegment) {
+        unflushedFrom = Long.MAX_VALUE;
         long end = log.endOffset().offset();
         log.flush(forceFlushActiveSegment);
         try {
