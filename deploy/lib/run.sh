@@ -108,12 +108,12 @@ native_options() {
   printf '%s\n' "$@"
 }
 
-# Prints the option for our garbage collector, unless $1 or a variable of the JVM selects one: the JVM refuses two.
+# Prints the option for the garbage collector $2, by default the serial one, unless $1 or a variable of the JVM selects one: the JVM refuses two.
 collector() {
   for option in ${1:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}; do
     case $option in -XX:+Use*GC) return 0 ;; esac
   done
-  printf '%s\n' -XX:+UseSerialGC
+  printf '%s\n' "-XX:+Use${2:-Serial}GC"
 }
 
 # Prints JOFKA_HEAP in MiB, or as a percentage.
@@ -136,6 +136,16 @@ note_other_variables() {
   done
 }
 
+# Prints the maximum heap of a JVM with the option $1 and JOFKA_OPTS. Only the JVM knows the memory of which it gets a share.
+max_heap_mib() {
+  sizes=$(printf '%s\n' "${JOFKA_OPTS:-} ${_JAVA_OPTIONS:-}" | tr ' ' '\n' | grep -E '^-(Xmx|XX:MaxHeapSize=|XX:MaxRAM)' || true)
+  case $sizes:$1 in
+    :-Xmx*) printf '%s\n' "$1" | tr -dc 0-9 ;;
+    *) printf '%s\n' "$1" "$sizes" -XX:+PrintFlagsFinal -version | xargs env -i "$JAVA_HOME/bin/java" 2>/dev/null |
+      awk '$2 == "MaxHeapSize" { bytes = $4 } END { printf "%d\n", bytes / 1048576 }' ;;
+  esac
+}
+
 # docs/internals/decisions/0016-jvm-options.md has the reasons for these options.
 jvm_options() {
   size=$(heap_size) || exit 1
@@ -153,7 +163,7 @@ jvm_options() {
     *'[always]'* | *'[madvise]'*) pages=-XX:+UseTransparentHugePages ;;
     *) pages='' ;;
   esac
-  collector "${JOFKA_OPTS:-}"
+  if [ "$(max_heap_mib "$heap")" -gt 1024 ]; then collector "${JOFKA_OPTS:-}" G1; else collector "${JOFKA_OPTS:-}"; fi
   set -- "-Xms$initial" "$heap" ${pages:+"$pages"} -XX:InlineSmallCode=1000 -XX:+ExitOnOutOfMemoryError \
       -XX:+UnlockDiagnosticVMOptions -XX:TrimNativeHeapInterval=10000 \
       --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true

@@ -167,17 +167,7 @@ public final class QueueBench {
             figures.add(
                     peer.name, "memory", "delayed", ProcessFigures.of(peer.pid).residentMiB(), "MiB");
         }
-        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        String live = Commands.run(
-                        Duration.ofMinutes(1), List.of(jcmd, Long.toString(node.pid()), "GC.class_histogram"))
-                .orFail()
-                .strip();
-        figures.add(
-                "jofka-forced",
-                "live_heap",
-                "delayed",
-                Double.parseDouble(live.substring(live.lastIndexOf(' '))) / (1 << 20),
-                "MiB");
+        figures.add("jofka-forced", "live_heap", "delayed", liveHeapMiB(node), "MiB");
         node.kill();
         NodeProcess again = started(node.again());
         long readyNanos = System.nanoTime();
@@ -212,5 +202,15 @@ public final class QueueBench {
                 .map(line -> line.split("\t", -1))
                 .forEach(fields ->
                         figures.add(peer.name, fields[0], workload, Double.parseDouble(fields[1]), fields[2]));
+    }
+
+    /** Makes the node collect all garbage. */
+    static double liveHeapMiB(NodeProcess node) {
+        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+        String live = Commands.run(
+                        Duration.ofMinutes(1), List.of(jcmd, Long.toString(node.pid()), "GC.class_histogram"))
+                .orFail()
+                .strip();
+        return Double.parseDouble(live.substring(live.lastIndexOf(' '))) / (1 << 20);
     }
 }
