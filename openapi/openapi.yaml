@@ -1037,6 +1037,19 @@ paths:
       responses:
         '200': {description: "A page of nodes, sorted by id", content: {application/json: {schema: {$ref: '#/components/schemas/NodePage'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/resilience:
+    parameters: [{$ref: '#/components/parameters/MinMetadataIndex'}]
+    get:
+      operationId: getResilience
+      x-right: describe cluster
+      tags: [Nodes]
+      summary: Check whether the cluster survives the loss of each node and rack
+      description: |
+        The cluster survives a loss if a majority of its voters remains, and every partition keeps enough in-sync replicas
+        to take writes. A node without contact to the quorum answers too, and says so.
+      responses:
+        '200': {description: The result, content: {application/json: {schema: {$ref: '#/components/schemas/Resilience'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /api/v1/nodes/{node}:
     parameters: [{$ref: '#/components/parameters/Node'}, {$ref: '#/components/parameters/MinMetadataIndex'}]
     get:
@@ -1262,8 +1275,8 @@ paths:
       tags: [Raft]
       summary: Add a voter to the quorum
       description: |
-        Experimental. Responds with 501 `FEATURE_OFF` unless `jofka.controller.voters-may-change` is set on the
-        controllers. The node must be a running controller that has the metadata. Returns when the change is committed.
+        Controllers in `server.cluster.peers` become voters by themselves, unless they were removed.
+        The node must be a running controller that has the metadata. Returns when the change is committed.
         Adding a node that is already a voter succeeds.
       parameters: [{$ref: '#/components/parameters/DryRun'}]
       responses:
@@ -1275,8 +1288,8 @@ paths:
       tags: [Raft]
       summary: Remove a voter from the quorum
       description: |
-        Experimental. Responds with 501 `FEATURE_OFF` unless `jofka.controller.voters-may-change` is set on the
-        controllers. The leader must transfer its leadership first, and a majority of the remaining voters must be
+        The node does not vote again until it is added, even if `server.cluster.peers` lists it.
+        A leader first hands over its leadership, and a majority of the remaining voters must be
         running. Removing a node that is not a voter succeeds.
       parameters: [{$ref: '#/components/parameters/DryRun'}]
       responses:
@@ -3766,7 +3779,34 @@ components:
         replicas: {type: array, items: {type: integer, format: int32}, description: "Nodes after the move, preferred leader first"}
         adding: {type: array, items: {type: integer, format: int32}}
         removing: {type: array, items: {type: integer, format: int32}}
-        reason: {type: string, enum: [replace, rack, spread, leader], description: "replace: a node is gone. rack: the partition can span more racks. spread: replicas are uneven. leader: only the preferred leader changes"}
+        reason: {type: string, enum: [replace, rack, spread, leader], description: "replace: a node is gone. rack: the partition can span more racks, or an internal one can have more replicas. spread: replicas are uneven. leader: only the preferred leader changes"}
+    Resilience:
+      type: object
+      required: [hasQuorum, survivesAnyNode, summary, domains, risks, totalRisks]
+      properties:
+        hasQuorum: {type: boolean, description: "Whether a majority of the voters follows an active controller. If not, the rest may be out of date"}
+        survivesAnyNode: {type: boolean}
+        summary: {type: string, description: The answer as a sentence}
+        domains: {type: array, items: {$ref: '#/components/schemas/FailureDomain'}, description: "Each node, then each rack"}
+        risks: {type: array, items: {$ref: '#/components/schemas/ResilienceRisk'}, description: "The first 100, those of the controllers first"}
+        totalRisks: {type: integer, format: int32}
+    FailureDomain:
+      type: object
+      required: [nodes, survivable]
+      properties:
+        rack: {type: string, description: Absent for a single node}
+        nodes: {type: array, items: {type: integer, format: int32}}
+        survivable: {type: boolean, description: Whether the cluster survives the loss of these nodes}
+    ResilienceRisk:
+      type: object
+      required: [cause, nodes, racks, detail]
+      properties:
+        cause: {type: string, description: "voters, settings, replicas, min-insync, out-of-sync or racks"}
+        topic: {type: string}
+        nodes: {type: array, items: {type: integer, format: int32}, description: The nodes whose loss it would not survive}
+        racks: {type: array, items: {type: string}, description: The racks whose loss it would not survive}
+        detail: {type: string, description: What is wrong and what to do}
+        command: {type: string, description: "Repairs it, if a command can"}
     BalanceSpec:
       type: object
       required: [mode]

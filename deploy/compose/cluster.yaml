@@ -12,7 +12,7 @@ x-node: &node
   security_opt: ["no-new-privileges:true"]
   mem_limit: 1g
 x-settings: &settings
-  JOFKA_CLUSTER_ID: compose
+  JOFKA_CLUSTER_ID: ${JOFKA_CLUSTER_ID:-compose}
   SERVER_CLUSTER_PEERS: 1@node1:9190,2@node2:9190,3@node3:9190
   JOFKA_SECURITY_ALLOW_ANONYMOUS: "true"
 services:
@@ -24,7 +24,7 @@ services:
       SERVER_NODE_ID: "1"
       JOFKA_KAFKA_OUTSIDE: localhost:19091
     ports: ["127.0.0.1:8080:8080", "127.0.0.1:19091:19091"]
-    volumes: ["node1:/var/lib/jofka"]
+    volumes: ["${FIRST_VOLUME:-node1}:/var/lib/jofka"]
   node2:
     <<: *node
     hostname: node2
@@ -44,6 +44,8 @@ services:
     ports: ["127.0.0.1:8082:8080", "127.0.0.1:19093:19093"]
     volumes: ["node3:/var/lib/jofka"]
 volumes:
+  # that of compose.yaml, for a single node that has grown
+  data: {}
   node1: {}
   node2: {}
   node3: {}

@@ -95,12 +95,20 @@ rest_address() {
 # Whether the node with this REST address reports that it is ready. Its certificate need not be valid for 127.0.0.1.
 answers_ready() { curl -skf --max-time 1 -o /dev/null "$1/health/ready" 2>/dev/null; }
 
+# Whether that node has started, and has since lost contact with the active controller.
+lacks_quorum() {
+  curl -skf --max-time 1 -o /dev/null "$1/health/started" 2>/dev/null &&
+    curl -sk --max-time 3 "$1/health/ready" 2>/dev/null | grep -q '"name":"quorum","status":"DOWN"'
+}
+
 # Prints the state of node $1, whose process $pid and $process describe.
 node_state() {
   case $process in
     '') printf 'down\n' ;;
     T*) printf 'paused\n' ;;
-    *) if answers_ready "$(rest_address "$1")"; then printf 'ready\n'; else printf 'starting\n'; fi ;;
+    *) if answers_ready "$(rest_address "$1")"; then printf 'ready\n'
+      elif lacks_quorum "$(rest_address "$1")"; then printf 'no-quorum\n'
+      else printf 'starting\n'; fi ;;
   esac
 }
 

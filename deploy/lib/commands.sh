@@ -22,6 +22,7 @@ usage: $me COMMAND
   down [--wipe]        stop the cluster; --wipe also deletes its data
   config check         print the settings that "up" would use, their sources and the warnings;
                        takes key=value and --secure
+  raft recover         make a stopped node the only voter after most have lost their disks; --help shows more
   certs FOLDER NODE... create certificates for nodes, so that clients use TLS; --help shows more
   import kafka         copy ACLs and quotas from Apache Kafka; --help shows more
   import registry      copy the schemas of another schema registry; --help shows more
@@ -125,6 +126,30 @@ check_config() {
   run_tool boot.ConfigCheckCommand "$options"
 }
 
+recover_quorum() {
+  accept=
+  for argument in "$@"; do
+    shift
+    case $argument in
+      --accept-loss) accept=$argument ;;
+      --help|-h) cat <<TXT
+usage: $me raft recover [--accept-loss] [key=value ...]
+
+The last resort when half or more of the voters have lost their disks: makes this node the only voter.
+Stop all nodes first, and give it the settings of this node, as to "up". Without --accept-loss, it only
+prints how much metadata the node has. docs/operate/controllers.md has the steps.
+TXT
+        exit ;;
+      *) set -- "$@" "$argument" ;;
+    esac
+  done
+  require_settings "$@"
+  find_java
+  [ -f "$home/VERSION" ] || prepare one
+  settings_options "$@"
+  run_tool boot.RecoverCommand "--sun-misc-unsafe-memory-access=allow$newline$options" ${accept:+"$accept"}
+}
+
 certificates() { run_tool boot.CertificateCommand '' "$@"; }
 
 is_cli_command() {
@@ -139,6 +164,7 @@ run_command() {
     'certs '*) shift; prepare one; certificates "$@"; exit ;;
     'import kafka') shift; prepare one; run_tool kafka.migration.ImportCommand '' "$@"; exit ;;
     'config check') shift 2; check_config "$@"; exit ;;
+    'raft recover') shift 2; recover_quorum "$@"; exit ;;
     '--version '|'-V ') set -- version ;;
     '--dir '*) if [ $# -gt 2 ]; then first=$2 command=$3; shift 3; set -- "$command" --dir "$first" "$@"; fi ;;
     # options of the command line may come before its command

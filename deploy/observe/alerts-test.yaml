@@ -36,6 +36,20 @@ tests:
     promql_expr_test:
       - {expr: 'count by (alertname, job) (ALERTS{alertstate="firing"})', eval_time: 17m, exp_samples: [{labels: '{alertname="JofkaPartitionsWithOneReplica", job="jofka"}', value: 1}]}
 
+  - name: a change of controllers is left unfinished
+    interval: 30s
+    input_series:
+      - {series: 'jofka_resilience_critical_nodes{job="jofka", instance="a"}', values: '1x40'}
+      - {series: 'jofka_controller_voters_mismatch{job="jofka", instance="a"}', values: '1x40'}
+      - {series: 'jofka_resilience_critical_nodes{job="jofka-2", instance="b"}', values: '2x10 0x30'}
+      - {series: 'jofka_controller_voters_mismatch{job="jofka-2", instance="b"}', values: '1x10 0x30'}
+    promql_expr_test:
+      - expr: 'count by (alertname, job) (ALERTS{alertstate="firing"})'
+        eval_time: 17m
+        exp_samples:
+          - {labels: '{alertname="JofkaCannotLoseNode", job="jofka"}', value: 1}
+          - {labels: '{alertname="JofkaVotersDifferFromSettings", job="jofka"}', value: 1}
+
   - name: a certificate expires within two weeks
     interval: 30s
     input_series:

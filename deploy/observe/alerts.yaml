@@ -63,6 +63,22 @@ groups:
           summary: "{{ $value }} partitions of {{ $labels.job }} have only one replica"
           description: The loss of one disk destroys them. "jofka topic list" names them, "jofka topic replicate" adds replicas.
 
+      - alert: JofkaCannotLoseNode
+        expr: max by (job) (jofka_resilience_critical_nodes) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }} has {{ $value }} nodes whose loss it would not survive"
+          description: The command "jofka node resilience" names the reasons and their repairs.
+
+      - alert: JofkaVotersDifferFromSettings
+        expr: jofka_controller_voters_mismatch > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The voters are not the controllers that {{ $labels.instance }} lists"
+          description: Finish the change of controllers. Sent to that node, "jofka node resilience" names the difference.
+
       - alert: JofkaCertificateExpires
         expr: jofka_tls_certificate_days < 14
         labels: {severity: critical}

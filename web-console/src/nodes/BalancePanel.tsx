@@ -17,7 +17,7 @@ const SHOWN = 100;
 
 const states = { balanced: ['ok', 'Balanced'], moving: ['candidate', 'Moving'], waiting: ['warning', 'Waiting'], proposed: ['neutral', 'Moves proposed'], off: ['neutral', 'Off'] } as const;
 const modes = [['auto', 'Automatic'], ['propose', 'Propose only'], ['off', 'Off']] as const;
-const reasons = { replace: 'A node is gone', rack: 'Spans more racks', spread: 'Evens out replicas', leader: 'Evens out leaders' };
+const reasons = { replace: 'A node is gone', rack: 'Spans more racks or nodes', spread: 'Evens out replicas', leader: 'Evens out leaders' };
 
 const getStatus: Call<Schema['BalanceStatus']> = (fetch) => api.GET('/api/v1/balance', { fetch });
 const getMoves: Call<Schema['ReassignmentPage']> = (fetch) => api.GET('/api/v1/reassignments', { params: { query: { limit: SHOWN } }, fetch });

@@ -8,6 +8,7 @@ import { bytes, grouped, short } from '../ui/numbers';
 import { Pill } from '../ui/Pill';
 import { Sparkline } from '../ui/Sparkline';
 import { BalancePanel } from './BalancePanel';
+import { ResiliencePanel } from './ResiliencePanel';
 import { TierPanel } from './TierPanel';
 
 type Node = Schema['Node'];
@@ -25,6 +26,7 @@ export function NodesScreen() {
           <ShowRequest of={[call]} />
         </div>
       </div>
+      <ResiliencePanel />
       <AsyncContent of={query}>
         {({ items, controller }) => (
           <ul className="columns cards">

@@ -120,6 +120,12 @@ class PagesIT {
     }
 
     @Test
+    @Page("docs/operate/controllers.md")
+    void controllers(TestInfo test, @TempDir Path folder) throws IOException {
+        run(test, folder);
+    }
+
+    @Test
     @Page("docs/operate/lab.md")
     void lab(TestInfo test, @TempDir Path folder) throws IOException {
         run(test, folder);

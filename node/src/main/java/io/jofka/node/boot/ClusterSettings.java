@@ -1,5 +1,6 @@
 package io.jofka.node.boot;
 
+import io.jofka.node.consensus.RaftConfig;
 import io.jofka.node.settings.Settings;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,9 +50,9 @@ record ClusterSettings(String id, Map<Integer, Peer> controllers, boolean contro
                                     + " as a controller, or is empty"
                             : "server.roles=" + roles + ", but server.cluster.peers does not name node " + self);
         }
-        boolean changing = settings.flag("jofka.controller.voters-may-change");
-        if (!changing && ((peers.size() > 1 && peers.size() % 2 == 0) || peers.size() > 5)) {
-            faults.add("server.cluster.peers names " + peers.size() + " controllers; there must be 1, 3 or 5");
+        if (peers.size() > RaftConfig.MAX_VOTERS) {
+            faults.add("server.cluster.peers names " + peers.size() + " controllers; there can be at most "
+                    + RaftConfig.MAX_VOTERS);
         }
         if (!alone && id.isEmpty()) {
             faults.add("jofka.cluster.id must be set, to the same value on all nodes, if the cluster has several");

@@ -56,8 +56,7 @@ final class NodeConfigFactory {
                 cluster.voters(),
                 settings.integer("jofka.controller.election"),
                 settings.integer("jofka.controller.fetch"),
-                base.segmentBytes(),
-                settings.flag("jofka.controller.voters-may-change"));
+                base.segmentBytes());
     }
 
     static MetadataPlaneConfig metadata(Settings settings, UUID logDirectory) {

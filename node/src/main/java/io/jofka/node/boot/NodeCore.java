@@ -394,8 +394,13 @@ final class NodeCore implements AutoCloseable {
                     FeatureContext.find(features, Groups.class).coordinators(),
                     () -> connections.watched() + kafka.connections(),
                     metadata.watched(platform.net()));
-            health.opened(new SyncCheck(
-                    node.nodeId(), metadata.images()::current, node.clock(), settings.number("jofka.health.sync-max")));
+            health.opened(
+                    new SyncCheck(
+                            node.nodeId(),
+                            metadata.images()::current,
+                            node.clock(),
+                            settings.number("jofka.health.sync-max")),
+                    metadata::hasQuorum);
             Thread.ofVirtual().name("jofka-process-metrics").start(() -> processGauges.register(metrics));
             return listeners;
         } catch (StartFailure e) {

@@ -6,18 +6,20 @@ import io.jofka.node.rest.pages.HealthService.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * State of the health checks: started once the node was opened, ready from the moment when its replicas were in sync
- * until it closes or has a fault, live until a fault. Thread-safe.
+ * until it closes or has a fault, except while it has lost contact with the quorum, live until a fault. Thread-safe.
  */
 final class NodeHealth {
     private static final System.Logger LOGGER = System.getLogger(NodeHealth.class.getName());
 
     private final CountDownLatch started = new CountDownLatch(1);
     private volatile Supplier<String> missingControllers = () -> "";
+    private volatile BooleanSupplier hasQuorum = () -> false;
     private volatile boolean open;
     private volatile @Nullable SyncCheck sync;
     private volatile @Nullable Throwable fault;
@@ -27,7 +29,8 @@ final class NodeHealth {
         missingControllers = missing;
     }
 
-    void opened(SyncCheck replicas) {
+    void opened(SyncCheck replicas, BooleanSupplier quorum) {
+        hasQuorum = quorum;
         sync = replicas;
         started.countDown();
         open = true;
@@ -71,6 +74,7 @@ final class NodeHealth {
                 new Check(Kind.STARTED, "started", this::startedFinding),
                 new Check(Kind.READY, "listeners", () -> new Finding(open && fault == null, Map.of())),
                 new Check(Kind.READY, "replicas", () -> new Finding(isInSync(), Map.of())),
+                new Check(Kind.READY, "quorum", () -> new Finding(hasQuorum.getAsBoolean(), Map.of())),
                 new Check(Kind.LIVE, "node", () -> new Finding(fault == null, Map.of())));
     }
 }

@@ -63,7 +63,7 @@ final class PeerNetworkFactory {
      * Controllers are in the settings, since their addresses are needed before there is metadata; other nodes are in
      * the metadata.
      */
-    private static Optional<PeerAddress> address(ClusterSettings cluster, Optional<ClusterImage> image, int node) {
+    static Optional<PeerAddress> address(ClusterSettings cluster, Optional<ClusterImage> image, int node) {
         ClusterSettings.Peer controller = cluster.controllers().get(node);
         if (controller != null) {
             return Optional.of(new PeerAddress(controller.host(), controller.port(), bulkPort(controller.port())));

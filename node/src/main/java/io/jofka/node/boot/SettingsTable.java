@@ -304,8 +304,7 @@ final class SettingsTable {
             flag(
                     "jofka.controller.voters-may-change",
                     false,
-                    "Experimental. Allows adding and removing controllers while the cluster runs. Set it on all"
-                            + " controllers before the first start and never change it."),
+                    "Has no effect: controllers can always be added and removed."),
             duration(
                     "jofka.controller.heartbeat",
                     "500ms",

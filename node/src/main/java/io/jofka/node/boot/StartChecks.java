@@ -36,6 +36,7 @@ final class StartChecks {
                             null);
                 });
         internalPorts(settings).ifPresent(warnings::add);
+        evenControllers(settings).ifPresent(warnings::add);
         if (allowsAnonymous && AccessSettings.policy(settings).enforcement() == AccessPolicy.Enforcement.ENFORCE) {
             warnings.add("SECURITY: with " + AccessSettings.ALLOW_ANONYMOUS
                     + "=true, callers without a login may do what User:* and allow-if-no-acl allow");
@@ -64,6 +65,15 @@ final class StartChecks {
                     + "=off anyone may do everything, unless the cluster enforces ACLs");
         }
         return warnings;
+    }
+
+    private static Optional<String> evenControllers(Settings settings) {
+        int count = ClusterSettings.of(settings).controllers().size();
+        return count % 2 == 0
+                ? Optional.of(
+                        "server.cluster.peers names " + count + " controllers, which survive no more failures than "
+                                + (count - 1) + "; keep an even number only while you replace one")
+                : Optional.empty();
     }
 
     private static void needs(Settings settings, String needed, List<String> warnings, String... keys) {

@@ -116,8 +116,12 @@ final class ClusterSettingsTest {
         assertThat(
                 fault("server.cluster.peers", "1@a:70000", "jofka.cluster.id", "c"), containsString("no port between"));
         assertThat(
-                fault("server.cluster.peers", "1@a:1,2@b:1", "jofka.cluster.id", "c"),
-                containsString("there must be 1, 3 or 5"));
+                fault(
+                        "server.cluster.peers",
+                        "1@a:1,2@b:1,3@c:1,4@d:1,5@e:1,6@f:1,7@g:1,8@h:1",
+                        "jofka.cluster.id",
+                        "c"),
+                containsString("there can be at most 7"));
     }
 
     @Test

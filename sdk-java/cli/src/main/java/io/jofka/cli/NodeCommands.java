@@ -4,6 +4,7 @@ import static io.jofka.cli.Column.number;
 import static io.jofka.cli.Column.text;
 
 import io.jofka.api.Units;
+import io.jofka.api.VisibleText;
 import io.jofka.api.model.BalanceStatus;
 import io.jofka.api.model.Decommission;
 import io.jofka.api.model.Endpoint;
@@ -14,12 +15,15 @@ import io.jofka.api.model.Reassignment;
 import io.jofka.api.model.ReassignmentPage;
 import io.jofka.api.model.ReassignmentSpec;
 import io.jofka.api.model.ReplicaMove;
+import io.jofka.api.model.Resilience;
+import io.jofka.api.model.ResilienceRisk;
 import io.jofka.api.model.TopicPins;
 import io.jofka.sdk.admin.NodeAdmin;
 import io.jofka.sdk.admin.ReassignmentAdmin;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -65,6 +69,33 @@ final class NodeCommands {
                         number("REPLICAS", Node::replicas),
                         text("REST", node -> address(node, "rest")),
                         text("KAFKA", node -> address(node, "kafka")));
+    }
+
+    @Command(description = "Show whether the cluster survives the loss of each node and rack, and what to repair.")
+    void resilience() {
+        Resilience found = nodes().resilience();
+        if (main.out().json()) {
+            main.out().json(found);
+            return;
+        }
+        main.out().line(VisibleText.of(found.summary()));
+        for (ResilienceRisk risk : found.risks()) {
+            main.out().line("");
+            main.out().line(risk.detail());
+            List<String> losses = Stream.concat(
+                            risk.nodes().stream().map(node -> "node " + node),
+                            risk.racks().stream().map(rack -> "rack " + VisibleText.of(rack)))
+                    .toList();
+            if (!losses.isEmpty()) {
+                main.out().line("  fails without: " + String.join(", ", losses));
+            }
+            if (risk.command() != null) {
+                main.out().line("  repair: " + risk.command());
+            }
+        }
+        if (found.totalRisks() > found.risks().size()) {
+            main.note("these are the first " + found.risks().size() + " of " + found.totalRisks() + " risks");
+        }
     }
 
     private static String state(Node node) {

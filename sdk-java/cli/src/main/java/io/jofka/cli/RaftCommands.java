@@ -71,4 +71,18 @@ final class RaftCommands {
     void transfer(@Parameters(paramLabel = "NODE") int node) {
         show(quorum().transferLeadership(node));
     }
+
+    @Command(description = "Let a removed controller vote again. New ones only need to be in server.cluster.peers.")
+    void add(@Parameters(paramLabel = "NODE") int node) {
+        show(quorum().addVoter(node));
+    }
+
+    @Command(description = "Remove a controller from the voters. If it leads, it hands over first.")
+    void remove(@Parameters(paramLabel = "NODE") int node) {
+        RaftStatus status = quorum().removeVoter(node);
+        show(status);
+        if (status.voters().size() < 3 && !main.out().json()) {
+            main.note("with fewer than three voters, the loss of one stops the cluster");
+        }
+    }
 }

@@ -44,9 +44,9 @@ final class TopicCommands {
             @Parameters(paramLabel = "PREFIX", defaultValue = "", description = "Only topics with this name prefix.")
                     String prefix,
             @Option(names = "--internal", description = "Include internal topics.") boolean internal) {
-        List<Topic> found = topics().list(prefix).stream()
-                .filter(topic -> internal || !topic.internal())
-                .toList();
+        List<Topic> all = topics().list(prefix);
+        List<Topic> found =
+                all.stream().filter(topic -> internal || !topic.internal()).toList();
         main.out()
                 .list(
                         found,
@@ -55,12 +55,12 @@ final class TopicCommands {
                         number("REPLICAS", Topic::replicationFactor),
                         number("UNDER-REPLICATED", Topic::underReplicatedPartitions),
                         number("OFFLINE", Topic::offlinePartitions));
-        noteSingleReplicas(found);
+        noteSingleReplicas(all);
     }
 
     /** Points out topics that one disk can destroy, if the cluster could replicate them. */
-    private void noteSingleReplicas(List<Topic> shown) {
-        List<String> names = shown.stream()
+    private void noteSingleReplicas(List<Topic> topics) {
+        List<String> names = topics.stream()
                 .filter(topic -> topic.replicationFactor() == 1)
                 .map(Topic::name)
                 .toList();

@@ -10,6 +10,7 @@ import io.jofka.api.model.Node;
 import io.jofka.api.model.NodePage;
 import io.jofka.api.model.ReassignmentPage;
 import io.jofka.api.model.ReassignmentSpec;
+import io.jofka.api.model.Resilience;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,11 @@ public final class NodeAdmin {
     /** Returns up to 1,000 nodes, the cluster id and the active controller. */
     public NodePage list() {
         return calls.get(NodePage.class, "/nodes?limit=1000");
+    }
+
+    /** Returns whether the cluster survives the loss of each node and rack, and what to repair. */
+    public Resilience resilience() {
+        return calls.get(Resilience.class, "/resilience");
     }
 
     public Node get(int node) {

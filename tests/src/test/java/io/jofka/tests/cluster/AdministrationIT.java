@@ -188,7 +188,7 @@ class AdministrationIT {
             return voters.size() == 3 && voters.findValues("logEndOffset").size() == 3;
         });
         assertThat(api(asked).post("/raft/transfer-leadership", "{\"node\":9}").status(), is(422));
-        assertThat(api(asked).post("/raft/voters/4", "").problem(), is("feature-off"));
+        assertThat(api(asked).post("/raft/voters/4", "").problem(), is("node-silent"));
     }
 
     @Test

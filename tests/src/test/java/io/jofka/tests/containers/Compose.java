@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /** The running containers of files in {@code deploy/compose}. */
 final class Compose implements AutoCloseable {
@@ -21,8 +22,10 @@ final class Compose implements AutoCloseable {
 
     private final List<String> files;
     private final List<Rest> nodes;
+    private final Map<String, String> variables;
 
-    private Compose(List<String> files, int nodes) {
+    private Compose(List<String> files, int nodes, Map<String, String> variables) {
+        this.variables = variables;
         this.files = files.stream()
                 .map(file ->
                         "--file=" + Folders.root().resolve("deploy/compose").resolve(file))
@@ -40,7 +43,11 @@ final class Compose implements AutoCloseable {
 
     /** Each file adds to those before it. */
     static Compose up(List<String> files, int nodes) {
-        Compose compose = new Compose(files, nodes);
+        return up(files, nodes, Map.of());
+    }
+
+    static Compose up(List<String> files, int nodes, Map<String, String> variables) {
+        Compose compose = new Compose(files, nodes, variables);
         try {
             compose.start();
             return compose;
@@ -59,6 +66,11 @@ final class Compose implements AutoCloseable {
     /** The REST API of a node, as clients outside the container network reach it. The first node is 1. */
     Rest node(int node) {
         return nodes.get(node - 1);
+    }
+
+    /** Removes the containers, and keeps their volumes. */
+    void down() {
+        compose("down", new String[0], "--timeout=" + STOP_SECONDS);
     }
 
     /** Restarts a service and waits until all replicas are in sync. */
@@ -112,7 +124,7 @@ final class Compose implements AutoCloseable {
         all.add(verb);
         all.addAll(Arrays.asList(options));
         all.addAll(Arrays.asList(services));
-        Commands.Result result = Podman.run("podman-compose", new byte[0], all.toArray(String[]::new));
+        Commands.Result result = Podman.run("podman-compose", new byte[0], variables, all.toArray(String[]::new));
         System.out.println(result.err());
         result.orFail();
     }

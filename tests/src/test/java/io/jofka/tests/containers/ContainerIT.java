@@ -153,6 +153,41 @@ class ContainerIT {
     }
 
     @Test
+    void theSingleNodeGrowsIntoThreeOfWhichAnyMayLoseItsDisk() {
+        Compose one = Compose.up("compose.yaml", 1);
+        one.node(1).createTopic("t", 1, Map.of());
+        KafkaOutside.produce("localhost:9092", "t", "none", "alone");
+        one.exec("node", "jofka", "group", "reset", "billing", "--topic", "t", "--to", "latest");
+        String id = one.node(1).get("/nodes").json().path("clusterId").asText();
+        one.down();
+        Compose three = Compose.up(List.of("cluster.yaml"), 3, Map.of("FIRST_VOLUME", "data", "JOFKA_CLUSTER_ID", id));
+        three.exec(
+                "node1",
+                "sh",
+                "-c",
+                "jofka topic replicate t 3 && jofka node await-sync && jofka config set --topic t min.insync.replicas=2");
+        for (int node : List.of(1, 2, 3)) {
+            Rest other = three.node(node % 3 + 1);
+            Await.until(
+                    DEADLINE,
+                    "any node may fail",
+                    () -> other.get("/resilience")
+                            .json()
+                            .path("survivesAnyNode")
+                            .asBoolean());
+            podman("rm", "--force", "--time=0", Compose.container("node" + node));
+            podman("volume", "rm", Podman.PROJECT + (node == 1 ? "_data" : "_node" + node));
+            KafkaOutside.produce(OUTSIDE, "t", "none", "without " + node);
+            three.start("node" + node);
+        }
+        assertThat(KafkaOutside.read(OUTSIDE, "t"), is(List.of("alone", "without 1", "without 2", "without 3")));
+        assertThat(
+                Await.served("offsets", () -> three.node(1).get("/groups/billing/offsets"))
+                        .text(),
+                containsString("\"offset\":1"));
+    }
+
+    @Test
     void threeNodesWithTlsServeOnlyThoseWhoLogIn() {
         Compose three = Compose.up(List.of("cluster.yaml", "secure.yaml"), 0);
         List<String> nodes = List.of("node1", "node2", "node3");

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -99,14 +100,16 @@ final class Podman {
     }
 
     static Commands.Result run(String program, byte[] input, String... arguments) {
+        return run(program, input, Map.of(), arguments);
+    }
+
+    static Commands.Result run(String program, byte[] input, Map<String, String> variables, String... arguments) {
+        Map<String, String> environment = new HashMap<>(variables);
+        environment.put("CONTAINERS_CONF", CONFIGURATION.toString());
+        environment.put("JOFKA_IMAGE", NODE);
         List<String> command = new ArrayList<>(List.of(program));
         command.addAll(Arrays.asList(arguments));
-        return Commands.run(
-                DEADLINE,
-                command,
-                input,
-                Map.of("CONTAINERS_CONF", CONFIGURATION.toString(), "JOFKA_IMAGE", NODE),
-                Folders.root());
+        return Commands.run(DEADLINE, command, input, environment, Folders.root());
     }
 
     /** Keeps the logs of all containers, then removes containers, volumes and networks, also of a killed run. */

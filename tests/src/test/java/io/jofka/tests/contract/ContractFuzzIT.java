@@ -54,7 +54,6 @@ class ContractFuzzIT {
                 .withProperty("jofka.push.allow", webhook.url())
                 .withProperty("jofka.tier.url", "file:" + store)
                 .withProperty("jofka.lab.enabled", "true")
-                .withProperty("jofka.controller.voters-may-change", "true")
                 .withProperty("jofka.controller.session", "2m")
                 .withProperty("jofka.controller.balance-interval", "1h")
                 .withProperty("jofka.groups.partitions", "3")

@@ -208,7 +208,8 @@ class RestoreChecksIT {
             shell.run("jofka config set --all-nodes log.retention.bytes=1000000")
                     .orFail();
             assertThat(shell.run(restore).err(), containsString("topic defaults"));
-            shell.run("jofka config set --topic t remote.storage.enable=false remote.log.delete.on.disable=true")
+            shell.run(
+                            "jofka config set --topic t remote.storage.enable=false remote.log.delete.on.disable=true local.retention.ms=0")
                     .orFail();
             assertThat(shell.run(restore).err(), containsString("Tiering of topic t was turned off"));
             node.api().delete("/topics/t").orFail();

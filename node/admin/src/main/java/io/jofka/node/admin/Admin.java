@@ -12,6 +12,7 @@ import io.jofka.node.admin.rest.PartitionsResource;
 import io.jofka.node.admin.rest.QuotasResource;
 import io.jofka.node.admin.rest.RaftResource;
 import io.jofka.node.admin.rest.ReassignmentsResource;
+import io.jofka.node.admin.rest.ResilienceResource;
 import io.jofka.node.admin.rest.TopicConfigsResource;
 import io.jofka.node.admin.rest.TopicsResource;
 import io.jofka.node.admin.rest.UsersResource;
@@ -19,6 +20,7 @@ import io.jofka.node.balance.BalanceConfig;
 import io.jofka.node.balance.Balancing;
 import io.jofka.node.balance.MoveRate;
 import io.jofka.node.broker.PartitionDamage;
+import io.jofka.node.resilience.ClusterResilience;
 import io.jofka.node.server.Extensions;
 import io.jofka.node.server.FeatureType;
 import io.jofka.node.server.NodeFeature;
@@ -36,7 +38,8 @@ public final class Admin implements NodeFeature {
     private final Balancing balancing;
 
     public Admin(Platform platform, Extensions extensions, PartitionDamage damage, BalanceConfig balance) {
-        this.balancing = new Balancing(platform, balance);
+        this.balancing = new Balancing(platform, extensions, balance);
+        ClusterResilience resilience = new ClusterResilience(platform);
         ClusterDenials denials =
                 new ClusterDenials(platform.nodeId(), platform.security().denials(), platform.net(), platform::nodeIds);
         extensions.kafkaApis(AdminApis.of(platform, extensions));
@@ -48,6 +51,7 @@ public final class Admin implements NodeFeature {
                 new ReassignmentsResource(platform),
                 new BalanceResource(platform, balancing),
                 new NodesResource(platform),
+                new ResilienceResource(resilience),
                 new RaftResource(platform),
                 new UsersResource(platform),
                 new AclsResource(platform),

@@ -37,7 +37,7 @@ public record BalanceConfig(String mode, long settleMs, long replaceAfterMs, lon
                     1 << 10,
                     1L << 40,
                     "Bytes per second that a node fetches for automatic moves, unless a throttle is set."),
-            Setting.number(MAX_DISK, 90, 1, 100, "A broker whose disk is fuller gets no replicas from the balancer."));
+            Setting.number(MAX_DISK, 90, 1, 100, "The balancer does not fill the disk of a broker beyond this."));
 
     public static BalanceConfig of(Settings settings) {
         String mode = settings.text(MODE);

@@ -5,6 +5,7 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataCommand.Move;
 import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.metadata.TopicImage;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,8 +15,17 @@ interface BalancedCluster {
     /** Submits automatic moves to the controller, and returns an outcome for each. */
     List<Outcome<List<Integer>>> submit(List<Move> moves);
 
-    /** The brokers that have no room for more replicas. */
-    Set<Integer> fullBrokers(ClusterImage image);
+    /** For each usable broker that answers, the bytes that it can take before its disk is too full; negative if it is, or is offline. */
+    Map<Integer, Long> freeBytes(ClusterImage image);
+
+    /** The usable brokers that cannot reach the cluster's object store. */
+    Set<Integer> brokersWithoutStore(ClusterImage image);
+
+    /** The bytes on the disk of each partition's leader, if it answers. */
+    Map<TopicPartition, Long> sizes(List<TopicPartition> partitions);
+
+    /** Changes nothing if the topic has changed since this image of it. */
+    void setMinInSyncReplicas(TopicImage topic, int replicas);
 
     /** For each moving partition whose leader answers, a number that grows while its new replicas copy. */
     Map<TopicPartition, Long> progress(Map<TopicPartition, PartitionImage> moving);

@@ -5,6 +5,7 @@ import io.jofka.api.model.ProposedMove;
 import io.jofka.node.balance.plan.BalancePlanner;
 import io.jofka.node.balance.plan.PlannedMove;
 import io.jofka.node.balance.plan.PlannedMove.Reason;
+import io.jofka.node.broker.InternalTopic;
 import io.jofka.node.common.Meters;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.Outcome;
@@ -14,6 +15,7 @@ import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataCommand.Move;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -38,19 +40,24 @@ final class Balancer {
     static final int MOVES_PER_NODE = 4;
     private static final int MOVES_PER_TICK = 100;
     private static final int MAX_PROPOSALS = 100;
-    private static final long DISK_CHECK_MS = 10_000;
 
     /** The pause after planning, as a multiple of its duration. */
     private static final int PLANNING_PAUSE = 20;
 
     /** What a plan depends on, besides the replicas that it changes itself. */
-    private record Basis(List<NodeImage> nodes, Set<Integer> gone, Set<Integer> closed, Survey.Shape shape) {}
+    private record Basis(
+            List<NodeImage> nodes,
+            Set<Integer> gone,
+            Set<Integer> closed,
+            MoveAdmission.Limits limits,
+            Survey.Shape shape) {}
 
     private final NodeContext node;
     private final BalanceConfig config;
     private final BalancedCluster cluster;
     private final BrokerWatch brokers;
     private final MoveWatch ongoing;
+    private final MoveAdmission admission;
     private final LongAdder started;
     private final long originNanos;
     private final Map<TopicPartition, PlannedMove> plan = new LinkedHashMap<>();
@@ -59,8 +66,7 @@ final class Balancer {
     private @Nullable Basis basis;
     private long plannedIndex;
     private long nextPlanMs;
-    private Set<Integer> full = Set.of();
-    private long nextDiskCheckMs;
+
     private long activeSinceMs;
 
     /** Whether the plan is being carried out. A new one would cost time, and could undo half of a chain of moves. */
@@ -77,6 +83,7 @@ final class Balancer {
         this.cluster = cluster;
         this.brokers = new BrokerWatch(config);
         this.ongoing = new MoveWatch(node, cluster);
+        this.admission = new MoveAdmission(cluster, config.maxDiskPercent());
         this.originNanos = node.clock().nanos();
         this.started = Meters.counter(node.metrics(), "jofka.balance.moves.started", "Moves that the balancer started");
         gauge("jofka.balance.moves.proposed", "Planned moves that have not started", BalanceStatus::proposed);
@@ -122,20 +129,20 @@ final class Balancer {
 
     private BalanceStatus balance(ClusterImage image, String mode, Map<TopicPartition, PartitionImage> moving) {
         boolean auto = mode.equals(BalanceState.AUTO);
+        var _ = updatePlan(image);
+        admission.refresh(image, !plan.isEmpty() || !moving.isEmpty(), nowMs());
         boolean current = updatePlan(image);
-        if (!(plan.isEmpty() && full.isEmpty()) && nowMs() >= nextDiskCheckMs) {
-            full = cluster.fullBrokers(image);
-            nextDiskCheckMs = nowMs() + DISK_CHECK_MS;
-            current = updatePlan(image);
-        }
         Optional<String> unsafe = brokers.holdsAll(image, survey.holders());
         Optional<String> holdsAll = unsafe.or(
                 () -> when(nowMs() - activeSinceMs < config.settleMs(), "The controller has just been elected"));
         Optional<String> hold = holdsAll.or(() -> brokers.holdsSpreading(survey.holders()));
         int begun = 0;
         if (auto && unsafe.isEmpty()) {
-            ongoing.review(image, moving, nowMs());
-            begun = current && holdsAll.isEmpty() ? start(next(image, moving.values(), hold.isEmpty())) : 0;
+            ongoing.review(image, moving, admission.limits().full(), nowMs());
+            raiseMinInSync(image);
+            begun = current && holdsAll.isEmpty()
+                    ? start(image, admission.admit(image, next(image, moving.values(), hold.isEmpty()), moving))
+                    : 0;
         } else {
             ongoing.forget();
         }
@@ -154,7 +161,7 @@ final class Balancer {
                 .allMatch(id -> image.node(id).filter(NodeImage::isUsable).isPresent());
         Optional<String> stale = when(!current || plannedIndex != survey.changedIndex(), "The plan is being updated");
         Optional<String> waitsFor =
-                hold.filter(_ -> !plan.isEmpty() || !allUsable).or(() -> stale).or(this::obstacle);
+                hold.filter(_ -> !plan.isEmpty() || !allUsable).or(() -> stale).or(() -> obstacle(image));
         if (plan.isEmpty() && stale.isEmpty() && movesOfRun > 0) {
             node.events()
                     .publish("balance.finished", "The balancer has finished its moves", Map.of("moves", movesOfRun));
@@ -163,16 +170,31 @@ final class Balancer {
         return view(mode, waitsFor.isPresent() ? "waiting" : "balanced", waitsFor, 0);
     }
 
+    /** An internal topic that has grown gets the setting with which it would have been created. */
+    private void raiseMinInSync(ClusterImage image) {
+        for (TopicImage topic : image.topics()) {
+            if (topic.internal()
+                    && "1".equals(topic.configs().get("min.insync.replicas"))
+                    && topic.partitions().stream()
+                            .allMatch(partition ->
+                                    !partition.isMoving() && partition.isr().size() >= InternalTopic.MAX_REPLICAS)) {
+                cluster.setMinInSyncReplicas(topic, 2);
+            }
+        }
+    }
+
     /** Returns whether the plan can be used. */
     private boolean updatePlan(ClusterImage image) {
         long beforeMs = nowMs();
-        Set<Integer> closed = new HashSet<>(full);
+        Set<Integer> closed = new HashSet<>(admission.limits().full());
         closed.addAll(ongoing.resting(beforeMs));
-        Basis now = new Basis(List.copyOf(image.nodes()), brokers.gone(), closed, survey.shape());
+        Basis now = new Basis(List.copyOf(image.nodes()), brokers.gone(), closed, admission.limits(), survey.shape());
         boolean outdated = !now.equals(basis) || (!working && plannedIndex != survey.changedIndex());
         if (outdated && beforeMs >= nextPlanMs) {
             plan.clear();
-            BalancePlanner.plan(image, now.gone(), closed).forEach(move -> plan.put(move.id(), move));
+            BalancePlanner.plan(
+                            image, now.gone(), closed, (id, to) -> now.limits().allows(image, id, to))
+                    .forEach(move -> plan.put(move.id(), move));
             basis = now;
             plannedIndex = survey.changedIndex();
             nextPlanMs = beforeMs + PLANNING_PAUSE * (nowMs() - beforeMs);
@@ -181,13 +203,13 @@ final class Balancer {
     }
 
     /** The planned moves that can start now. */
-    private List<Move> next(ClusterImage image, Collection<PartitionImage> moving, boolean maySpread) {
+    private List<PlannedMove> next(ClusterImage image, Collection<PartitionImage> moving, boolean maySpread) {
         Map<Integer, Integer> receiving = new HashMap<>();
         // a move without a leader copies nothing, and may never end
         moving.stream()
                 .filter(partition -> partition.leader() >= 0)
                 .forEach(partition -> partition.adding().forEach(to -> receiving.merge(to, 1, Integer::sum)));
-        List<Move> moves = new ArrayList<>();
+        List<PlannedMove> moves = new ArrayList<>();
         for (PlannedMove move : plan.values()) {
             boolean replaces = move.reason() == Reason.REPLACE;
             if (moves.size() == MOVES_PER_TICK || !(replaces || maySpread)) {
@@ -200,7 +222,7 @@ final class Balancer {
                         && partition.leader() >= 0
                         && (replaces || partition.isr().containsAll(move.from()))) {
                     move.adding().forEach(to -> receiving.merge(to, 1, Integer::sum));
-                    moves.add(new Move(move.id(), Optional.of(move.to()), partition.partitionEpoch()));
+                    moves.add(move);
                 }
             }
         }
@@ -217,7 +239,13 @@ final class Balancer {
     }
 
     /** Returns how many have started. The others stay in the plan. */
-    private int start(List<Move> moves) {
+    private int start(ClusterImage image, List<PlannedMove> admitted) {
+        List<Move> moves = admitted.stream()
+                .map(move -> new Move(
+                        move.id(),
+                        Optional.of(move.to()),
+                        image.partition(move.id()).orElseThrow().partitionEpoch()))
+                .toList();
         int planned = plan.size();
         List<Outcome<List<Integer>>> outcomes = moves.isEmpty() ? List.of() : cluster.submit(moves);
         for (int i = 0; i < moves.size(); i++) {
@@ -245,17 +273,17 @@ final class Balancer {
     }
 
     /** What is left to do although nothing moves. */
-    private Optional<String> obstacle() {
+    private Optional<String> obstacle(ClusterImage image) {
         return Stream.of(
                         plan.values().stream()
                                 .limit(1)
-                                .map(move -> move.topic() + "-" + move.id().partition()
-                                        + " has no leader, or a replica that is not in sync"),
-                        full.stream()
-                                .map(id -> "Node " + id + " gets no replicas: its disk is offline or more than "
-                                        + config.maxDiskPercent() + " % full"),
+                                .map(
+                                        move -> move.topic() + "-" + move.id().partition()
+                                                + " has no leader, or a replica that is not in sync, or its new broker has not confirmed that it fits"),
+                        admission.obstacles(image),
                         ongoing.resting(nowMs()).stream()
-                                .map(id -> "Node " + id + " gets no replicas for ten minutes: a move to it stalled"),
+                                .map(id -> "Node " + id
+                                        + " gets no replicas for ten minutes: a move to it stalled or filled its disk"),
                         brokers.gone().stream()
                                 .filter(survey.holders()::contains)
                                 .map(id -> "Node " + id

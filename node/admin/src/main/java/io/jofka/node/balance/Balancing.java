@@ -3,6 +3,7 @@ package io.jofka.node.balance;
 import io.jofka.api.model.BalanceStatus;
 import io.jofka.node.common.Network;
 import io.jofka.node.rest.JsonBroadcast;
+import io.jofka.node.server.Extensions;
 import io.jofka.node.server.Platform;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,9 +33,10 @@ public final class Balancing implements AutoCloseable {
     /** The tick that all current requests for the status wait for. */
     private final AtomicReference<@Nullable CompletableFuture<Boolean>> refresh = new AtomicReference<>();
 
-    public Balancing(Platform platform, BalanceConfig config) {
+    public Balancing(Platform platform, Extensions extensions, BalanceConfig config) {
         this.platform = platform;
-        this.balancer = new Balancer(platform.node(), config, new PlatformCluster(platform, config.maxDiskPercent()));
+        this.balancer = new Balancer(
+                platform.node(), config, new PlatformCluster(platform, extensions, config.maxDiskPercent()));
         platform.net()
                 .serve(
                         STATUS,

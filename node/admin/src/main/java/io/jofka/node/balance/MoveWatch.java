@@ -20,7 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 
-/** Cancels automatic moves that are no longer needed or make no progress. Confined to the balancer's thread. */
+/** Cancels automatic moves that are no longer needed, fill a disk or make no progress. Confined to the balancer's thread. */
 final class MoveWatch {
     static final long STALL_MS = 600_000;
     private static final long CHECK_MS = 10_000;
@@ -63,7 +63,7 @@ final class MoveWatch {
         watched.clear();
     }
 
-    void review(ClusterImage image, Map<TopicPartition, PartitionImage> moving, long nowMs) {
+    void review(ClusterImage image, Map<TopicPartition, PartitionImage> moving, Set<Integer> full, long nowMs) {
         Map<TopicPartition, PartitionImage> own = new LinkedHashMap<>(moving);
         own.entrySet().removeIf(move -> !isAutomatic(image, move.getKey().topicId(), move.getValue()));
         watched.keySet().retainAll(own.keySet());
@@ -81,14 +81,18 @@ final class MoveWatch {
                 move = new Watched(move.adding(), move.replacing(), copied, nowMs);
             }
             watched.put(id, move);
+            List<Integer> behind = partition.adding().stream()
+                    .filter(node -> !partition.isr().contains(node))
+                    .toList();
+            List<Integer> filled = behind.stream().filter(full::contains).toList();
             if (move.replacing()
                     && partition.isr().containsAll(partition.removing())
                     && !anyNode(image, partition.removing(), NodeImage::fenced)) {
                 cancel(image, id, partition, "the replicas on " + partition.removing() + " are in sync again");
+            } else if (!filled.isEmpty()) {
+                filled.forEach(node -> stalledMs.put(node, nowMs));
+                cancel(image, id, partition, "the disks of " + filled + " are too full");
             } else if (due && nowMs - move.sinceMs() >= STALL_MS) {
-                List<Integer> behind = partition.adding().stream()
-                        .filter(node -> !partition.isr().contains(node))
-                        .toList();
                 behind.forEach(node -> stalledMs.put(node, nowMs));
                 cancel(image, id, partition, "the replicas on " + behind + " copied nothing for ten minutes");
             }

@@ -5,11 +5,17 @@ import io.jofka.node.broker.ReplicaDescriptions.Led;
 import io.jofka.node.broker.ReplicaDescriptions.LogDirectory;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.controller.TopicAdmin.ConfigChange;
+import io.jofka.node.controller.TopicAdmin.ConfigOp;
+import io.jofka.node.controller.TopicAdmin.Resource;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataCommand.Move;
 import io.jofka.node.metadata.MetadataCommand.MoveReplicas;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.metadata.TierTables;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.server.Extensions;
 import io.jofka.node.server.Platform;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -17,10 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Gives the balancer the services of a running node. */
-record PlatformCluster(Platform platform, int maxDiskPercent) implements BalancedCluster {
+record PlatformCluster(Platform platform, Extensions extensions, int maxDiskPercent) implements BalancedCluster {
     private static final int COMMAND_MS = 10_000;
 
     @Override
@@ -33,20 +41,62 @@ record PlatformCluster(Platform platform, int maxDiskPercent) implements Balance
     }
 
     @Override
-    public Set<Integer> fullBrokers(ClusterImage image) {
-        var asked = image.nodes().stream()
+    public Map<Integer, Long> freeBytes(ClusterImage image) {
+        Map<Integer, Long> free = new HashMap<>();
+        askUsable(image, platform.partitions().replicas()::directories)
+                .forEach((node, answer) -> answer.join()
+                        .orElse(List.of())
+                        .forEach(directory -> free.merge(node, freeBytes(directory), Math::min)));
+        return free;
+    }
+
+    private long freeBytes(LogDirectory directory) {
+        if (!directory.online()) {
+            return -1;
+        }
+        // some file systems do not tell their size
+        return directory.usableBytes() < 0
+                ? Long.MAX_VALUE
+                : directory.usableBytes() - directory.totalBytes() / 100 * (100 - maxDiskPercent);
+    }
+
+    private static <T> Map<Integer, CompletableFuture<T>> askUsable(
+            ClusterImage image, Function<Integer, CompletableFuture<T>> question) {
+        return image.nodes().stream()
                 .filter(NodeImage::isUsable)
                 .map(NodeImage::id)
-                .collect(Collectors.toMap(id -> id, platform.partitions().replicas()::directories));
-        asked.values()
-                .removeIf(answer -> answer.join().orElse(List.of()).stream().noneMatch(this::isFull));
+                .collect(Collectors.toMap(id -> id, question));
+    }
+
+    @Override
+    public Set<Integer> brokersWithoutStore(ClusterImage image) {
+        if (TierTables.keys(image, TierTables.TOPIC).isEmpty()) {
+            return Set.of();
+        }
+        var asked = askUsable(image, extensions::isStoreReady);
+        asked.values().removeIf(CompletableFuture::join);
         return asked.keySet();
     }
 
-    private boolean isFull(LogDirectory directory) {
-        return !directory.online()
-                || (directory.usableBytes() >= 0
-                        && 100.0 * directory.usableBytes() < (100.0 - maxDiskPercent) * directory.totalBytes());
+    @Override
+    public Map<TopicPartition, Long> sizes(List<TopicPartition> partitions) {
+        Iterator<Optional<Led>> answers =
+                platform.partitions().replicas().led(partitions).iterator();
+        Map<TopicPartition, Long> sizes = new HashMap<>();
+        partitions.forEach(id -> answers.next().ifPresent(led -> sizes.put(id, led.sizeBytes())));
+        return sizes;
+    }
+
+    @Override
+    public void setMinInSyncReplicas(TopicImage topic, int replicas) {
+        ConfigOp set = new ConfigOp(ConfigOp.Kind.SET, "min.insync.replicas", Integer.toString(replicas));
+        ConfigChange change =
+                new ConfigChange(Resource.TOPIC, topic.name(), List.of(set), Optional.of(topic.changedIndex()));
+        // a refused change is tried again with the next image
+        var _ = platform.metadata()
+                .topics()
+                .alterConfigs(List.of(change), false, COMMAND_MS)
+                .join();
     }
 
     @Override

@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThanOrEqualTo;
 
+import com.google.protobuf.ByteString;
 import io.jofka.node.balance.plan.BalancePlanner;
 import io.jofka.node.balance.plan.PlannedMove;
 import io.jofka.node.common.TopicPartition;
@@ -20,11 +21,14 @@ import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.metadata.TierTables;
+import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.decide.MachineFixture;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
@@ -184,11 +188,61 @@ final class BalancerTest {
 
     @Test
     void aFullBrokerGetsNothingUntilItHasRoom() {
-        cluster.full.add(4);
+        cluster.capacities.put(4, -1L);
         waits(100, "more than 90 % full");
-        cluster.full.clear();
+        cluster.capacities.clear();
         cluster.runUntilBalanced();
         assertThat(cluster.replicasOn(4), is(9));
+    }
+
+    @Test
+    void aSmallDiskGetsOnlyWhatFits() {
+        cluster.sizes.put("t", 40L);
+        cluster.capacities.put(4, 100L);
+        cluster.run(600);
+        assertThat(cluster.replicasOn(4), is(2));
+        waits(100, "does not fit on node 4");
+        cluster.sizes.put("t", 10L);
+        cluster.runUntilBalanced();
+        assertThat(cluster.replicasOn(4), is(9));
+    }
+
+    @Test
+    void aMoveThatFillsItsDiskIsCancelled() {
+        cluster.slow.add(4);
+        cluster.progresses = true;
+        cluster.run(100);
+        assertThat(cluster.replicasOn(4), is(4));
+        cluster.capacities.put(4, -1L);
+        cluster.run(20);
+        assertThat(cluster.replicasOn(4), is(0));
+    }
+
+    @Test
+    void aBrokerGetsTieredPartitionsOnlyWhenItsStoreIsReady() {
+        kit.run(new MetadataCommand.ChangeTable(
+                TierTables.STATE, 0, Map.of(TierTables.GENERATION, Optional.of(ByteString.copyFromUtf8("g")))));
+        cluster.configure("t", "remote.storage.enable", "true");
+        cluster.withoutStore.add(4);
+        waits(200, "Node 4 gets no tiered partitions");
+        cluster.withoutStore.clear();
+        cluster.runUntilBalanced();
+        assertThat(cluster.replicasOn(4), is(9));
+    }
+
+    @Test
+    void anInternalTopicGrowsToThreeReplicasAndThenNeedsTwo() {
+        String offsets = "__consumer_offsets";
+        kit.create(kit.topic(offsets, 8, 1));
+        cluster.configure(offsets, "min.insync.replicas", "1");
+        cluster.slow.add(4);
+        cluster.run(100);
+        assertThat(kit.image.topic(offsets).orElseThrow().configs().get("min.insync.replicas"), is("1"));
+        cluster.slow.clear();
+        cluster.runUntilBalanced();
+        TopicImage grown = kit.image.topic(offsets).orElseThrow();
+        grown.partitions().forEach(partition -> assertThat(partition.isr().size(), is(3)));
+        assertThat(grown.configs().get("min.insync.replicas"), is("2"));
     }
 
     @Test
@@ -238,7 +292,7 @@ final class BalancerTest {
                     id, new PartitionImage(i % perTopic, nodes, nodes, List.of(), i % 6, 0, 0)));
         }
         ClusterImage image = ImageRecords.image(records, 1, 1);
-        List<PlannedMove> plan = BalancePlanner.plan(image, Set.of(), Set.of());
+        List<PlannedMove> plan = BalancePlanner.plan(image, Set.of(), Set.of(), (_, _) -> true);
         assertThat(
                 plan.stream().mapToInt(move -> move.adding().size()).sum(),
                 both(greaterThan(148_000)).and(lessThanOrEqualTo(150_000)));

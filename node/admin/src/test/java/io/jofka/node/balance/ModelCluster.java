@@ -26,6 +26,7 @@ import io.jofka.node.sim.SimulatedClock;
 import io.jofka.node.sim.SimulatedSeed;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +38,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The real controller and balancer over brokers that copy at random speed. Checks each automatic move. */
@@ -45,7 +47,13 @@ final class ModelCluster implements BalancedCluster {
 
     final MachineFixture kit = new MachineFixture().nodes(0);
     final List<String> events = new ArrayList<>();
-    final Set<Integer> full = new HashSet<>();
+    final Set<Integer> withoutStore = new HashSet<>();
+
+    /** Bytes that brokers can hold; the others have no limit. */
+    final Map<Integer, Long> capacities = new HashMap<>();
+
+    /** Bytes of each partition, by topic; the others have one. */
+    final Map<String, Long> sizes = new HashMap<>();
 
     /** Brokers whose replicas never get in sync. */
     final Set<Integer> slow = new HashSet<>();
@@ -193,18 +201,25 @@ final class ModelCluster implements BalancedCluster {
                 check(
                         before.partition(move.partition()).orElseThrow(),
                         kit.image.partition(move.partition()).orElseThrow(),
-                        before.index() > decidedOn.index());
+                        before.index() > decidedOn.index(),
+                        before.topic(move.partition().topicId()).orElseThrow().internal());
             }
         }
         return outcomes;
     }
 
-    private void check(PartitionImage before, PartitionImage after, boolean raced) {
+    private void check(PartitionImage before, PartitionImage after, boolean raced, boolean mayGrow) {
         moves++;
         copies += after.adding().size();
         assertThat("overwrites a move", before.isMoving(), is(false));
         assertThat(before.leader(), is(not(-1)));
-        assertThat(after.target(), hasSize(before.replicas().size()));
+        assertThat(after.target(), hasSize(mayGrow ? 3 : before.replicas().size()));
+        after.adding().stream()
+                .filter(capacities::containsKey)
+                .forEach(to -> assertThat(
+                        "fits",
+                        bytesOn(to, PartitionImage::replicas),
+                        lessThanOrEqualTo(capacities.getOrDefault(to, 0L))));
         if (after.target().stream().anyMatch(id -> after.isr().contains(id) && node(id).isUsable())) {
             assertThat("a replica that stays leads", after.target(), hasItem(after.leader()));
         }
@@ -232,8 +247,47 @@ final class ModelCluster implements BalancedCluster {
     }
 
     @Override
-    public Set<Integer> fullBrokers(ClusterImage image) {
-        return Set.copyOf(full);
+    public Map<Integer, Long> freeBytes(ClusterImage image) {
+        Map<Integer, Long> free = new HashMap<>();
+        image.nodes()
+                .forEach(node -> free.put(
+                        node.id(),
+                        capacities.containsKey(node.id())
+                                ? capacities.get(node.id()) - bytesOn(node.id(), PartitionImage::isr)
+                                : Long.MAX_VALUE));
+        return free;
+    }
+
+    private long bytesOn(int node, Function<PartitionImage, List<Integer>> holders) {
+        return partitions().entrySet().stream()
+                .filter(partition -> holders.apply(partition.getValue()).contains(node))
+                .mapToLong(partition -> size(partition.getKey()))
+                .sum();
+    }
+
+    private long size(TopicPartition id) {
+        return sizes.getOrDefault(kit.image.topic(id.topicId()).orElseThrow().name(), 1L);
+    }
+
+    @Override
+    public Set<Integer> brokersWithoutStore(ClusterImage image) {
+        return Set.copyOf(withoutStore);
+    }
+
+    @Override
+    public Map<TopicPartition, Long> sizes(List<TopicPartition> partitions) {
+        return partitions.stream().collect(Collectors.toMap(id -> id, this::size));
+    }
+
+    @Override
+    public void setMinInSyncReplicas(TopicImage topic, int replicas) {
+        configure(topic.name(), "min.insync.replicas", Integer.toString(replicas));
+    }
+
+    void configure(String topic, String key, String value) {
+        var set = new MetadataCommand.ConfigOp(MetadataCommand.ConfigOp.Kind.SET, key, value);
+        kit.run(new MetadataCommand.AlterConfigs(
+                List.of(new MetadataCommand.ConfigChange(true, topic, List.of(set), Optional.empty()))));
     }
 
     @Override

@@ -23,9 +23,9 @@ import java.util.concurrent.TimeoutException;
 
 /** A topic in which nodes store state of their own: created on first use, with up to three replicas. Thread-safe. */
 public final class InternalTopic {
-    private static final int MAX_REPLICAS = 3;
+    public static final int MAX_REPLICAS = 3;
     /**
-     * Maximum wait for expected nodes that have not registered yet: a topic keeps the number of replicas it was created with.
+     * Maximum wait for expected nodes that have not registered yet: the balancer adds replicas only later.
      */
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
 

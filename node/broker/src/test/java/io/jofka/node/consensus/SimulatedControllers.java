@@ -87,7 +87,7 @@ public final class SimulatedControllers {
 
     /** Whether another disk may be lost: what a majority has lost is lost. */
     public boolean areSettled() {
-        return quorum.nodes.stream().allMatch(node -> node.disk.membership == MetadataFolder.Membership.SETTLED);
+        return quorum.hasAllDisks();
     }
 
     /** Who leads the newest term, as far as a node knows that it does; -1 for nobody. */

@@ -1,38 +1,47 @@
 package io.jofka.node.consensus;
 
-import java.util.OptionalInt;
-import org.apache.kafka.raft.LeaderAndEpoch;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 
 /**
  * How far a voter that lost its disk must catch up before it votes again: to the end of a leader's log, as reported by
  * that leader after the loss. Everything that the voter had acknowledged in an earlier incarnation is below that
- * offset, even if the leader has not counted it yet. The high watermark known to a follower is not sufficient, because
- * it never exceeds the end of the follower's own log. Not thread-safe.
+ * offset, even if the leader has not counted it yet.
+ *
+ * @param voters the voter set on which all answers agree
  */
-final class CatchUpTarget {
-    private final int minTerm;
-    private int term = -1;
-    private long end;
-
-    /** @param minTerm latest term known to any other voter */
-    CatchUpTarget(int minTerm) {
-        this.minTerm = minTerm;
-    }
-
-    /** The leader whose log end offset is still needed; empty if none is. */
-    OptionalInt leaderToQuery(RaftReplica running) {
-        LeaderAndEpoch leader = running.client().leaderAndEpoch();
-        return leader.epoch() >= minTerm && leader.epoch() != term ? leader.leaderId() : OptionalInt.empty();
-    }
-
-    void update(int node, VoterHistory history) {
-        if (history.leader() == node && history.term() >= minTerm) {
-            term = history.term();
-            end = history.logEnd();
+record CatchUpTarget(int term, long end, Map<Integer, UUID> voters) {
+    /**
+     * Empty unless all other voters have answered, only a minority has lost its disks, the others have the same voter set,
+     * and one of them leads the latest term that any of them knows.
+     */
+    static Optional<CatchUpTarget> of(int self, Map<Integer, UUID> voters, Map<Integer, VoterHistory> answers) {
+        int lost = 0;
+        for (int node : voters.keySet()) {
+            VoterHistory answer = answers.get(node);
+            if (node == self || (answer != null && answer.past() != VoterHistory.Past.HISTORY)) {
+                lost++;
+            } else if (answer == null
+                    || answer.details()
+                            .filter(known -> !known.voters().equals(voters))
+                            .isPresent()) {
+                return Optional.empty();
+            }
         }
+        if (2 * lost > voters.size()) {
+            return Optional.empty();
+        }
+        int term = answers.values().stream().mapToInt(VoterHistory::term).max().orElse(0);
+        return answers.entrySet().stream()
+                .filter(answer -> answer.getValue().leader() == answer.getKey()
+                        && answer.getValue().term() == term)
+                .findFirst()
+                .map(leader -> new CatchUpTarget(term, leader.getValue().logEnd(), voters));
     }
 
-    boolean isDone(RaftReplica running) {
-        return term >= 0 && running.hasAllOf(term, end);
+    boolean isOutdated(RaftReplica running) {
+        return running.client().leaderAndEpoch().epoch() > term
+                || !running.voters().equals(voters);
     }
 }

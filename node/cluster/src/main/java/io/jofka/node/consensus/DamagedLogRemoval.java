@@ -22,15 +22,14 @@ final class DamagedLogRemoval {
     /** Returns the folder with the membership that it has afterwards. */
     static MetadataFolder run(RaftConfig config, MetadataFolder folder, EventSink events) {
         // the others need a majority of their own to elect the leader that it catches up with
-        boolean replaceable = !config.votersMayChange()
-                && (!config.isVoter() || config.otherVoters().size() >= 2);
+        boolean replaceable = !config.isVoter() || config.otherVoters().size() >= 2;
         try {
             Optional<String> damage = replaceable ? damage(folder) : Optional.empty();
             if (damage.isEmpty()) {
                 removeSpareSnapshots(folder, events);
                 return folder;
             }
-            MetadataFolder lost = config.isVoter() ? folder.with(MetadataFolder.Membership.LOST) : folder;
+            MetadataFolder lost = folder.with(MetadataFolder.Membership.LOST);
             Path aside = moveAside(folder);
             String sentence = "The metadata log is damaged (" + damage.get() + "). It was moved to " + aside
                     + " and is fetched again from the controllers.";

@@ -29,7 +29,7 @@ record EngineListener(MetadataLog.Listener listener, PendingCommits waiting) imp
         }
     }
 
-    private static List<MetadataLog.Committed> numbered(Batch<byte[]> batch) {
+    static List<MetadataLog.Committed> numbered(Batch<byte[]> batch) {
         List<MetadataLog.Committed> records = new ArrayList<>(batch.records().size());
         long index = batch.baseOffset();
         for (byte[] record : batch.records()) {

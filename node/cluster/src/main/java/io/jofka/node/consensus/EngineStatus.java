@@ -24,11 +24,11 @@ final class EngineStatus {
 
     private EngineStatus() {}
 
-    static QuorumView of(RaftReplica replica, RaftConfig config, MetadataFolder folder, Clock clock) {
+    static QuorumView of(RaftReplica replica, RaftConfig config, Clock clock) {
         int nodeId = config.nodeId();
         KafkaRaftClient<byte[]> client = replica.client();
         LeaderAndEpoch leader = client.leaderAndEpoch();
-        Known members = leader.isLeader(nodeId) ? described(client, clock) : configured(config, folder);
+        Known members = leader.isLeader(nodeId) ? described(client, clock) : inLog(replica);
         return new QuorumView(
                 nodeId,
                 leader.epoch(),
@@ -44,17 +44,10 @@ final class EngineStatus {
         private static final Known UNKNOWN = new Known(List.of(), List.of());
     }
 
-    private static Known configured(RaftConfig config, MetadataFolder folder) {
+    private static Known inLog(RaftReplica replica) {
         return new Known(
-                config.voters().stream()
-                        .map(node -> new QuorumView.Voter(
-                                node,
-                                node == config.nodeId()
-                                        ? folder.directoryId()
-                                        : VoterDirectory.directoryId(folder.clusterId(), node),
-                                -1,
-                                -1,
-                                -1))
+                replica.voters().entrySet().stream()
+                        .map(voter -> new QuorumView.Voter(voter.getKey(), voter.getValue(), -1, -1, -1))
                         .toList(),
                 List.of());
     }

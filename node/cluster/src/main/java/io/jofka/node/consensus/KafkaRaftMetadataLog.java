@@ -3,14 +3,19 @@ package io.jofka.node.consensus;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.EventSink;
 import io.jofka.node.common.Network;
+import io.jofka.node.common.PeriodicThread;
 import io.jofka.node.common.RandomSource;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.server.fault.FaultHandler;
@@ -38,6 +43,11 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
     private final PendingCommits waiting = new PendingCommits();
     private final ReentrantLock engineLock = new ReentrantLock();
     private volatile @Nullable RaftEngine engine;
+    private volatile @Nullable PeriodicThread membershipThread;
+
+    /** The voters while the engine restarts. */
+    private volatile List<Integer> lastVoters = List.of();
+
     private volatile boolean closed;
     private final AtomicInteger restarts = new AtomicInteger();
 
@@ -69,9 +79,9 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
                 throw new IllegalStateException("the metadata log is closing");
             }
             RaftEngine running = engine;
-            VoterHistory history =
-                    VoterHistory.of(folder.membership(), config.isVoter(), running == null ? null : running.replica());
-            return CompletableFuture.completedFuture(history.toBytes());
+            VoterHistory history = VoterHistory.of(
+                    folder.membership(), folder.identity(), config, running == null ? null : running.replica());
+            return CompletableFuture.completedFuture(history.answerTo(bytes));
         });
     }
 
@@ -79,49 +89,59 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
     public void start(Listener listener) {
         if (folder.membership().isClear()) {
             startEngine(listener);
-        } else {
-            Thread.ofPlatform().name("jofka-metadata-joining").daemon().start(() -> join(listener));
         }
+        AtomicBoolean hasFailed = new AtomicBoolean();
+        MembershipWatch watch = new MembershipWatch(config, net, clock, new Joining(listener), failure -> {
+            if (!closed && hasFailed.compareAndSet(false, true)) {
+                listener.failed(failure);
+            }
+        });
+        PeriodicThread thread = new PeriodicThread("jofka-metadata-membership", watch::tick);
+        membershipThread = thread;
+        thread.start();
     }
 
-    /** Finds out whether this voter may vote; until then it only follows. */
-    private void join(Listener listener) {
-        try {
-            VoterRecovery recovery = new VoterRecovery(config, net, clock, () -> closed);
-            switch (recovery.await(folder.membership() == MetadataFolder.Membership.LOST)) {
-                case VoterRecovery.Outcome.Closed _ -> {}
-                case VoterRecovery.Outcome.FirstStart(int term) -> {
-                    RaftReplica.skipVotes(new VoteFile(folder.directory()), term);
-                    folder = folder.with(MetadataFolder.Membership.SETTLED);
-                    startEngine(listener);
-                }
-                case VoterRecovery.Outcome.Guest _ -> {
-                    folder = folder.asGuest(random.nextUuid());
-                    LOGGER.log(
-                            System.Logger.Level.INFO,
-                            "this controller has no metadata, but the cluster has: it is an observer until you add it"
-                                    + " as a voter with POST /api/v1/raft/voters/{0}",
-                            Integer.toString(config.nodeId()));
-                    startEngine(listener);
-                }
-                case VoterRecovery.Outcome.Lost(int term) -> {
-                    LOGGER.log(
-                            System.Logger.Level.WARNING,
-                            "this voter has no metadata, but the cluster has: it does not vote until it has caught up"
-                                    + " with term {0}",
-                            term);
-                    folder = folder.with(MetadataFolder.Membership.LOST);
-                    startEngine(listener);
-                    if (recovery.awaitCaughtUp(term, () -> engine)) {
-                        restartEngine(listener, () -> folder = folder.with(MetadataFolder.Membership.SETTLED));
-                        LOGGER.log(System.Logger.Level.INFO, "this voter has caught up and can vote");
-                    }
-                }
-            }
-        } catch (RuntimeException e) {
-            if (!closed) {
-                listener.failed(e);
-            }
+    private final class Joining implements VoterRecovery.Host {
+        private final Listener listener;
+
+        Joining(Listener listener) {
+            this.listener = listener;
+        }
+
+        @Override
+        public MetadataFolder.Membership membership() {
+            return folder.membership();
+        }
+
+        @Override
+        public @Nullable RaftReplica replica() {
+            RaftEngine running = engine;
+            return running == null ? null : running.replica();
+        }
+
+        @Override
+        public void found(int term) {
+            restartEngine(listener, () -> {
+                RaftReplica.skipVotes(new VoteFile(folder.directory()), term);
+                folder = folder.with(MetadataFolder.Membership.SETTLED);
+            });
+        }
+
+        @Override
+        public void follow(long lineage) {
+            LOGGER.log(
+                    System.Logger.Level.INFO,
+                    "this node has no metadata, but the cluster has: it follows as an observer");
+            restartEngine(
+                    listener, () -> folder = folder.with(MetadataFolder.Membership.GUEST, random.nextUuid(), lineage));
+        }
+
+        @Override
+        public void resume(UUID directoryId) {
+            restartEngine(
+                    listener,
+                    () -> folder = folder.with(MetadataFolder.Membership.SETTLED, directoryId, folder.lineage()));
+            LOGGER.log(System.Logger.Level.INFO, "this voter has caught up and can vote");
         }
     }
 
@@ -129,9 +149,11 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
     private void restartEngine(Listener listener, Runnable whileStopped) {
         engineLock.lock();
         try {
-            stopEngine();
-            whileStopped.run();
-            startEngine(listener);
+            if (!closed) {
+                stopEngine();
+                whileStopped.run();
+                startEngine(listener);
+            }
         } finally {
             engineLock.unlock();
         }
@@ -168,7 +190,7 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
                         "The metadata in " + RaftEngine.logDirectory(folder) + " cannot be loaded: " + snapshot.get()
                                 + ". Restore the folder, or start with an empty one if other controllers have the log.");
             }
-            if (!config.votersMayChange() || e instanceof KafkaException) {
+            if (e instanceof KafkaException) {
                 throw e;
             }
             LOGGER.log(System.Logger.Level.WARNING, "ignoring the stored vote of this node", e);
@@ -187,10 +209,18 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
             }
         }
         boolean stateError = cause instanceof IllegalArgumentException || cause instanceof IllegalStateException;
-        boolean tolerated = config.votersMayChange() || folder.membership() == MetadataFolder.Membership.LOST;
-        if (stateError && tolerated && restarts.incrementAndGet() <= MAX_RESTARTS) {
+        RaftEngine failed = engine;
+        boolean isJoining = failed != null
+                && folder.membership() == MetadataFolder.Membership.GUEST
+                && config.isVoter()
+                && !failed.replica().votes();
+        if (stateError && (isJoining || restarts.incrementAndGet() <= MAX_RESTARTS)) {
             LOGGER.log(System.Logger.Level.WARNING, "restarting the Raft engine: {0}", cause.getMessage());
-            Thread.ofPlatform().name("jofka-metadata-restart").start(() -> restart(listener));
+            Thread.ofPlatform().name("jofka-metadata-restart").start(() -> {
+                // the others need a moment to elect a successor of the leader that this node was
+                LockSupport.parkNanos(isJoining ? TimeUnit.MILLISECONDS.toNanos(config.electionMs()) : 0);
+                restart(listener);
+            });
             return new IllegalStateException(message, cause);
         }
         if (!closed) {
@@ -202,12 +232,7 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
 
     private void restart(Listener listener) {
         try {
-            restartEngine(listener, () -> {
-                waiting.lost(Integer.MAX_VALUE, "the Raft engine was restarted");
-                if (folder.membership() == MetadataFolder.Membership.LOST) {
-                    new VoterRecovery(config, net, clock, () -> closed).await(true);
-                }
-            });
+            restartEngine(listener, () -> waiting.lost(Integer.MAX_VALUE, "the Raft engine was restarted"));
         } catch (RuntimeException e) {
             listener.failed(e);
         }
@@ -235,7 +260,23 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
         RaftEngine running = engine;
         return running == null
                 ? CompletableFuture.completedFuture(VoterOutcome.NOT_LEADER)
-                : VoterChanges.ask(running.replica(), folder.clusterId(), change);
+                : VoterChanges.ask(running.replica(), change);
+    }
+
+    @Override
+    public CompletableFuture<Optional<VoterChange>> nextVoter(Set<Integer> removed) {
+        RaftEngine running = engine;
+        return running == null
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : VoterPromotion.next(config, running.replica(), removed, net);
+    }
+
+    @Override
+    public List<Integer> voters() {
+        RaftEngine running = engine;
+        return running == null
+                ? lastVoters
+                : List.copyOf(running.replica().voters().keySet());
     }
 
     @Override
@@ -252,7 +293,7 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
         if (running == null) {
             return new QuorumView(config.nodeId(), 0, -1, 0, 0, List.of(), List.of(), Optional.empty());
         }
-        return EngineStatus.of(running.replica(), config, folder, clock);
+        return EngineStatus.of(running.replica(), config, clock);
     }
 
     @Override
@@ -297,6 +338,10 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
     public void close() {
         closed = true;
         stopEngine();
+        PeriodicThread thread = membershipThread;
+        if (thread != null) {
+            thread.close();
+        }
         waiting.lost(Integer.MAX_VALUE, "the node is shutting down");
         folder.unlock();
     }
@@ -306,8 +351,12 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
         try {
             RaftEngine running = engine;
             if (running != null) {
+                lastVoters = voters();
+                List<Integer> others = lastVoters.stream()
+                        .filter(node -> node != config.nodeId())
+                        .toList();
                 // keep the engine reachable while it waits for its successor to be elected
-                running.leave(new SuccessorCheck(config.otherVoters(), net));
+                running.leave(new SuccessorCheck(others, net));
                 engine = null;
                 running.close();
             }

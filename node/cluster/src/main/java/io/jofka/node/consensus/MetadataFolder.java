@@ -20,16 +20,22 @@ import java.util.UUID;
  * are rejected, so that metadata of different nodes is never mixed, or existing metadata treated as missing.
  */
 record MetadataFolder(
-        Path directory, String clusterId, int nodeId, UUID directoryId, Membership membership, FileChannel lock) {
+        Path directory,
+        String clusterId,
+        long lineage,
+        int nodeId,
+        UUID directoryId,
+        Membership membership,
+        FileChannel lock) {
     /** Whether the node may vote with the contents of this folder. */
     enum Membership {
-        /** The node may vote, or is not a voter. */
+        /** The folder has founded the cluster, or has taken the place of a lost one. */
         SETTLED,
         /** The folder is new; whether the cluster is new too is not known yet. */
         NEW,
-        /** The cluster has a history that this folder has lost: the node only follows until it has caught up. */
+        /** The cluster has a history that this folder has lost, so it needs a new directory id. */
         LOST,
-        /** The cluster has a history without this folder: the node only follows until it is added as a voter. */
+        /** The folder has joined an existing cluster under a new directory id, and votes if that id is added to the voters. */
         GUEST;
 
         /** Whether the engine can start without asking the other voters first. */
@@ -40,7 +46,11 @@ record MetadataFolder(
 
     private static final String FILE = "identity";
     private static final String FORMAT = "1";
-    private static final String LOCK = "lock";
+
+    /** Has a lineage, which earlier versions would ignore. */
+    private static final String RECOVERED_FORMAT = "2";
+
+    static final String LOCK = "lock";
 
     /** Opens the folder of the configured node, and formats it if it is empty. */
     static MetadataFolder open(RaftConfig config, RandomSource seed) {
@@ -104,9 +114,10 @@ record MetadataFolder(
         MetadataFolder made = new MetadataFolder(
                 config.directory(),
                 clusterId,
+                0,
                 config.nodeId(),
                 manyVoters ? VoterDirectory.directoryId(clusterId, config.nodeId()) : seed.nextUuid(),
-                manyVoters ? Membership.NEW : Membership.SETTLED,
+                config.isOnlyVoter() ? Membership.SETTLED : Membership.NEW,
                 lock);
         made.write(file);
         ChecksummedProperties.forceName(config.directory());
@@ -116,7 +127,10 @@ record MetadataFolder(
 
     private void write(Path file) throws IOException {
         Map<String, String> values = new LinkedHashMap<>();
-        values.put("format", FORMAT);
+        values.put("format", lineage == 0 ? FORMAT : RECOVERED_FORMAT);
+        if (lineage != 0) {
+            values.put("lineage", Long.toString(lineage));
+        }
         values.put("clusterId", clusterId);
         values.put("nodeId", Integer.toString(nodeId));
         values.put("directoryId", directoryId.toString());
@@ -126,7 +140,13 @@ record MetadataFolder(
 
     /** Returns the folder with another membership; durable on return. */
     MetadataFolder with(Membership newMembership) {
-        MetadataFolder changed = new MetadataFolder(directory, clusterId, nodeId, directoryId, newMembership, lock);
+        return with(newMembership, directoryId, lineage);
+    }
+
+    /** Returns the folder as another replica; durable on return. */
+    MetadataFolder with(Membership newMembership, UUID newDirectoryId, long newLineage) {
+        MetadataFolder changed =
+                new MetadataFolder(directory, clusterId, newLineage, nodeId, newDirectoryId, newMembership, lock);
         try {
             changed.write(directory.resolve(FILE));
         } catch (IOException e) {
@@ -135,37 +155,25 @@ record MetadataFolder(
         return changed;
     }
 
-    /** Returns the folder as that of a node unknown to the cluster; durable on return. */
-    MetadataFolder asGuest(UUID newDirectoryId) {
-        return new MetadataFolder(directory, clusterId, nodeId, newDirectoryId, Membership.GUEST, lock)
-                .with(Membership.GUEST);
-    }
-
     /** Whether the node votes with this folder from its first start on. */
     boolean mayVote(RaftConfig config) {
         return config.isVoter() && membership == Membership.SETTLED;
     }
 
-    /**
-     * The directory id for the engine: a folder that may not vote yet counts as a different replica than the voter
-     * (KIP-853).
-     */
-    UUID engineDirectoryId() {
-        return engineDirectoryId(directoryId, membership);
+    ReplicaIdentity identity() {
+        return new ReplicaIdentity(clusterId, lineage, directoryId);
     }
 
-    static UUID engineDirectoryId(UUID directoryId, Membership membership) {
-        return membership.isClear()
-                ? directoryId
-                : UUID.nameUUIDFromBytes(("lost/" + directoryId).getBytes(java.nio.charset.StandardCharsets.UTF_8));
+    static boolean isFormatted(Path directory) {
+        return Files.exists(directory.resolve(FILE));
     }
 
     private static MetadataFolder read(RaftConfig config, Path file, FileChannel lock) throws IOException {
         Path directory = config.directory();
         Map<String, String> values = ChecksummedProperties.read(file);
-        if (!FORMAT.equals(values.get("format"))) {
+        if (!FORMAT.equals(values.get("format")) && !RECOVERED_FORMAT.equals(values.get("format"))) {
             throw new UnusableMetadataFolderException("The folder " + directory + " has format " + values.get("format")
-                    + "; this version reads format " + FORMAT + ". Nothing was changed.");
+                    + "; this version reads formats " + FORMAT + " and " + RECOVERED_FORMAT + ". Nothing was changed.");
         }
         if (!Integer.toString(config.nodeId()).equals(values.get("nodeId"))) {
             throw new UnusableMetadataFolderException("The folder " + directory + " belongs to node "
@@ -174,12 +182,14 @@ record MetadataFolder(
         String clusterId = String.valueOf(values.get("clusterId"));
         if (!config.clusterId().isEmpty() && !config.clusterId().equals(clusterId)) {
             throw new UnusableMetadataFolderException("The folder " + directory + " belongs to the cluster " + clusterId
-                    + ", but this node is configured for " + config.clusterId() + ". Nothing was changed.");
+                    + ", but this node is configured for " + config.clusterId()
+                    + ". Nothing was changed. To keep its data, set jofka.cluster.id=" + clusterId + " on all nodes.");
         }
         try {
             return new MetadataFolder(
                     directory,
                     clusterId,
+                    Long.parseLong(values.getOrDefault("lineage", "0")),
                     config.nodeId(),
                     UUID.fromString(String.valueOf(values.get("directoryId"))),
                     Membership.valueOf(values.getOrDefault("membership", Membership.SETTLED.name())),

@@ -3,6 +3,7 @@ package io.jofka.node.consensus;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
@@ -32,11 +33,25 @@ public interface MetadataLog extends AutoCloseable {
     void transfer(int term, int successor);
 
     /**
-     * Adds or removes a voter; called on the leader. Completes when the change is committed. Only if the configuration
-     * allows it.
+     * Adds or removes a voter; called on the leader. Completes when the change is committed.
      */
     default CompletableFuture<VoterOutcome> changeVoter(VoterChange change) {
         throw new UnsupportedOperationException("changing voters is not supported");
+    }
+
+    /**
+     * On the leader: a listed controller that can become a voter now, because all listed ones run, have caught up and have
+     * the same list. Never fails.
+     *
+     * @param removed nodes that count as not listed
+     */
+    default CompletableFuture<Optional<VoterChange>> nextVoter(Set<Integer> removed) {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    /** The voters according to this node's log, in ascending order. Cheap. */
+    default List<Integer> voters() {
+        return status().voters().stream().map(QuorumView.Voter::nodeId).toList();
     }
 
     QuorumView status();

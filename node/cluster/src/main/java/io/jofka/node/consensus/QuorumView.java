@@ -26,4 +26,8 @@ public record QuorumView(
 
     /** The engine's latest snapshot: the last index it includes, and its term. */
     public record Checkpoint(long index, int term, long sizeBytes) {}
+
+    public QuorumView withoutLeader() {
+        return new QuorumView(nodeId, term, -1, logEndOffset, committedOffset, voters, observers, checkpoint);
+    }
 }

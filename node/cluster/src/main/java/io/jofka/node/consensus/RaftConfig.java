@@ -9,12 +9,11 @@ import java.util.List;
  * @param directory the metadata folder; created and formatted if it does not exist
  * @param nodeId id of this node, 0 or more; cannot change after the first start
  * @param clusterId id of the cluster, the same on all nodes; empty for a single node, which generates one
- * @param voters one or more voting nodes, in ascending order; a node that is not listed is an observer
+ * @param voters the listed controllers, in ascending order: the first voters of a new cluster, and later those that are to
+ *     become voters. The log says who votes
  * @param electionMs election timeout, 50 ms or more
  * @param fetchMs fetch timeout, 50 ms or more
  * @param segmentBytes size at which a new segment is rolled, 8 MiB or more
- * @param votersMayChange whether voters can be added and removed while the cluster is running; {@code voters} are then
- *     the initial voters and the nodes that may become voters (docs/internals/decisions/0020-fixed-voters.md)
  */
 public record RaftConfig(
         Path directory,
@@ -23,8 +22,10 @@ public record RaftConfig(
         List<Integer> voters,
         int electionMs,
         int fetchMs,
-        int segmentBytes,
-        boolean votersMayChange) {
+        int segmentBytes) {
+    /** Leaves room to add replacements to five voters before the old ones are removed. */
+    public static final int MAX_VOTERS = 7;
+
     private static final int LEAST_SEGMENT = 8 << 20;
 
     public RaftConfig {
@@ -38,7 +39,7 @@ public record RaftConfig(
     }
 
     public static RaftConfig defaults(Path directory, int nodeId) {
-        return new RaftConfig(directory, nodeId, "", List.of(nodeId), 1_000, 2_000, LEAST_SEGMENT, false);
+        return new RaftConfig(directory, nodeId, "", List.of(nodeId), 1_000, 2_000, LEAST_SEGMENT);
     }
 
     boolean isVoter() {
@@ -48,11 +49,6 @@ public record RaftConfig(
     /** Whether this node is the only voter. */
     boolean isOnlyVoter() {
         return voters.equals(List.of(nodeId));
-    }
-
-    /** Whether this node may become a voter while it is running. */
-    boolean mayJoin() {
-        return votersMayChange && isVoter();
     }
 
     List<Integer> otherVoters() {

@@ -75,22 +75,22 @@ final class RaftEngine implements AutoCloseable {
         log = openLog(config, logDirectory(folder), time, scheduler);
         replica = new RaftReplica(
                 config,
-                folder.clusterId(),
+                folder.identity(),
                 log,
                 time,
                 net,
                 elections,
                 channel -> new KafkaRaftClient<>(
                         OptionalInt.of(config.nodeId()),
-                        uuid(folder.engineDirectoryId()),
+                        uuid(folder.directoryId()),
                         new ByteSerde(),
                         channel,
                         log,
                         time,
                         expiration,
                         context,
-                        config.mayJoin(),
-                        folder.clusterId(),
+                        config.isVoter(),
+                        folder.identity().engineClusterId(),
                         VoterDirectory.bootstrap(config),
                         VoterDirectory.endpoints(config.nodeId()),
                         VoterDirectory.versions(),
@@ -105,7 +105,7 @@ final class RaftEngine implements AutoCloseable {
             throw e;
         }
         client.register(listener);
-        driver = new Driver(client, faults, context, config.votersMayChange() || !folder.mayVote(config));
+        driver = new Driver(client, faults, context);
     }
 
     static GuardedRaftLog openLog(RaftConfig config, Path directory, Time time, Scheduler scheduler) {
@@ -265,14 +265,12 @@ final class RaftEngine implements AutoCloseable {
      * Polls the engine. While no leader is known, the engine asks observers to poll again immediately, which would keep
      * a core busy.
      */
-    private static final class Driver extends KafkaRaftClientDriver<byte[]> {
+    private final class Driver extends KafkaRaftClientDriver<byte[]> {
         private static final long PAUSE_NANOS = 5_000_000;
-        private final boolean follows;
         private volatile boolean failed;
 
-        Driver(KafkaRaftClient<byte[]> client, FaultHandler faults, LogContext context, boolean follows) {
+        Driver(KafkaRaftClient<byte[]> client, FaultHandler faults, LogContext context) {
             super(client, "jofka-metadata-", faults, context);
-            this.follows = follows;
         }
 
         @Override
@@ -283,7 +281,7 @@ final class RaftEngine implements AutoCloseable {
                 failed = true;
                 throw e;
             }
-            if (follows && client().leaderAndEpoch().leaderId().isEmpty()) {
+            if (client().leaderAndEpoch().leaderId().isEmpty() && !replica.votes()) {
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
         }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -44,7 +45,7 @@ final class RaftReplica {
     private static final double FETCH_WAIT = 0.4;
 
     private final RaftConfig config;
-    private final String clusterId;
+    private final ReplicaIdentity identity;
     private final Time time;
     private final RaftLog log;
     private final ElectionObserver elections;
@@ -56,14 +57,14 @@ final class RaftReplica {
     /** @param engine creates the client for a channel */
     RaftReplica(
             RaftConfig config,
-            String clusterId,
+            ReplicaIdentity identity,
             RaftLog log,
             Time time,
             Network net,
             ElectionObserver elections,
             Function<NetworkChannel, KafkaRaftClient<byte[]>> engine) {
         this.config = config;
-        this.clusterId = clusterId;
+        this.identity = identity;
         this.log = log;
         this.time = time;
         this.elections = elections;
@@ -119,10 +120,7 @@ final class RaftReplica {
         RaftWire.Versioned request = RaftWire.readRequest(bytes);
         if (request.message() instanceof ApiVersionsRequestData) {
             return CompletableFuture.completedFuture(
-                    RaftWire.response(VoterDirectory.apiVersions(config.mayJoin()), request.version()));
-        }
-        if (!config.votersMayChange() && VoterChanges.isOne(request.message())) {
-            throw new IllegalArgumentException("changing voters is disabled");
+                    RaftWire.response(VoterDirectory.apiVersions(config.isVoter()), request.version()));
         }
         if (request.message() instanceof EndQuorumEpochRequestData end) {
             channel.resigned(end, config.nodeId());
@@ -160,20 +158,25 @@ final class RaftReplica {
             return false;
         }
         try (SnapshotWriter<byte[]> writer = created.get()) {
-            List<byte[]> batch = new ArrayList<>(SNAPSHOT_BATCH);
-            int bytes = 0;
-            while (records.hasNext()) {
-                batch.add(records.next());
-                bytes += batch.getLast().length;
-                if (batch.size() == SNAPSHOT_BATCH || bytes >= SNAPSHOT_BATCH_BYTES || !records.hasNext()) {
-                    writer.append(List.copyOf(batch));
-                    batch.clear();
-                    bytes = 0;
-                }
-            }
-            writer.freeze();
+            writeAll(writer, records);
         }
         return true;
+    }
+
+    /** Completes a snapshot with these records. */
+    static void writeAll(SnapshotWriter<byte[]> writer, Iterator<byte[]> records) {
+        List<byte[]> batch = new ArrayList<>(SNAPSHOT_BATCH);
+        int bytes = 0;
+        while (records.hasNext()) {
+            batch.add(records.next());
+            bytes += batch.getLast().length;
+            if (batch.size() == SNAPSHOT_BATCH || bytes >= SNAPSHOT_BATCH_BYTES || !records.hasNext()) {
+                writer.append(List.copyOf(batch));
+                batch.clear();
+                bytes = 0;
+            }
+        }
+        writer.freeze();
     }
 
     /** Resigns as leader of the term and asks the successor to stand for election first. */
@@ -197,9 +200,16 @@ final class RaftReplica {
 
     /** Whether the engine counts this node as a voter. */
     boolean votes() {
-        return config.votersMayChange()
-                ? client.voterNode(config.nodeId(), VoterDirectory.LISTENER).isPresent()
-                : config.isVoter();
+        return identity.directoryId().equals(voters().get(config.nodeId()));
+    }
+
+    /** Directory ids by node, from the last voter record of the log; it may not be committed yet. */
+    Map<Integer, UUID> voters() {
+        return EngineVoters.directories(EngineVoters.of(client));
+    }
+
+    ReplicaIdentity identity() {
+        return identity;
     }
 
     private MetadataLog.Role role(LeaderAndEpoch leader, int votedFor) {
@@ -213,25 +223,27 @@ final class RaftReplica {
         return stands ? MetadataLog.Role.CANDIDATE : MetadataLog.Role.FOLLOWER;
     }
 
-    /** This voter's answer to one with an empty metadata folder. */
     VoterHistory history() {
         boolean history = client.logEndOffset() > 0 || log.lastFetchedEpoch() > 0;
+        VoterHistory.Past past = history ? VoterHistory.Past.HISTORY : VoterHistory.Past.NONE;
         LeaderAndEpoch leader = client.leaderAndEpoch();
         return new VoterHistory(
-                history ? VoterHistory.Past.HISTORY : VoterHistory.Past.NONE,
+                votes() ? past : VoterHistory.Past.LOST,
                 leader.epoch(),
                 leader.leaderId().orElse(-1),
-                client.logEndOffset());
+                client.logEndOffset(),
+                Optional.of(new VoterHistory.Details(
+                        identity.lineage(), identity.directoryId(), config.voters(), voters())));
     }
 
     /**
-     * Whether the log matches that of the leader of the term up to the offset (exclusive), and the term is still
-     * current.
+     * Whether the log matches that of the target's leader, whose term is still current. The target must be committed: a
+     * candidate with another voter set, which was not asked, can then no longer win with a vote from before the loss.
      */
-    boolean hasAllOf(int term, long end) {
-        return client.leaderAndEpoch().epoch() == term
-                && client.logEndOffset() >= end
-                && log.lastFetchedEpoch() == term;
+    boolean hasReached(CatchUpTarget target) {
+        return client.leaderAndEpoch().epoch() == target.term()
+                && client.highWatermark().orElse(-1) >= target.end()
+                && log.lastFetchedEpoch() == target.term();
     }
 
     /**
@@ -251,7 +263,8 @@ final class RaftReplica {
                     "the leader of term {0}, node {1}, refuses connections: starting an election",
                     leader.epoch(),
                     node);
-            var _ = client.handle(RaftChannel.endOfTerm(clusterId, leader, config.voters(), time.milliseconds()));
+            var _ = client.handle(RaftChannel.endOfTerm(
+                    identity.engineClusterId(), leader, List.copyOf(voters().keySet()), time.milliseconds()));
         }
     }
 

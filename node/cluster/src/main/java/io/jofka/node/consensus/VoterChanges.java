@@ -4,9 +4,7 @@ import io.jofka.node.consensus.MetadataLog.VoterChange;
 import io.jofka.node.consensus.MetadataLog.VoterOutcome;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.common.message.AddRaftVoterRequestData;
 import org.apache.kafka.common.message.AddRaftVoterResponseData;
-import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
 import org.apache.kafka.common.message.RemoveRaftVoterResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -22,8 +20,8 @@ final class VoterChanges {
 
     private VoterChanges() {}
 
-    static CompletableFuture<VoterOutcome> ask(RaftReplica replica, String clusterId, VoterChange change) {
-        ApiMessage request = request(clusterId, change);
+    static CompletableFuture<VoterOutcome> ask(RaftReplica replica, VoterChange change) {
+        ApiMessage request = request(replica.identity().engineClusterId(), change);
         return replica.receive(RaftWire.request(request))
                 .thenApply(bytes -> outcome(RaftWire.readResponse(request.apiKey(), bytes)))
                 // an engine that stops or restarts does not respond
@@ -35,10 +33,6 @@ final class VoterChanges {
         return change.adds()
                 ? RaftUtil.addVoterRequest(clusterId, TIMEOUT_MS, key, VoterDirectory.endpoints(change.node()), true)
                 : RaftUtil.removeVoterRequest(clusterId, key);
-    }
-
-    static boolean isOne(ApiMessage request) {
-        return request instanceof AddRaftVoterRequestData || request instanceof RemoveRaftVoterRequestData;
     }
 
     static VoterOutcome outcome(ApiMessage answer) {

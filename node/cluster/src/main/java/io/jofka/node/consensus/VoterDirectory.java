@@ -2,6 +2,8 @@ package io.jofka.node.consensus;
 
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -12,6 +14,7 @@ import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.raft.Endpoints;
+import org.apache.kafka.raft.KafkaRaftClient;
 import org.apache.kafka.raft.ReplicaKey;
 import org.apache.kafka.raft.VoterSet;
 import org.apache.kafka.server.common.KRaftVersion;
@@ -25,6 +28,7 @@ import org.apache.kafka.snapshot.RecordsSnapshotWriter;
 final class VoterDirectory {
     static final ListenerName LISTENER = new ListenerName("PEER");
     private static final String HOST = "node-";
+    private static final int VOTERS_BYTES = 1_024;
 
     private VoterDirectory() {}
 
@@ -82,13 +86,19 @@ final class VoterDirectory {
 
     /** Writes the first snapshot of a new log. */
     static void write(VoterSet voters, RawSnapshotWriter checkpoint) {
+        write(voters, checkpoint, Collections.emptyIterator());
+    }
+
+    /** Writes a snapshot without a running engine. */
+    static void write(VoterSet voters, RawSnapshotWriter checkpoint, Iterator<byte[]> records) {
         try (RecordsSnapshotWriter<byte[]> writer = new RecordsSnapshotWriter.Builder()
                 .setTime(Time.SYSTEM)
+                .setMaxBatchSizeBytes(records.hasNext() ? KafkaRaftClient.MAX_BATCH_SIZE_BYTES : VOTERS_BYTES)
                 .setKraftVersion(KRaftVersion.KRAFT_VERSION_1)
                 .setVoterSet(Optional.of(voters))
                 .setRawSnapshotWriter(checkpoint)
                 .build(new ByteSerde())) {
-            writer.freeze();
+            RaftReplica.writeAll(writer, records);
         }
     }
 

@@ -1,25 +1,38 @@
 package io.jofka.node.consensus;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.jofka.node.common.Network;
+import io.jofka.node.consensus.proto.VoterDetails;
 import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a voter knows about the cluster's history. A voter with an empty folder asks for it, because it cannot
- * distinguish its first start from the loss of its disk.
+ * What a node knows about the quorum and its history. A node with an empty folder asks for it, because it cannot
+ * distinguish its first start from the loss of its disk; the leader asks before it adds a voter.
  *
- * @param term latest Raft term known to the voter
- * @param leader the leader of that term known to the voter; -1 if none
+ * @param term latest Raft term known to the node
+ * @param leader the leader of that term known to the node; -1 if none
  * @param logEnd its log end offset, exclusive
+ * @param details empty in the answers of versions whose voters were fixed
  */
-record VoterHistory(Past past, int term, int leader, long logEnd) {
+record VoterHistory(Past past, int term, int leader, long logEnd, Optional<Details> details) {
     private static final int SIZE = 1 + 2 * Integer.BYTES + Long.BYTES;
+    private static final int REQUEST_MS = 1_000;
 
     enum Past {
-        /** The log is empty: the voter has acknowledged nothing. */
+        /** The log is empty: the node has acknowledged nothing. */
         NONE(0),
-        /** The log has records. */
+        /** The node votes, and its log has records. */
         HISTORY(1),
-        /** The voter has lost its folder and does not know what it has acknowledged. */
+        /** The cluster has a history, but this folder does not vote, and cannot say what its node has acknowledged. */
         LOST(2);
 
         private final int code;
@@ -29,37 +42,89 @@ record VoterHistory(Past past, int term, int leader, long logEnd) {
         }
     }
 
+    /**
+     * @param listed the controllers in the node's settings
+     * @param voters directory ids by node, from the last voter record of its log
+     */
+    record Details(long lineage, UUID directoryId, List<Integer> listed, Map<Integer, UUID> voters) {}
+
     /** This node's answer; throws while it is unknown. {@code running} is null when no engine is running. */
-    static VoterHistory of(MetadataFolder.Membership membership, boolean isVoter, @Nullable RaftReplica running) {
-        if (membership == MetadataFolder.Membership.LOST || membership == MetadataFolder.Membership.GUEST || !isVoter) {
-            return new VoterHistory(Past.LOST, 0, -1, 0);
-        }
+    static VoterHistory of(
+            MetadataFolder.Membership membership,
+            ReplicaIdentity own,
+            RaftConfig config,
+            @Nullable RaftReplica running) {
         if (running != null) {
             return running.history();
         }
-        if (membership == MetadataFolder.Membership.SETTLED) {
+        if (membership.isClear()) {
             throw new IllegalStateException("the metadata log is not running");
         }
-        return new VoterHistory(Past.NONE, 0, -1, 0);
+        Past past = membership == MetadataFolder.Membership.NEW ? Past.NONE : Past.LOST;
+        return new VoterHistory(
+                past, 0, -1, 0, Optional.of(new Details(own.lineage(), own.directoryId(), config.voters(), Map.of())));
     }
 
-    byte[] toBytes() {
-        return ByteBuffer.allocate(SIZE)
+    /** Completes with the answers that have arrived within a second; never fails. */
+    static CompletableFuture<Map<Integer, VoterHistory>> request(Network net, Collection<Integer> nodes) {
+        Map<Integer, VoterHistory> answers = new ConcurrentSkipListMap<>();
+        return CompletableFuture.allOf(nodes.stream()
+                        .map(node -> net.call(node, Network.Call.STANDING, new byte[] {1}, REQUEST_MS)
+                                .thenAccept(bytes -> answers.put(node, of(bytes))))
+                        .toArray(CompletableFuture<?>[]::new))
+                .handle((_, _) -> answers);
+    }
+
+    long lineage() {
+        return details.map(Details::lineage).orElse(0L);
+    }
+
+    /** Earlier versions send an empty request, and cannot read the details. */
+    byte[] answerTo(byte[] request) {
+        byte[] more = details.filter(_ -> request.length > 0)
+                .map(VoterHistory::encode)
+                .orElse(new byte[0]);
+        return ByteBuffer.allocate(SIZE + more.length)
                 .put((byte) past.code)
                 .putInt(term)
                 .putInt(leader)
                 .putLong(logEnd)
+                .put(more)
                 .array();
+    }
+
+    private static byte[] encode(Details details) {
+        VoterDetails.Builder message = VoterDetails.newBuilder()
+                .setLineage(details.lineage())
+                .setDirectoryId(details.directoryId().toString())
+                .addAllListed(details.listed());
+        details.voters().forEach((node, directory) -> message.putVoters(node, directory.toString()));
+        return message.build().toByteArray();
     }
 
     /** @throws IllegalArgumentException if the bytes are not valid */
     static VoterHistory of(byte[] bytes) {
         for (Past past : Past.values()) {
-            if (bytes.length == SIZE && bytes[0] == past.code) {
-                ByteBuffer rest = ByteBuffer.wrap(bytes, 1, SIZE - 1);
-                return new VoterHistory(past, rest.getInt(), rest.getInt(), rest.getLong());
+            if (bytes.length >= SIZE && bytes[0] == past.code) {
+                ByteBuffer rest = ByteBuffer.wrap(bytes).position(1);
+                return new VoterHistory(past, rest.getInt(), rest.getInt(), rest.getLong(), decode(rest));
             }
         }
         throw new IllegalArgumentException("invalid voter history");
+    }
+
+    private static Optional<Details> decode(ByteBuffer rest) {
+        if (!rest.hasRemaining()) {
+            return Optional.empty();
+        }
+        try {
+            VoterDetails message = VoterDetails.parseFrom(rest);
+            Map<Integer, UUID> voters = new TreeMap<>();
+            message.getVotersMap().forEach((node, directory) -> voters.put(node, UUID.fromString(directory)));
+            return Optional.of(new Details(
+                    message.getLineage(), UUID.fromString(message.getDirectoryId()), message.getListedList(), voters));
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("invalid voter history", e);
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.jofka.node.controller;
 import io.jofka.api.fault.Fault;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** The Raft quorum of the metadata log. Thread-safe. */
@@ -12,6 +13,9 @@ public interface QuorumAdmin {
 
     /** A cheap summary of this node's engine state. */
     Pulse pulse();
+
+    /** Cheap. */
+    Controllers controllers();
 
     /**
      * The quorum as seen by its leader, or by this node if the leader does not respond. Works on any node; never fails.
@@ -58,6 +62,13 @@ public interface QuorumAdmin {
             long lagRecords,
             long lastFetchMsAgo,
             long lastCaughtUpMsAgo) {}
+
+    /**
+     * @param voters according to this node's log, in ascending order
+     * @param listed in this node's {@code server.cluster.peers}, in ascending order
+     * @param removed by an operator, and not added again
+     */
+    record Controllers(List<Integer> voters, List<Integer> listed, Set<Integer> removed) {}
 
     record Snapshot(long index, int term, long sizeBytes, String store, long takenAtMs) {}
 

@@ -30,7 +30,6 @@ class ConsensusSim {
     private static final List<Logger> QUIET =
             List.of(Logger.getLogger("io.jofka.node.consensus"), Logger.getLogger("org.apache.kafka"));
 
-    private static final Set<Mark> OF_FIXED_VOTERS = EnumSet.of(Mark.WIPED_VOTER_VOTES_AGAIN);
     private static final Set<Mark> OF_CHANGES = EnumSet.of(Mark.VOTER_ADDED, Mark.VOTER_REMOVED);
 
     @BeforeAll
@@ -54,22 +53,23 @@ class ConsensusSim {
                 EnumSet.complementOf(EnumSet.copyOf(OF_CHANGES)),
                 seed -> run(seed, false, Planted.NOTHING).marks.keySet(),
                 2,
-                5);
+                8);
     }
 
-    /** The door for changes of voters is shut; this keeps the guard behind it alive (docs/internals/decisions/0020-fixed-voters.md). */
+    /** Half of the runs start with one voter (docs/internals/decisions/0020-voter-changes.md). */
     @Test
-    void guardedVotersMayChange() {
+    void listedNodesBecomeVotersAndLoseNothing() {
         runRange(true, 150);
     }
 
     @Test
     void rarePathsOfChangingVotersAreReached() {
         PinnedSeeds.assertReach(
-                EnumSet.complementOf(EnumSet.copyOf(OF_FIXED_VOTERS)),
+                EnumSet.allOf(Mark.class),
                 seed -> run(seed, true, Planted.NOTHING).marks.keySet(),
-                30,
-                63);
+                4,
+                5,
+                13);
     }
 
     private static void runRange(boolean changesVoters, int usual) {
@@ -111,11 +111,10 @@ class ConsensusSim {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NOTHING")
     void plantedFaultsAreFound(Planted planted) {
-        long pinned = switch (planted) {
-            case NO_GUARD -> 19;
-            default -> 1;
-        };
         PinnedSeeds.assertFinds(
-                planted, planted.finding, seed -> run(seed, planted == Planted.NO_GUARD, planted), pinned);
+                planted,
+                planted.finding,
+                seed -> run(seed, planted == Planted.NO_GUARD || planted == Planted.PARTIAL_PROMOTION, planted),
+                1);
     }
 }

@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThan;
 import static org.hamcrest.Matchers.not;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.jofka.node.common.SecureRandomSource;
 import io.jofka.node.sim.AdvancingClock;
@@ -70,8 +71,7 @@ final class KafkaRaftClusterTest {
     }
 
     private void start(int node, int fetchMs) {
-        start(new RaftConfig(
-                directory.resolve("n" + node), node, "test-cluster", VOTERS, 300, fetchMs, 8 << 20, false));
+        start(new RaftConfig(directory.resolve("n" + node), node, "test-cluster", VOTERS, 300, fetchMs, 8 << 20));
     }
 
     private void start(RaftConfig config) {
@@ -306,7 +306,7 @@ final class KafkaRaftClusterTest {
         stop(1);
         start(2);
         await("the wiped voter listens", () -> log(2).status().leader() == -1);
-        assertThat("one voter has not spoken yet", membership(2), containsString("membership=NEW"));
+        assertThat("one voter has not spoken yet", membership(2), not(containsString("membership=SETTLED")));
         start(1);
         put("after the loss");
         awaitEverywhere();
@@ -338,18 +338,13 @@ final class KafkaRaftClusterTest {
     }
 
     @Test
-    void folderOfAnotherClusterIsRefused() throws Exception {
-        VOTERS.forEach(this::start);
-        put("r");
+    void folderOfAnotherClusterIsRefused() {
+        start(0);
         stop(0);
-        RaftConfig other = new RaftConfig(directory.resolve("n0"), 0, "another", VOTERS, 300, 600, 8 << 20, false);
-        String refusal = "";
-        try {
-            new KafkaRaftMetadataLog(other, net.of(0), clock, new SecureRandomSource()).close();
-        } catch (UnusableMetadataFolderException e) {
-            refusal = String.valueOf(e.getMessage());
-        }
-        assertThat(refusal, containsString("belongs to the cluster test-cluster"));
+        RaftConfig other = new RaftConfig(directory.resolve("n0"), 0, "another", VOTERS, 300, 600, 8 << 20);
+        var refusal = assertThrows(UnusableMetadataFolderException.class, () -> start(other));
+        assertThat(refusal.getMessage(), containsString("belongs to the cluster test-cluster"));
+        assertThat(refusal.getMessage(), containsString("set jofka.cluster.id=test-cluster on all nodes"));
     }
 
     @Test
@@ -379,6 +374,12 @@ final class KafkaRaftClusterTest {
     /** Until it knows a leader, the engine of a broker asks to be polled again at once. */
     @Test
     void brokerThatWaitsForControllersLeavesTheProcessorAlone() throws Exception {
+        VOTERS.forEach(this::start);
+        start(7);
+        put("known to the broker");
+        awaitEverywhere();
+        List.of(7, 0, 1, 2).forEach(this::stop);
+        RaftReplica.skipVotes(new VoteFile(directory.resolve("n7")), 1_000);
         start(7);
         long wall = TimeUnit.MILLISECONDS.toNanos(1_500);
         // the engine begins to hurry after its election timeout
@@ -417,7 +418,7 @@ final class KafkaRaftClusterTest {
     }
 
     private void startChanging(int node, List<Integer> named) {
-        start(new RaftConfig(directory.resolve("n" + node), node, "test-cluster", named, 300, 600, 8 << 20, true));
+        start(new RaftConfig(directory.resolve("n" + node), node, "test-cluster", named, 300, 600, 8 << 20));
     }
 
     /** At the leader of the moment, until it is so. */
@@ -463,8 +464,7 @@ final class KafkaRaftClusterTest {
         wipe(4);
         startChanging(4, List.of(3, 4, 5));
         put("while a disk is lost");
-        setVoter(4, false);
-        setVoter(4, true);
+        awaitVoter(4);
         stop(3);
         put("with the vote of the new disk");
         awaitEverywhere();

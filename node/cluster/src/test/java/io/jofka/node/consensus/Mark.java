@@ -9,7 +9,6 @@ enum Mark {
     TRANSFERRED,
     UNFLUSHED_LOST,
     OUTCOME_UNKNOWN,
-    /** Only with fixed voters. */
     WIPED_VOTER_VOTES_AGAIN,
     /** Only with changes of voters. */
     VOTER_ADDED,

@@ -2,20 +2,20 @@ package io.jofka.node.consensus;
 
 import static io.jofka.node.consensus.QuorumHistory.require;
 
+import io.jofka.node.consensus.MetadataLog.VoterChange;
 import io.jofka.node.consensus.SimulatedQuorum.Planted;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.IntStream;
-import org.apache.kafka.common.message.AddRaftVoterResponseData;
-import org.apache.kafka.common.message.RemoveRaftVoterResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.raft.RaftUtil;
-import org.apache.kafka.raft.ReplicaKey;
-import org.apache.kafka.raft.VoterSet;
 
 /** One seed of a simulated quorum alone: its faults and its clients, then a time in which all must become level. */
 final class QuorumRun {
@@ -30,6 +30,8 @@ final class QuorumRun {
     private final boolean changesVoters;
     private final SplittableRandom random;
     private final List<String> refused = new ArrayList<>();
+    private final Set<Integer> removed = new TreeSet<>();
+    private long wipedMs;
     private boolean healed;
     private int appended;
     private long acknowledged;
@@ -49,7 +51,11 @@ final class QuorumRun {
                 IntStream.range(0, random.nextBoolean() ? 3 : 5).boxed().toList();
         // who is no voter is a broker that follows, or waits to be made a voter
         int count = voters.size() + random.nextInt(3);
-        quorum.found(voters, IntStream.range(0, count).boxed().toList(), 1_000, 2_000);
+        quorum.found(
+                changesVoters && random.nextBoolean() ? List.of(0) : voters,
+                IntStream.range(0, count).boxed().toList(),
+                1_000,
+                2_000);
     }
 
     /** A process has ended, and is started again after a while. */
@@ -77,6 +83,11 @@ final class QuorumRun {
             require(timeline.nowMs() < limit, () -> "not level in time: " + quorum);
             runUntil(timeline.nowMs() + 500);
         }
+        while (changesVoters
+                && !(isLevel() && nodes.getFirst().disk.log.lastVoters().size() == nodes.size())) {
+            require(timeline.nowMs() < limit, () -> "the voters are not the listed nodes: " + quorum);
+            runUntil(timeline.nowMs() + 500);
+        }
         history.settle(refused);
     }
 
@@ -87,14 +98,15 @@ final class QuorumRun {
     }
 
     private boolean isLevel() {
-        return nodes.stream().allMatch(node -> {
-            SimulatedEngine engine = node.engine();
-            return engine != null
-                    && node.disk.membership.isClear()
-                    && engine.replica.client().highWatermark().orElse(-1) == history.end()
-                    && engine.replica.client().logEndOffset() == history.end()
-                    && node.applied.index == history.lastValue();
-        });
+        return quorum.hasAllDisks()
+                && nodes.stream().allMatch(node -> {
+                    SimulatedEngine engine = node.engine();
+                    return engine != null
+                            && node.disk.membership.isClear()
+                            && engine.replica.client().highWatermark().orElse(-1) == history.end()
+                            && engine.replica.client().logEndOffset() == history.end()
+                            && node.applied.index == history.lastValue();
+                });
     }
 
     /** Whom a client would ask: who says that it leads. */
@@ -161,50 +173,98 @@ final class QuorumRun {
         });
     }
 
-    /** One disk at a time: what a majority has lost is lost. */
+    /**
+     * One disk at a time, and only with three voters: what half of them have lost is lost. Not while a change of the voters is
+     * spreading, when the loss of the leader's disk can need a {@link QuorumReset}.
+     */
     private void wipe(SimulatedVoter one) {
-        boolean alone = changesVoters
-                ? timeline.nowMs() > one.askedMs + 5_000
+        // the leader may still be about to add the directory that was lost last
+        boolean survives = !changesVoters
+                || (timeline.nowMs() > wipedMs + 8_000
+                        && !one.nextConfig.isOnlyVoter()
                         && nodes.stream()
-                                .noneMatch(node ->
-                                        node.disk.log.lastVoters().voterIds().contains(one.id))
-                : nodes.stream().allMatch(node -> node.disk.membership == MetadataFolder.Membership.SETTLED);
-        if (alone) {
+                                        .map(node -> node.disk.log.lastVoters())
+                                        .distinct()
+                                        .count()
+                                == 1
+                        && nodes.stream()
+                                .allMatch(node -> node.disk.log.lastVoters().size() >= 3));
+        if (survives && quorum.hasAllDisks()) {
+            wipedMs = timeline.nowMs();
             one.crash(0, true);
             one.wipe();
         }
     }
 
-    /** Asks the leader to add or to remove a voter; three are always kept. */
+    /** Restarts a node with settings that list all nodes. Until then, its settings are outdated. */
+    private void listAll(SimulatedVoter node) {
+        RaftConfig old = node.nextConfig;
+        if (old.voters().size() < nodes.size()) {
+            List<Integer> all = nodes.stream().map(each -> each.id).toList();
+            node.nextConfig = new RaftConfig(
+                    old.directory(),
+                    node.id,
+                    old.clusterId(),
+                    all,
+                    old.electionMs(),
+                    old.fetchMs(),
+                    old.segmentBytes());
+            node.crash(0, false);
+            node.start();
+        }
+    }
+
+    /** What an operator and the leader do: list all nodes, add those that are ready, and remove some; three are always kept. */
     private void change() {
-        if (healed) {
-            return;
-        }
-        timeline.after(random.nextInt(1_500), this::change);
+        timeline.after(random.nextInt(800), this::change);
         SimulatedVoter node = leader().orElse(null);
-        SimulatedEngine engine = node == null ? null : node.engine();
-        if (engine == null) {
+        RaftReplica leader = node == null ? null : node.replica();
+        if (node == null || leader == null) {
             return;
         }
-        VoterSet voters = engine.voters();
+        nodes.stream()
+                .filter(_ -> random.nextBoolean())
+                .filter(other -> other != node)
+                .forEach(this::listAll);
         SimulatedVoter other = nodes.get(random.nextInt(nodes.size()));
-        boolean adds = !voters.voterIds().contains(other.id);
-        // who leads is not removed: see VoterRules
-        if (adds ? !other.isUp() : voters.size() <= 3 || other == node) {
-            return;
+        UUID votesWith = leader.voters().get(other.id);
+        removed.removeIf(_ -> healed || random.nextInt(4) == 0);
+        if (!healed
+                && votesWith != null
+                && other != node
+                && leader.voters().size() > 3
+                && keepsMajority(leader, other)
+                && random.nextBoolean()) {
+            removed.add(other.id);
+            send(leader, new VoterChange(false, other.id, votesWith));
+        } else if (!healed && votesWith == null && other.engine() != null && random.nextBoolean()) {
+            send(leader, new VoterChange(true, other.id, other.disk.directoryId));
+        } else if (quorum.planted != Planted.PARTIAL_PROMOTION
+                || leader.voters().size() < 3) {
+            var _ = VoterPromotion.next(node.config, leader, removed, node.net())
+                    .thenAccept(next -> next.ifPresent(change -> send(leader, change)));
         }
-        other.askedMs = timeline.nowMs();
-        ReplicaKey key = ReplicaKey.of(other.id, RaftEngine.uuid(other.disk.directoryId));
-        ApiMessage request = adds
-                ? RaftUtil.addVoterRequest(
-                        "simulated", 2_000, key, VoterDirectory.endpoints(other.id), random.nextBoolean())
-                : RaftUtil.removeVoterRequest("simulated", key);
-        var _ = engine.replica.receive(RaftWire.request(request)).thenAccept(bytes -> {
-            ApiMessage answer = RaftWire.readResponse(request.apiKey(), bytes);
-            if (answer instanceof AddRaftVoterResponseData added && added.errorCode() == 0) {
-                quorum.mark(Mark.VOTER_ADDED);
-            } else if (answer instanceof RemoveRaftVoterResponseData removed && removed.errorCode() == 0) {
-                quorum.mark(Mark.VOTER_REMOVED);
+        if (random.nextBoolean()) {
+            listAll(node);
+        }
+    }
+
+    /** Less than the service demands of a removal: the remaining majority has its disks, but need not be running. */
+    private boolean keepsMajority(RaftReplica leader, SimulatedVoter leaving) {
+        Map<Integer, UUID> voters = leader.voters();
+        long intact = nodes.stream()
+                .filter(node -> node != leaving
+                        && node.disk.membership.isClear()
+                        && node.disk.directoryId.equals(voters.get(node.id)))
+                .count();
+        return 2 * intact > voters.size() - 1;
+    }
+
+    private void send(RaftReplica leader, VoterChange change) {
+        ApiMessage request = VoterChanges.request("simulated", change);
+        var _ = leader.receive(RaftWire.request(request)).thenAccept(bytes -> {
+            if (VoterChanges.outcome(RaftWire.readResponse(request.apiKey(), bytes)) == MetadataLog.VoterOutcome.DONE) {
+                quorum.mark(change.adds() ? Mark.VOTER_ADDED : Mark.VOTER_REMOVED);
             }
         });
     }

@@ -3,7 +3,6 @@ package io.jofka.node.consensus;
 import io.jofka.node.common.Clock;
 import io.jofka.node.common.Network;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -32,7 +31,6 @@ import org.apache.kafka.raft.RaftLog;
 import org.apache.kafka.raft.RaftMessage;
 import org.apache.kafka.raft.RaftMessageQueue;
 import org.apache.kafka.raft.VoterSet;
-import org.apache.kafka.raft.internals.KRaftControlRecordStateMachine;
 import org.apache.kafka.server.common.serialization.RecordSerde;
 import org.slf4j.Logger;
 import org.slf4j.helpers.NOPLogger;
@@ -57,21 +55,19 @@ final class SimulatedEngine {
     private static final long MOST_HURRY_MS = 10;
 
     private static final Constructor<?> CLIENT = clientConstructor();
-    private static final Field VOTERS = votersField();
 
     private final Timeline timeline;
     private final Runnable wake;
     private final Inbox inbox = new Inbox();
     private int hurry;
     private final Metrics metrics = new Metrics();
-    private final KRaftControlRecordStateMachine voters;
     /** As the engine's public constructor has it. */
     private static final int FETCH_WAIT_MS = 500;
 
     final RaftReplica replica;
 
     /** The durable state of a voter. */
-    record Stored(Uuid directoryId, RaftLog log, QuorumStateStore vote) {}
+    record Stored(ReplicaIdentity identity, RaftLog log, QuorumStateStore vote) {}
 
     /** @param wake called when the engine wants to be polled immediately */
     SimulatedEngine(
@@ -87,7 +83,7 @@ final class SimulatedEngine {
         Time time = new EngineTime(clock);
         replica = new RaftReplica(
                 config,
-                config.clusterId(),
+                stored.identity(),
                 stored.log(),
                 time,
                 net,
@@ -95,7 +91,6 @@ final class SimulatedEngine {
                 channel -> client(config, stored, time, channel));
         replica.initialize(stored.vote(), metrics);
         replica.client().register(listener);
-        voters = partitionState(replica.client());
     }
 
     @SuppressWarnings("unchecked") // the constructor is that of the class
@@ -113,7 +108,7 @@ final class SimulatedEngine {
         try {
             return (KafkaRaftClient<byte[]>) CLIENT.newInstance(
                     OptionalInt.of(config.nodeId()),
-                    stored.directoryId(),
+                    RaftEngine.uuid(stored.identity().directoryId()),
                     new ByteSerde(),
                     channel,
                     inbox,
@@ -122,7 +117,7 @@ final class SimulatedEngine {
                     time,
                     (ExpirationService) new Expiry(),
                     FETCH_WAIT_MS,
-                    config.mayJoin(),
+                    config.isVoter(),
                     config.clusterId(),
                     VoterDirectory.bootstrap(config),
                     VoterDirectory.endpoints(config.nodeId()),
@@ -164,24 +159,6 @@ final class SimulatedEngine {
         }
     }
 
-    private static Field votersField() {
-        try {
-            Field found = KafkaRaftClient.class.getDeclaredField("partitionState");
-            found.setAccessible(true);
-            return found;
-        } catch (NoSuchFieldException e) {
-            throw new LinkageError("the engine has changed", e);
-        }
-    }
-
-    private static KRaftControlRecordStateMachine partitionState(KafkaRaftClient<byte[]> client) {
-        try {
-            return (KRaftControlRecordStateMachine) VOTERS.get(client);
-        } catch (IllegalAccessException e) {
-            throw new LinkageError("the engine has changed", e);
-        }
-    }
-
     /** Lets the engine do one step; answers in how many milliseconds it wants the next. */
     long poll() {
         inbox.waitMs = 0;
@@ -196,7 +173,7 @@ final class SimulatedEngine {
 
     /** The voters that the engine goes by. */
     VoterSet voters() {
-        return voters.lastVoterSet();
+        return EngineVoters.of(replica.client());
     }
 
     /** Ends the run as a process does that ends in order. */

@@ -11,8 +11,6 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.apache.kafka.raft.VoterSet;
 
 /** Several metadata logs in virtual time, and what is known of them. One thread. */
 final class SimulatedQuorum {
@@ -24,7 +22,11 @@ final class SimulatedQuorum {
         /** A disk that loses what was flushed with the power. */
         NO_FLUSH("leads term"),
         /** A vote that a power cut takes back. */
-        NO_VOTE("engine of node");
+        NO_VOTE("engine of node"),
+        /** A wiped voter that returns as the replica that it was. */
+        SAME_DIRECTORY_ID("id of a lost directory"),
+        /** A leader that stops adding voters when it has three. */
+        PARTIAL_PROMOTION("the voters are not the listed nodes");
 
         /** Part of the message of the failure that it causes. */
         final String finding;
@@ -49,7 +51,6 @@ final class SimulatedQuorum {
     final List<SimulatedVoter> nodes = new ArrayList<>();
     private final Consumer<SimulatedVoter> ended;
     private final SplittableRandom random;
-    private VoterSet first = VoterSet.empty();
     private int disks;
 
     /** @param ended called when the process of a node has ended */
@@ -67,19 +68,9 @@ final class SimulatedQuorum {
     /** Adds all nodes, whose first voters are these. */
     void found(List<Integer> voters, List<Integer> ids, int electionMs, int fetchMs) {
         for (int id : ids) {
-            List<Integer> named = changesVoters && !voters.contains(id)
-                    ? Stream.concat(voters.stream(), Stream.of(id)).toList()
-                    : voters;
             nodes.add(new SimulatedVoter(
-                    this,
-                    new RaftConfig(
-                            Path.of("memory"), id, "simulated", named, electionMs, fetchMs, 8 << 20, changesVoters),
-                    voters.contains(id)));
+                    this, new RaftConfig(Path.of("memory"), id, "simulated", voters, electionMs, fetchMs, 8 << 20)));
         }
-        first = VoterSet.fromMap(nodes.stream()
-                .filter(node -> voters.contains(node.id))
-                .collect(Collectors.toMap(
-                        node -> node.id, node -> VoterDirectory.voter(node.id, node.disk.directoryId))));
     }
 
     /** Lets so much virtual time pass. */
@@ -90,26 +81,26 @@ final class SimulatedQuorum {
         }
     }
 
-    VoterSet firstVoters() {
-        return first;
+    /** As {@link MetadataFolder#open} formats it. */
+    VoterDisk newDisk(RaftConfig config, Fuse fuse) {
+        return new VoterDisk(
+                fuse,
+                config.isOnlyVoter()
+                        ? new UUID(random.nextLong(), random.nextLong())
+                        : VoterDirectory.directoryId(config.clusterId(), config.nodeId()),
+                config.isOnlyVoter() ? MetadataFolder.Membership.SETTLED : MetadataFolder.Membership.NEW,
+                this::mark,
+                files.map(path -> path.resolve("disk" + disks++)));
     }
 
-    /** @param founds whether it is the first disk of a first voter */
-    VoterDisk newDisk(RaftConfig config, boolean founds, Fuse fuse) {
-        Optional<Path> folder = files.map(path -> path.resolve("disk" + disks++));
-        return changesVoters || !config.isVoter()
-                ? new VoterDisk(
-                        fuse,
-                        new UUID(random.nextLong(), random.nextLong()),
-                        changesVoters && !founds ? MetadataFolder.Membership.GUEST : MetadataFolder.Membership.SETTLED,
-                        this::mark,
-                        folder)
-                : new VoterDisk(
-                        fuse,
-                        VoterDirectory.directoryId(config.clusterId(), config.nodeId()),
-                        MetadataFolder.Membership.NEW,
-                        this::mark,
-                        folder);
+    /** Whether every voter that any log names has its disk. */
+    boolean hasAllDisks() {
+        return nodes.stream().allMatch(node -> node.disk.membership.isClear() || !node.config.isVoter())
+                && nodes.stream()
+                        .map(node -> EngineVoters.directories(node.disk.log.lastVoters()))
+                        .allMatch(voters -> nodes.stream()
+                                .filter(node -> voters.containsKey(node.id))
+                                .allMatch(node -> node.disk.directoryId.equals(voters.get(node.id))));
     }
 
     void mark(Mark mark) {
@@ -118,7 +109,7 @@ final class SimulatedQuorum {
 
     /** An engine has ended by itself. With fixed voters only that of one without its past may, told that it leads. */
     void failed(SimulatedVoter node, RuntimeException failure) {
-        if (!changesVoters && node.disk.membership != MetadataFolder.Membership.LOST) {
+        if (!changesVoters && !(node.config.isVoter() && node.disk.membership == MetadataFolder.Membership.GUEST)) {
             throw new AssertionError("the engine of node " + node.id + " has failed", failure);
         }
         String what = String.valueOf(failure.getMessage());

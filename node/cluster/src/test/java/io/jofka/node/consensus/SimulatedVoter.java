@@ -10,8 +10,9 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.VoteRequestData;
 import org.apache.kafka.common.message.VoteResponseData;
@@ -23,13 +24,20 @@ import org.jspecify.annotations.Nullable;
  * A node of the simulated quorum: what {@link KafkaRaftMetadataLog} does with threads, done by events. Its disk outlives its
  * process, and its process outlives runs of the engine. One thread.
  */
-final class SimulatedVoter implements SimulatedLinks.Host {
-    private static final int ASK_MS = 1_000;
+final class SimulatedVoter implements SimulatedLinks.Host, VoterRecovery.Host {
+    private static final int IDLE_MS = 1_000;
     private static final int PAUSE_MS = 100;
     private static final int VOTE = 52;
 
     final int id;
-    final RaftConfig config;
+    RaftConfig config;
+
+    /** The settings of its next process. */
+    RaftConfig nextConfig;
+
+    /** How much was committed when each of its earlier directories was lost. */
+    private final Map<UUID, Long> lostDirectories = new HashMap<>();
+
     private final SimulatedQuorum quorum;
     private final Timeline timeline;
     private Supplier<Clock> clock;
@@ -45,29 +53,26 @@ final class SimulatedVoter implements SimulatedLinks.Host {
     private @Nullable SimulatedEngine engine;
     private PendingCommits waiting = new PendingCommits();
     final Applied applied;
-    /** When its membership was last to be changed. */
-    long askedMs;
     /** When the engine is polled next; -1 for not planned. */
     private long pollAtMs = -1;
     /** Committed as far as this run of the engine knew. */
     private long watermark;
 
-    SimulatedVoter(SimulatedQuorum quorum, RaftConfig config, boolean founds) {
+    SimulatedVoter(SimulatedQuorum quorum, RaftConfig config) {
         this.quorum = quorum;
         this.timeline = quorum.timeline;
         this.clock = () -> timeline.clock;
         this.id = config.nodeId();
         this.config = config;
-        this.disk = quorum.newDisk(config, founds, fuse);
+        this.nextConfig = config;
+        this.disk = quorum.newDisk(config, fuse);
         this.applied = new Applied(id, quorum.history);
         this.net = quorum.links.of(id, this);
         net.serve(Network.Call.RAFT, (from, bytes) -> receive(bytes));
         net.serve(Network.Call.STANDING, (from, bytes) -> {
-            SimulatedEngine running = engine;
             try {
-                VoterHistory standing =
-                        VoterHistory.of(disk.membership, config.isVoter(), running == null ? null : running.replica);
-                return CompletableFuture.completedFuture(standing.toBytes());
+                VoterHistory standing = VoterHistory.of(disk.membership, identity(), this.config, replica());
+                return CompletableFuture.completedFuture(standing.answerTo(bytes));
             } catch (IllegalStateException e) {
                 return CompletableFuture.failedFuture(e);
             }
@@ -136,6 +141,7 @@ final class SimulatedVoter implements SimulatedLinks.Host {
             return;
         }
         up = true;
+        config = nextConfig;
         losesPower = false;
         pausedUntilMs = 0;
         fuse.replace();
@@ -143,8 +149,9 @@ final class SimulatedVoter implements SimulatedLinks.Host {
         process++;
         if (disk.membership.isClear()) {
             live(this::startEngine);
-        } else {
-            join(new HashMap<>(), this::joined);
+        }
+        if (up) {
+            live(() -> recover(new VoterRecovery(config, net, this)));
         }
     }
 
@@ -198,60 +205,54 @@ final class SimulatedVoter implements SimulatedLinks.Host {
 
     void wipe() {
         require(!up, () -> "only the disk of a process that has ended is wiped");
-        disk = quorum.newDisk(config, false, fuse);
+        lostDirectories.put(disk.directoryId, quorum.history.end());
+        disk = quorum.newDisk(nextConfig, fuse);
     }
 
     // ---------------------------------------------------------------- docs/internals/decisions/0012-wiped-voters.md
 
-    private void join(Map<Integer, VoterHistory> heard, Consumer<VoterRecovery.Outcome> next) {
-        List<Integer> others = config.otherVoters();
-        for (int other : others) {
-            var _ = net.call(other, Network.Call.STANDING, new byte[0], ASK_MS)
-                    .handle((bytes, failure) ->
-                            failure == null ? heard.put(other, VoterHistory.of(bytes)) : heard.remove(other));
-        }
-        later(PAUSE_MS, () -> {
-            boolean lost = disk.membership == MetadataFolder.Membership.LOST;
-            VoterRecovery.conclude(id, others.size(), heard.values(), lost)
-                    .ifPresentOrElse(next, () -> join(heard, next));
-        });
+    private void recover(VoterRecovery recovery) {
+        boolean waits = pausedMs() > 0 || recovery.tick().isPresent();
+        later(waits ? PAUSE_MS : IDLE_MS, () -> recover(recovery));
     }
 
-    private void joined(VoterRecovery.Outcome outcome) {
-        switch (outcome) {
-            case VoterRecovery.Outcome.Closed _, VoterRecovery.Outcome.Guest _ ->
-                throw new IllegalStateException("not of fixed voters");
-            case VoterRecovery.Outcome.FirstStart(int term) -> {
-                RaftReplica.skipVotes(disk.vote, term);
-                disk.membership = MetadataFolder.Membership.SETTLED;
-                startEngine();
-            }
-            case VoterRecovery.Outcome.Lost(int term) -> {
-                disk.membership = MetadataFolder.Membership.LOST;
-                startEngine();
-                catchUp(new CatchUpTarget(term));
-            }
-        }
+    @Override
+    public MetadataFolder.Membership membership() {
+        return disk.membership;
     }
 
-    private void catchUp(CatchUpTarget catchUp) {
-        later(PAUSE_MS, () -> {
-            SimulatedEngine running = engine;
-            if (running == null || !catchUp.isDone(running.replica)) {
-                if (running != null) {
-                    catchUp.leaderToQuery(running.replica).ifPresent(leader -> {
-                        var _ = net.call(leader, Network.Call.STANDING, new byte[0], ASK_MS)
-                                .thenAccept(bytes -> catchUp.update(leader, VoterHistory.of(bytes)));
-                    });
-                }
-                catchUp(catchUp);
-                return;
-            }
-            stopEngine(running);
-            disk.membership = MetadataFolder.Membership.SETTLED;
-            quorum.mark(Mark.WIPED_VOTER_VOTES_AGAIN);
-            startEngine();
-        });
+    @Override
+    public @Nullable RaftReplica replica() {
+        return engine == null ? null : engine.replica;
+    }
+
+    @Override
+    public void found(int term) {
+        RaftReplica.skipVotes(disk.vote, term);
+        disk.membership = MetadataFolder.Membership.SETTLED;
+        startEngine();
+    }
+
+    @Override
+    public void follow(long lineage) {
+        disk.membership = MetadataFolder.Membership.GUEST;
+        if (quorum.planted != SimulatedQuorum.Planted.SAME_DIRECTORY_ID) {
+            disk.directoryId = new UUID(timeline.random.nextLong(), timeline.random.nextLong());
+        }
+        startEngine();
+    }
+
+    @Override
+    public void resume(UUID directoryId) {
+        stopEngine(Objects.requireNonNull(engine));
+        disk.membership = MetadataFolder.Membership.SETTLED;
+        disk.directoryId = directoryId;
+        quorum.mark(Mark.WIPED_VOTER_VOTES_AGAIN);
+        startEngine();
+    }
+
+    private ReplicaIdentity identity() {
+        return new ReplicaIdentity(config.clusterId(), 0, disk.directoryId);
     }
 
     // ---------------------------------------------------------------- engine
@@ -262,7 +263,7 @@ final class SimulatedVoter implements SimulatedLinks.Host {
             disk.isFormatted = true;
             if (config.isVoter() && disk.membership == MetadataFolder.Membership.SETTLED) {
                 VoterDirectory.write(
-                        quorum.firstVoters(),
+                        VoterDirectory.voters(config.voters(), config.clusterId(), id, disk.directoryId),
                         opened.createNewSnapshotUnchecked(Snapshots.BOOTSTRAP_SNAPSHOT_ID)
                                 .orElseThrow());
             }
@@ -280,11 +281,14 @@ final class SimulatedVoter implements SimulatedLinks.Host {
                                 },
                                 new EngineTime(clock.get())))
                 : opened;
-        var directoryId = RaftEngine.uuid(MetadataFolder.engineDirectoryId(disk.directoryId, disk.membership));
+        require(
+                disk.log.endOffset().offset() >= lostDirectories.getOrDefault(disk.directoryId, 0L),
+                () -> "node " + id + " has the id of a lost directory without its entries");
+        lostDirectories.remove(disk.directoryId);
         try {
             engine = new SimulatedEngine(
                     config,
-                    new SimulatedEngine.Stored(directoryId, log, disk.vote),
+                    new SimulatedEngine.Stored(identity(), log, disk.vote),
                     timeline,
                     clock.get(),
                     net,
@@ -337,9 +341,9 @@ final class SimulatedVoter implements SimulatedLinks.Host {
         } catch (RuntimeException e) {
             if (!fuse.isBurnt()) {
                 quorum.failed(this, e);
-                if (disk.membership == MetadataFolder.Membership.LOST) {
+                if (disk.membership == MetadataFolder.Membership.GUEST) {
                     stopEngine(running);
-                    join(new HashMap<>(), _ -> startEngine());
+                    later(config.electionMs(), this::startEngine);
                 } else {
                     fuse.light(0);
                 }
@@ -428,7 +432,8 @@ final class SimulatedVoter implements SimulatedLinks.Host {
     @Override
     public String toString() {
         SimulatedEngine running = engine;
-        return "node " + id + " " + disk.membership + (isUp() ? " up" : " down") + " log " + disk.log.startOffset()
+        return "node " + id + " " + disk.membership + " voters "
+                + disk.log.lastVoters().voterIds() + (isUp() ? " up" : " down") + " log " + disk.log.startOffset()
                 + " to "
                 + disk.log.endOffset().offset() + " applied " + applied.index
                 + (running == null

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** What one node has on disk of the metadata log. It outlives processes, until it is wiped. One thread. */
 final class VoterDisk {
     final Fuse fuse;
-    final UUID directoryId;
+    UUID directoryId;
     final SimulatedRaftLog log;
     final Vote vote = new Vote();
     final Forced forced = new Forced();

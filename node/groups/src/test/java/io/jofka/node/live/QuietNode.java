@@ -177,4 +177,9 @@ public final class QuietNode implements MetadataImages, QuorumAdmin, ReplicaDesc
     public OptionalInt coordinatorEpoch(String group) {
         return OptionalInt.empty();
     }
+
+    @Override
+    public Controllers controllers() {
+        throw new UnsupportedOperationException();
+    }
 }

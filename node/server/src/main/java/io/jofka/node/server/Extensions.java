@@ -12,7 +12,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /** What the features serve. They register it while they are created, on one thread. */
@@ -25,6 +27,7 @@ public final class Extensions {
     private final Map<String, HttpService> services = new LinkedHashMap<>();
     private final List<LossListener> lossListeners = new ArrayList<>();
     private Function<String, List<String>> topicsOfGroups = _ -> List.of();
+    private IntFunction<CompletableFuture<Boolean>> storeReadiness = _ -> CompletableFuture.completedFuture(false);
 
     public Extensions(Platform platform) {
         this.platform = platform;
@@ -63,6 +66,15 @@ public final class Extensions {
 
     public List<String> topicsOfGroup(String group) {
         return topicsOfGroups.apply(group);
+    }
+
+    /** Tells whether a node can serve tiered partitions. The futures must not fail. */
+    public void storeReadiness(IntFunction<CompletableFuture<Boolean>> isReady) {
+        storeReadiness = isReady;
+    }
+
+    public CompletableFuture<Boolean> isStoreReady(int node) {
+        return storeReadiness.apply(node);
     }
 
     public void beforeLoss(LossListener listener) {

@@ -4,6 +4,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.controller.QuorumAdmin;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
@@ -18,6 +19,11 @@ public final class FakeQuorum implements QuorumAdmin {
     @Override
     public List<Snapshot> snapshots() {
         return List.of();
+    }
+
+    @Override
+    public Controllers controllers() {
+        return new Controllers(List.of(1, 2, 3), List.of(1, 2, 3), Set.of());
     }
 
     @Override

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -444,5 +445,12 @@ public final class FakeCluster implements MetadataImages, TopicAdmin, ClusterAdm
             image = new FakeImage(image.index() + 1, image.byName(), List.of(next), image.configs(), access);
         }
         return new Outcome.Ok<>(id);
+    }
+
+    @Override
+    public Controllers controllers() {
+        List<Integer> voters =
+                status().quorum().voters().stream().map(Voter::nodeId).toList();
+        return new Controllers(voters, voters, Set.of());
     }
 }

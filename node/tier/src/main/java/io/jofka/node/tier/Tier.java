@@ -108,6 +108,7 @@ public final class Tier implements NodeFeature {
                 .serve(
                         TierReport.CALL,
                         (_, _) -> CompletableFuture.completedFuture(report.own().toByteArray()));
+        extensions.storeReadiness(report::isReady);
         extensions.resources(() -> List.of(new TierResource(report)));
     }
 

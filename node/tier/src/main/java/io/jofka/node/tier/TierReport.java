@@ -55,6 +55,10 @@ record TierReport(Platform platform, String url, CheckedStore store, Uploader up
                 unknown.orElse(null));
     }
 
+    CompletableFuture<Boolean> isReady(int node) {
+        return ask(node).thenApply(report -> report.state().equals("ready"));
+    }
+
     private CompletableFuture<TierNode> ask(int node) {
         CompletableFuture<StoreReport> answer = node == platform.nodeId()
                 ? CompletableFuture.completedFuture(own())

@@ -249,12 +249,12 @@ public final class AdminApis {
                         needs(CLUSTER, ALTER),
                         AddRaftVoterRequestData::new,
                         voters::add,
-                        "requires jofka.controller.voters-may-change"),
+                        "the node must list itself in server.cluster.peers"),
                 new ServedApi<RemoveRaftVoterRequestData>(
                         ApiKeys.REMOVE_RAFT_VOTER,
                         needs(CLUSTER, ALTER),
                         RemoveRaftVoterRequestData::new,
                         voters::remove,
-                        "requires jofka.controller.voters-may-change"));
+                        "a leader first hands over"));
     }
 }

@@ -54,11 +54,13 @@ record RaftVoterHandlers(QuorumAdmin quorum, MetadataImages images) {
             return CompletableFuture.completedFuture(
                     new Problem(Errors.INVALID_REQUEST, "A voter needs a node id and a directory id."));
         }
-        // as in Kafka, a quorum whose voters are fixed says so before anything else
-        return quorum.setVoter(node, votes, true)
-                .thenCompose(tried -> tried instanceof Handled.Refused refused && refused.fault() == Fault.FEATURE_OFF
-                        ? CompletableFuture.completedFuture(new Problem(Errors.UNSUPPORTED_VERSION, refused.detail()))
-                        : change(node, directory, votes));
+        if (quorum.controllers().listed().size() == 1
+                && images.current().nodes().size() == 1) {
+            // the answer of a Kafka whose quorum is static
+            return CompletableFuture.completedFuture(new Problem(
+                    Errors.UNSUPPORTED_VERSION, "This node is alone. List more controllers in server.cluster.peers."));
+        }
+        return change(node, directory, votes);
     }
 
     private CompletableFuture<Problem> change(int node, Uuid directory, boolean votes) {

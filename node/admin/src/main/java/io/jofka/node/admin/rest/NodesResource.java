@@ -132,7 +132,7 @@ public final class NodesResource {
         if (node.broker()) {
             roles.add("broker");
         }
-        if (node.controller()) {
+        if (platform.metadata().quorum().controllers().voters().contains(node.id())) {
             roles.add("controller");
         }
         List<Endpoint> endpoints = node.listeners().entrySet().stream()

@@ -2,6 +2,7 @@ package io.jofka.node.balance.plan;
 
 import io.jofka.node.balance.plan.Placement.Host;
 import io.jofka.node.balance.plan.PlannedMove.Reason;
+import io.jofka.node.broker.InternalTopic;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.BalanceState;
 import io.jofka.node.metadata.ClusterImage;
@@ -23,7 +24,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
- * Plans, in this order: replacements for replicas on nodes that are gone, more racks for each partition, even replicas of
+ * Plans, in this order: missing replicas of internal topics, replacements for replicas on nodes that are gone, more racks for each partition, even replicas of
  * each topic, even totals, and the last two for preferred leaders. No step undoes an earlier one. Pinned partitions stay;
  * ongoing moves count as complete. The same input gives the same plan. Pure; confined to one plan.
  */
@@ -40,9 +41,12 @@ public final class BalancePlanner {
     private final List<Host> usable;
     private final List<Topic> topics = new ArrayList<>();
     private final Set<Integer> gone;
+    private final BiPredicate<TopicPartition, Integer> allowed;
 
-    private BalancePlanner(ClusterImage image, Set<Integer> gone, Set<Integer> closed) {
+    private BalancePlanner(
+            ClusterImage image, Set<Integer> gone, Set<Integer> closed, BiPredicate<TopicPartition, Integer> allowed) {
         this.gone = gone;
+        this.allowed = allowed;
         Map<String, Integer> racks = new HashMap<>();
         for (NodeImage node : image.nodes()) {
             int id = node.id();
@@ -59,9 +63,12 @@ public final class BalancePlanner {
      *
      * @param gone nodes to replace
      * @param closed nodes that must not get more replicas
+     * @param allowed whether a node may get a replica of a partition, or its leadership
      */
-    public static List<PlannedMove> plan(ClusterImage image, Set<Integer> gone, Set<Integer> closed) {
-        return new BalancePlanner(image, gone, closed).run(image, id -> BalanceState.pins(image, id), (_, _) -> true);
+    public static List<PlannedMove> plan(
+            ClusterImage image, Set<Integer> gone, Set<Integer> closed, BiPredicate<TopicPartition, Integer> allowed) {
+        return new BalancePlanner(image, gone, closed, allowed)
+                .run(image, id -> BalanceState.pins(image, id), (_, _) -> true);
     }
 
     /**
@@ -70,7 +77,7 @@ public final class BalancePlanner {
      * @param movable the partitions that may move; all count
      */
     public static List<PlannedMove> onRequest(ClusterImage image, BiPredicate<TopicImage, PartitionImage> movable) {
-        return new BalancePlanner(image, Set.of(), Set.of())
+        return new BalancePlanner(image, Set.of(), Set.of(), (_, _) -> true)
                 .run(image, id -> BalanceState.explicitPins(image, id), movable);
     }
 
@@ -80,6 +87,7 @@ public final class BalancePlanner {
             return List.of();
         }
         load(image, pinsOf, movable);
+        topics.stream().filter(topic -> topic.image().internal()).forEach(this::grow);
         spread(false);
         spread(true);
         return moves();
@@ -94,12 +102,36 @@ public final class BalancePlanner {
                 partitions.add(new Placement(
                         partition,
                         partition.target().stream().map(hosts::get).toArray(Host[]::new),
-                        !pins.get(partition.partition()) && movable.test(topic, partition)));
+                        !pins.get(partition.partition()) && movable.test(topic, partition),
+                        node -> allowed.test(new TopicPartition(topic.id(), partition.partition()), node)));
             }
             topics.add(new Topic(topic, partitions));
         }
         // the newest topics even out the totals: they tend to have the least to copy
         topics.sort(Comparator.comparingLong(topic -> -topic.image().createdIndex()));
+    }
+
+    /** Adds replicas to an internal topic that was created when there were fewer brokers. */
+    private void grow(Topic topic) {
+        int[] added = new int[hosts.size()];
+        for (Placement partition : topic.partitions()) {
+            if (!partition.movable || !Arrays.stream(partition.hosts).allMatch(Host::usable)) {
+                continue;
+            }
+            for (int count = partition.hosts.length; count < InternalTopic.MAX_REPLICAS; count++) {
+                usable.stream()
+                        .filter(partition::accepts)
+                        .min(Comparator.<Host, Boolean>comparing(host -> partition.sharesRack(host, host))
+                                .thenComparingInt(host -> added[host.index()]))
+                        .ifPresent(host -> {
+                            added[host.index()]++;
+                            partition.add(host);
+                            partition.reason = Reason.RACK;
+                            // it is spread with the next plan, when its leader can hand over to a replica that stays
+                            partition.movable = false;
+                        });
+            }
+        }
     }
 
     private void spread(boolean leaders) {

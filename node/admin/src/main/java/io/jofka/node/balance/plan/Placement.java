@@ -1,18 +1,23 @@
 package io.jofka.node.balance.plan;
 
 import io.jofka.node.metadata.PartitionImage;
+import java.util.Arrays;
+import java.util.function.IntPredicate;
 
 /** The planned replicas of a partition. */
 final class Placement {
     final PartitionImage partition;
 
     /** Preferred leader first. */
-    final Host[] hosts;
+    Host[] hosts;
+
+    private final IntPredicate allowed;
 
     boolean movable;
     PlannedMove.Reason reason = PlannedMove.Reason.SPREAD;
 
-    Placement(PartitionImage partition, Host[] hosts, boolean movable) {
+    Placement(PartitionImage partition, Host[] hosts, boolean movable, IntPredicate allowed) {
+        this.allowed = allowed;
         this.partition = partition;
         this.hosts = hosts;
         this.movable = movable;
@@ -38,7 +43,16 @@ final class Placement {
     }
 
     boolean accepts(Host host) {
-        return host.receives() && position(host) < 0;
+        return host.receives() && position(host) < 0 && allowed.test(host.id());
+    }
+
+    boolean acceptsAsLeader(Host host) {
+        return position(host) > 0 && allowed.test(host.id());
+    }
+
+    void add(Host host) {
+        hosts = Arrays.copyOf(hosts, hosts.length + 1);
+        hosts[hosts.length - 1] = host;
     }
 
     /** How many more racks the partition spans after a move: -1, 0 or 1. */

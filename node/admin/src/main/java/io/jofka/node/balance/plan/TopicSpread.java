@@ -141,8 +141,9 @@ final class TopicSpread {
             int next = candidates.nextSetBit(cursor);
             cursor = next < 0 ? candidates.nextSetBit(0) : next;
             Placement partition = partitions.get(cursor);
-            boolean fits =
-                    leaders ? partition.position(to) > 0 : partition.accepts(to) && partition.rackGain(from, to) >= 0;
+            boolean fits = leaders
+                    ? partition.acceptsAsLeader(to)
+                    : partition.accepts(to) && partition.rackGain(from, to) >= 0;
             if (partition.movable && fits) {
                 return cursor;
             }

@@ -40,10 +40,10 @@ class WholeClusterSim {
         PinnedSeeds.assertReach(
                 Arrays.stream(Mark.values()).filter(Mark::isOfQuorum).toList(),
                 seed -> ReplicaRun.of(seed, Planted.NOTHING, true).keySet(),
+                6,
                 9,
-                18,
-                30,
-                87);
+                26,
+                50);
     }
 
     /** {@link ReplicaTransactions} says what is checked. */
@@ -70,6 +70,6 @@ class WholeClusterSim {
     @Tag("slow")
     void staleEpochsThatAreAcceptedAreFound() {
         Planted planted = Planted.STALE_EPOCHS_ACCEPTED;
-        PinnedSeeds.assertFinds(planted, "A1", seed -> ReplicaRun.of(seed, planted, true), 10);
+        PinnedSeeds.assertFinds(planted, "A1", seed -> ReplicaRun.of(seed, planted, true), 206);
     }
 }

@@ -94,7 +94,7 @@ final class Decommissioning {
     private void advance(MetadataImage image, NodeImage node, Set<Integer> offline) {
         Leaving leaving = ReassignmentPlanner.leave(image, node.id(), MAX_MOVING, offline);
         if (leaving.held() == 0) {
-            if (node.fenced() && !node.controller()) {
+            if (node.fenced() && (!node.controller() || RemovedVoters.in(image).contains(node.id()))) {
                 commandPending = true;
                 var _ = loop.call(new UnregisterNode(node.id()), false, COMMAND_MS)
                         .thenAccept(reply -> told("removing node " + node.id(), reply));

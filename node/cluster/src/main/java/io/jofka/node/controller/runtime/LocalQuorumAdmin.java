@@ -2,6 +2,7 @@ package io.jofka.node.controller.runtime;
 
 import io.jofka.node.consensus.MetadataLog;
 import io.jofka.node.consensus.QuorumView;
+import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.QuorumAdmin;
 import io.jofka.node.storage.snapshot.H2Images;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ record LocalQuorumAdmin(
         implements QuorumAdmin {
     @Override
     public Status status() {
-        QuorumView view = log.status();
+        QuorumView view = isCutOff() ? log.status().withoutLeader() : log.status();
         return new Status(
                 view.nodeId(),
                 role(view),
@@ -31,6 +32,11 @@ record LocalQuorumAdmin(
                 view.logEndOffset(),
                 images.image().index(),
                 view.checkpoint().map(this::snapshot));
+    }
+
+    /** The engine keeps the name of a dead leader until there is a new one. */
+    private boolean isCutOff() {
+        return images.contact() == MetadataImages.ControllerContact.LOST;
     }
 
     private static String role(QuorumView view) {
@@ -41,11 +47,21 @@ record LocalQuorumAdmin(
     }
 
     @Override
+    public Controllers controllers() {
+        return client.controllers();
+    }
+
+    @Override
     public Pulse pulse() {
         MetadataLog.Pulse pulse = log.pulse();
         String role = pulse.role().name().toLowerCase(Locale.ROOT);
         return new Pulse(
-                pulse.term(), pulse.leader(), pulse.votedFor(), role, pulse.logEndOffset(), pulse.committedOffset());
+                pulse.term(),
+                isCutOff() ? -1 : pulse.leader(),
+                pulse.votedFor(),
+                role,
+                pulse.logEndOffset(),
+                pulse.committedOffset());
     }
 
     @Override

@@ -66,6 +66,7 @@ public final class MetadataPlane implements AutoCloseable {
     private final IsrChanges isrChanges;
     private final Heartbeats heartbeats;
     private final Decommissioning decommissioning;
+    private final VoterWatch voterWatch;
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("jofka-command-", 0).factory());
     private final PeriodicThread heartbeatThread = new PeriodicThread("jofka-heartbeat", this::tick);
@@ -118,8 +119,9 @@ public final class MetadataPlane implements AutoCloseable {
             images.readCommittedIndexBy(heartbeats::committedIndex);
         }
         this.decommissioning = new Decommissioning(nodeId, loop, images, clock);
-        QuorumClient client = new QuorumClient(
-                nodeId, log, loop, net, clock, threads, config.raft().votersMayChange());
+        var voters = new VoterChangeService(log, config.raft().voters(), new RemovedVoters(images, commands));
+        this.voterWatch = new VoterWatch(voters, task -> later(0, task), node);
+        QuorumClient client = new QuorumClient(nodeId, log, loop, net, clock, threads, voters);
         this.quorum = new LocalQuorumAdmin(
                 log, loop, images, stored, new LocalQuorum(log, clock), client, submitter.clientChanges());
         this.producerIds = new LocalProducerIdBlocks(submitter, nodeId, config.producerIdBlock());
@@ -209,6 +211,7 @@ public final class MetadataPlane implements AutoCloseable {
     private long tick() {
         int nextMs = heartbeats.tick();
         decommissioning.tick();
+        voterWatch.tick(loop.leader() == config.raft().nodeId());
         return nextMs;
     }
 
@@ -245,6 +248,19 @@ public final class MetadataPlane implements AutoCloseable {
         return submitter
                 .submit(new FenceNode(config.raft().nodeId(), incarnation, true), false, timeoutMs)
                 .thenApply(reply -> reply instanceof ControllerReply.Done<Outcome<OptionalInt>>);
+    }
+
+    /** Whether an active controller answers this node, apart from the time of an election. May block for a session. */
+    public boolean hasQuorum() {
+        try {
+            // only brokers send heartbeats
+            return config.broker()
+                    ? images.contact() != MetadataImages.ControllerContact.LOST
+                    : images.catchUp(config.heartbeats().sessionMs());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     /** The latest records of the metadata log. */

@@ -9,6 +9,7 @@ import io.jofka.node.common.PeerRequests;
 import io.jofka.node.common.SafeRetries;
 import io.jofka.node.common.SafeRetries.Proof;
 import io.jofka.node.consensus.MetadataLog;
+import io.jofka.node.controller.QuorumAdmin;
 import io.jofka.node.controller.QuorumAdmin.Handled;
 import io.jofka.node.controller.QuorumAdmin.Quorum;
 import io.jofka.node.controller.QuorumAdmin.Voter;
@@ -56,8 +57,8 @@ final class QuorumClient {
             Network net,
             Clock clock,
             Executor threads,
-            boolean votersMayChange) {
-        this.voters = new VoterChangeService(log, votersMayChange);
+            VoterChangeService voters) {
+        this.voters = voters;
         this.log = log;
         this.self = self;
         this.loop = loop;
@@ -66,6 +67,10 @@ final class QuorumClient {
         this.clock = clock;
         this.threads = threads;
         net.serve(Network.Call.QUORUM, (from, bytes) -> CompletableFuture.completedFuture(answer(bytes)));
+    }
+
+    QuorumAdmin.Controllers controllers() {
+        return voters.controllers();
     }
 
     CompletableFuture<Quorum> quorum() {
@@ -96,22 +101,27 @@ final class QuorumClient {
                 .setDryRun(dryRun)
                 .build();
         long deadlineNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(VOTER_MS);
+        int term = loop.term();
         return new LeaderCall<>(
-                        () -> CompletableFuture.completedFuture(changeVoter(change)),
+                        () -> CompletableFuture.completedFuture(changeVoter(change, term)),
                         new SafeRetries<>(QuorumClient::proof, true, handled -> handled),
                         LeaderCall.Pacing.of(() -> clock.nanos() - deadlineNanos < 0, (_, retry) -> afterPause(retry)))
                 .startOn(threads);
     }
 
-    private Handled changeVoter(VoterChangeRequest change) {
+    private Handled changeVoter(VoterChangeRequest change, int firstTerm) {
         int leader = loop.leader();
         QuorumResponse answer;
         if (leader < 0) {
             answer = refused(Fault.NOT_CONTROLLER, "There is no active controller.", "");
         } else if (leader == self) {
-            answer = voters.handle(here.current(), change);
+            answer = voters.handle(here::current, change);
         } else {
             answer = send(leader, QuorumRequest.newBuilder().setVoter(change).build(), VOTER_MS);
+        }
+        if (!change.getVotes() && loop.term() != firstTerm && fault(answer) == Fault.POLICY_VIOLATION) {
+            // a new leader counts a voter as running only after its first fetch
+            return new Handled.Refused(Fault.NOT_CONTROLLER, answer.getRefused().getDetail(), "");
         }
         return answer.getDone()
                 ? new Handled.Done(leader, loop.term())
@@ -204,7 +214,7 @@ final class QuorumClient {
                         .setDescribed(description(here.current()))
                         .build();
             case TRANSFER_TO -> handOver(request.getTransferTo());
-            case VOTER -> voters.handle(here.current(), request.getVoter());
+            case VOTER -> voters.handle(here::current, request.getVoter());
             case QUESTION_NOT_SET -> throw new Network.Rejected("empty quorum request");
         };
         return answer.toByteArray();

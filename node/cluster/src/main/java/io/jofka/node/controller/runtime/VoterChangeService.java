@@ -1,8 +1,11 @@
 package io.jofka.node.controller.runtime;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
 import io.jofka.node.consensus.MetadataLog;
 import io.jofka.node.consensus.MetadataLog.VoterChange;
+import io.jofka.node.consensus.RaftConfig;
+import io.jofka.node.controller.QuorumAdmin.Controllers;
 import io.jofka.node.controller.QuorumAdmin.Quorum;
 import io.jofka.node.controller.QuorumAdmin.Voter;
 import io.jofka.node.controller.proto.QuorumResponse;
@@ -10,66 +13,76 @@ import io.jofka.node.controller.proto.VoterChangeRequest;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * Adds and removes voters of the metadata log, on the leader. A change that would leave the quorum without a running
  * majority is rejected before it reaches the Raft engine. Thread-safe.
  *
- * @param open whether the configuration allows voter changes
+ * @param listed the controllers in this node's settings
  */
-record VoterChangeService(MetadataLog log, boolean open) {
-    /** Maximum number of voters; leaves room to add replacements before the old voters are removed. */
-    private static final int MAX_VOTERS = 7;
+record VoterChangeService(MetadataLog log, List<Integer> listed, Removals removals) {
+    /** Which nodes must not become voters by themselves. */
+    interface Removals {
+        Set<Integer> nodes();
+
+        /** Blocks until the change is committed or refused. */
+        Outcome<Long> set(int node, boolean isRemoved);
+    }
 
     /** A running follower fetches twice a second; after this time without a fetch a node does not count as running. */
     private static final long MAX_SILENCE_MS = 1_500;
 
     private static final long MAX_LAG_RECORDS = 1_000;
 
+    Controllers controllers() {
+        return new Controllers(log.voters(), listed, removals.nodes());
+    }
+
+    /** Adds a listed controller if one is ready. Blocks. */
+    synchronized void promote() {
+        log.nextVoter(removals.nodes()).join().ifPresent(this::change);
+    }
+
     /**
      * May block until the change is committed.
      *
-     * @param quorum the quorum as seen by this node
+     * @param current the quorum as seen by this node
      */
-    QuorumResponse handle(Quorum quorum, VoterChangeRequest requested) {
-        if (!open) {
-            return refused(
-                    Fault.FEATURE_OFF,
-                    "Changing voters is disabled: the Raft engine may lose committed metadata during a change, and the"
-                            + " protection against that is experimental. To allow changes, set"
-                            + " jofka.controller.voters-may-change=true on every controller. Otherwise, replace a lost"
-                            + " voter by starting it with the same id and an empty folder. Brokers can be added and"
-                            + " decommissioned at any time.");
+    synchronized QuorumResponse handle(Supplier<Quorum> current, VoterChangeRequest requested) {
+        Quorum quorum = current.get();
+        if (find(quorum.voters(), quorum.leader())
+                .filter(leader -> leader.lastCaughtUpMsAgo() >= 0)
+                .isEmpty()) {
+            // only the leader knows when voters have caught up
+            return refused(Fault.NOT_CONTROLLER, "The leader of the quorum has changed.");
         }
-        Optional<Voter> voter = find(quorum.voters(), requested.getNode());
-        if (voter.isPresent() == requested.getVotes()) {
-            return requested.getVotes() ? voting(quorum, voter.orElseThrow()) : done();
+        int node = requested.getNode();
+        boolean adds = requested.getVotes();
+        Optional<Voter> voter = find(quorum.voters(), node);
+        boolean changes = voter.isPresent() != adds;
+        Optional<QuorumResponse> refusal = Optional.empty();
+        if (changes) {
+            refusal = adds ? joins(quorum, node) : leaves(quorum, node, requested.getDryRun());
         }
-        Optional<QuorumResponse> refusal =
-                requested.getVotes() ? joins(quorum, requested.getNode()) : leaves(quorum, requested.getNode());
         if (refusal.isPresent() || requested.getDryRun()) {
             return refusal.orElseGet(VoterChangeService::done);
         }
-        Voter changed =
-                voter.or(() -> find(quorum.observers(), requested.getNode())).orElseThrow();
-        return change(
-                new VoterChange(requested.getVotes(), requested.getNode(), UUID.fromString(changed.directoryId())));
-    }
-
-    /** The node is a voter already, unless it has since lost the disk that it voted with. */
-    private static QuorumResponse voting(Quorum quorum, Voter voter) {
-        boolean follows = find(quorum.observers(), voter.nodeId())
-                .filter(observer -> isCurrent(quorum, observer))
-                .isPresent();
-        return isCurrent(quorum, voter) || !follows
-                ? done()
-                : refused(
-                        Fault.POLICY_VIOLATION,
-                        "Node " + voter.nodeId()
-                                + " has lost its metadata folder: remove the voter first, then add it again.");
+        // first, so that the next leader does not undo a removal
+        if (removals.nodes().contains(node) == adds
+                && (changes || listed.contains(node))
+                && removals.set(node, !adds) instanceof Outcome.Refused<Long> refused) {
+            return refused(refused.fault(), refused.detail());
+        }
+        if (!changes) {
+            return done();
+        }
+        Voter changed = voter.or(() -> find(quorum.observers(), node)).orElseThrow();
+        return change(new VoterChange(adds, node, UUID.fromString(changed.directoryId())));
     }
 
     private static Optional<QuorumResponse> joins(Quorum quorum, int node) {
@@ -78,26 +91,32 @@ record VoterChangeService(MetadataLog log, boolean open) {
             return Optional.of(refused(
                     Fault.NODE_SILENT, "Node " + node + " is not running, or is too far behind in the metadata log."));
         }
-        if (quorum.voters().size() >= MAX_VOTERS) {
-            return Optional.of(
-                    refused(Fault.POLICY_VIOLATION, "A cluster can have at most " + MAX_VOTERS + " voters."));
+        if (quorum.voters().size() >= RaftConfig.MAX_VOTERS) {
+            return Optional.of(refused(
+                    Fault.POLICY_VIOLATION, "A cluster can have at most " + RaftConfig.MAX_VOTERS + " voters."));
         }
         return majority(
                 quorum,
                 Stream.concat(quorum.voters().stream(), observer.stream()).toList());
     }
 
-    private static Optional<QuorumResponse> leaves(Quorum quorum, int node) {
-        if (node == quorum.leader()) {
-            return Optional.of(refused(
-                    Fault.POLICY_VIOLATION,
-                    "Node " + node
-                            + " leads the quorum: transfer leadership first, with"
-                            + " POST /api/v1/raft/transfer-leadership."));
+    private Optional<QuorumResponse> leaves(Quorum quorum, int node, boolean dryRun) {
+        List<Voter> after =
+                quorum.voters().stream().filter(voter -> voter.nodeId() != node).toList();
+        if (after.isEmpty()) {
+            return Optional.of(refused(Fault.POLICY_VIOLATION, "Node " + node + " is the only voter."));
         }
-        return majority(
-                quorum,
-                quorum.voters().stream().filter(voter -> voter.nodeId() != node).toList());
+        Optional<QuorumResponse> refusal = majority(quorum, after);
+        if (refusal.isPresent() || dryRun || node != quorum.leader()) {
+            return refusal;
+        }
+        // the engine can fail if a leader removes itself; the caller repeats its request at the successor
+        after.stream()
+                .filter(voter -> isCurrent(quorum, voter))
+                .min(Comparator.comparingLong(Voter::lagRecords))
+                .ifPresent(successor -> log.transfer(quorum.term(), successor.nodeId()));
+        return Optional.of(
+                refused(Fault.NOT_CONTROLLER, "Node " + node + " is handing over the leadership of the quorum."));
     }
 
     private static Optional<QuorumResponse> majority(Quorum quorum, List<Voter> after) {
@@ -129,8 +148,7 @@ record VoterChangeService(MetadataLog log, boolean open) {
                     refused(
                             Fault.POLICY_VIOLATION,
                             "Node " + change.node()
-                                    + " cannot become a voter: its own server.cluster.peers must list it, and its"
-                                    + " jofka.controller.voters-may-change must be true.");
+                                    + " cannot become a voter: its own server.cluster.peers must list it, and it must run this version.");
                 case UNKNOWN ->
                     refused(
                             Fault.OUTCOME_UNKNOWN,

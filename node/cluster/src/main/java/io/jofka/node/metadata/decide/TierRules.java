@@ -1,9 +1,11 @@
 package io.jofka.node.metadata.decide;
 
+import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.MetadataCommand.ConfigOp;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.TopicNames;
@@ -37,6 +39,13 @@ record TierRules(MetadataImage image, EffectiveConfigs defaults) {
                 return Optional.of("Turning " + ENABLE + " off deletes the remote records, so it needs "
                         + DELETE_ON_DISABLE + "=true. To keep them and stop uploads, set remote.log.copy.disable=true");
             }
+            if (wouldLoseRetainedRecords(topic, after)) {
+                return Optional.of(
+                        "Local retention keeps all records of this topic, but a replica that has moved or was restored has the older ones only"
+                                + " in the store, and turning " + ENABLE
+                                + " off would delete them. To keep them and stop uploads, set"
+                                + " remote.log.copy.disable=true. To give them up, also set local.retention.ms=0");
+            }
             TierDecisions.retire(image, topic, records);
         } else if (isEnabled(image, after)
                 && ops.stream().anyMatch(op -> op.key().equals(ENABLE))) {
@@ -47,6 +56,17 @@ record TierRules(MetadataImage image, EffectiveConfigs defaults) {
             TierDecisions.activate(image, topic.id(), records);
         }
         return Optional.empty();
+    }
+
+    /** The metadata does not say where the local logs start, so any remote record may be the only copy. */
+    private boolean wouldLoseRetainedRecords(TopicImage topic, Map<String, String> configs) {
+        TopicSettings settings = defaults.settings(image, configs);
+        return settings.tiering().localRetentionMs() == settings.retentionMs()
+                && settings.tiering().localRetentionBytes() == settings.retentionBytes()
+                && topic.partitions().stream()
+                        .flatMap(partition ->
+                                TierTables.log(image, new TopicPartition(topic.id(), partition.partition())).stream())
+                        .anyMatch(RemoteLog::hasRecords);
     }
 
     /** Why a topic cannot have these settings, whose values are valid one by one. */

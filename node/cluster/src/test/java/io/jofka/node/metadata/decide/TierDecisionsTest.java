@@ -101,7 +101,9 @@ class TierDecisionsTest {
         RemoteCommit repeated = upload(0, 1, 10);
         commit(repeated);
         String folder = TierTables.folder(cluster.image, partition.topicId()).orElseThrow();
-        accepted(set("remote.storage.enable=false remote.log.delete.on.disable=true"));
+        String off = "remote.storage.enable=false remote.log.delete.on.disable=true";
+        assertThat(set(off).toString(), containsString("has the older ones only in the store"));
+        accepted(set(off + " local.retention.ms=0"));
         set(ON);
         assertThat(faultOf(commit(repeated)), is(Fault.PRECONDITION_FAILED));
         assertThat(TierTables.keys(cluster.image, TierTables.RETIRED), contains(folder));

@@ -14,6 +14,7 @@ import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.NamedConfigs;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.metadata.RecoveryMargins;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
@@ -43,10 +44,6 @@ import java.util.stream.IntStream;
 
 /** What the store has of a lost cluster, as records for this one. Blocks. */
 final class RestorePlan {
-    /** The lost cluster may have used epochs and ids that the store has never seen, and that clients still have. */
-    private static final int EPOCH_MARGIN = 10_000;
-
-    private static final long PRODUCER_ID_MARGIN = 1_000_000_000;
     private static final int PARTITIONS_AT_ONCE = 8;
 
     /** @param log empty without tiering */
@@ -131,7 +128,7 @@ final class RestorePlan {
 
     private Part part(TopicImage topic, int number, boolean writes) {
         TopicPartition id = new TopicPartition(topic.id(), number);
-        int epoch = topic.partition(number).map(PartitionImage::leaderEpoch).orElse(0) + EPOCH_MARGIN;
+        int epoch = topic.partition(number).map(PartitionImage::leaderEpoch).orElse(0) + RecoveryMargins.EPOCHS;
         long knownEnd = Math.max(0, highWatermarks.getOrDefault(id, 0L));
         Optional<RemoteLog> pointer = TierTables.log(lost, id);
         if (pointer.isEmpty()) {
@@ -147,7 +144,7 @@ final class RestorePlan {
             throw OwnCluster.refusal(
                     "The objects of " + topic.name() + "-" + number + " have changed during the restore.");
         }
-        epoch = Math.max(epoch, choice.leaderEpoch() + EPOCH_MARGIN);
+        epoch = Math.max(epoch, choice.leaderEpoch() + RecoveryMargins.EPOCHS);
         NodeContext node = cluster.platform().node();
         String folder = cluster.generation() + "/" + topic.id() + "." + activation(topic) + "/" + number + "/";
         ObjectKey key = new ObjectKey(
@@ -199,7 +196,7 @@ final class RestorePlan {
     /** Starts at zero, so the controller rejects it once this cluster has assigned an id. */
     MetadataRecord producerIds() {
         long used = parts.values().stream().mapToLong(Part::maxProducerId).reduce(lost.nextProducerId(), Math::max);
-        return new MetadataRecord.ProducerIdBlock(-1, 0, used + PRODUCER_ID_MARGIN);
+        return new MetadataRecord.ProducerIdBlock(-1, 0, used + RecoveryMargins.PRODUCER_IDS);
     }
 
     /** Settings, schemas, ACLs and quotas. Denials come first, so that no step grants too much. */

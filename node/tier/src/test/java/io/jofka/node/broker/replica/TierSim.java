@@ -50,7 +50,7 @@ class TierSim {
     @Test
     void rarePathsAreReached() {
         PinnedSeeds.assertReach(
-                EnumSet.allOf(TierPath.class), seed -> TierRun.of(seed, TierBug.NONE).reached, 2, 13, 42, 62, 139);
+                EnumSet.allOf(TierPath.class), seed -> TierRun.of(seed, TierBug.NONE).reached, 2, 10, 13, 42, 139);
     }
 
     @ParameterizedTest

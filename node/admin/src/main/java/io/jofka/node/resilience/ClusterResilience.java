@@ -1,0 +1,52 @@
+package io.jofka.node.resilience;
+
+import io.jofka.api.model.Resilience;
+import io.jofka.node.common.Meters;
+import io.jofka.node.controller.QuorumAdmin;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.server.Platform;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Checks the running cluster, for requests and for a gauge. Thread-safe. */
+public final class ClusterResilience {
+    /** A running follower fetches at least twice a second. */
+    private static final long MAX_SILENCE_MS = 3_000;
+
+    private final Platform platform;
+
+    public ClusterResilience(Platform platform) {
+        this.platform = platform;
+        Meters.gauge(
+                platform.node().metrics(),
+                "jofka.resilience.critical.nodes",
+                "Nodes whose loss the cluster would not survive; 0 except on the active controller of several nodes",
+                this,
+                ClusterResilience::criticalNodes);
+    }
+
+    /** Blocks for a request to the active controller. */
+    public Resilience check() {
+        QuorumAdmin quorum = platform.metadata().quorum();
+        Set<Integer> running = quorum.quorum().join().voters().stream()
+                .filter(voter -> voter.lastCaughtUpMsAgo() >= 0 && voter.lastCaughtUpMsAgo() <= MAX_SILENCE_MS)
+                .map(QuorumAdmin.Voter::nodeId)
+                .collect(Collectors.toSet());
+        ClusterImage image = platform.images().current();
+        return new ResilienceCheck(image, quorum.controllers(), running)
+                .run(topic -> platform.metadata()
+                        .configs()
+                        .settings(image, topic.configs())
+                        .minInsyncReplicas());
+    }
+
+    private double criticalNodes() {
+        if (platform.nodeIds().size() < 2
+                || platform.metadata().quorum().pulse().leader() != platform.nodeId()) {
+            return 0;
+        }
+        return (double) check().domains().stream()
+                .filter(domain -> domain.rack() == null && !domain.survivable())
+                .count();
+    }
+}

@@ -1,0 +1,88 @@
+package io.jofka.node.boot;
+
+import io.jofka.node.common.SecureRandomSource;
+import io.jofka.node.common.SystemClock;
+import io.jofka.node.consensus.QuorumReset;
+import io.jofka.node.consensus.RaftConfig;
+import io.jofka.node.metadata.ImageReplay;
+import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.metadata.RecoveryMargins;
+import io.jofka.node.metadata.codec.RecordCodec;
+import io.jofka.node.peer.PeerAddress;
+import io.jofka.node.settings.Settings;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.eclipse.microprofile.config.ConfigProvider;
+
+/** {@code jofka raft recover}: makes a stopped node the only voter. Exit codes: 0 after a reset, otherwise 1. */
+public final class RecoverCommand {
+    private static final int CONNECT_MS = 2_000;
+
+    private RecoverCommand() {}
+
+    public static void main(String[] args) {
+        Logger.getLogger("").setLevel(Level.OFF);
+        try {
+            recover(
+                    SettingsSources.read(ConfigProvider.getConfig()),
+                    List.of(args).equals(List.of("--accept-loss")));
+        } catch (RuntimeException | ExceptionInInitializerError failure) {
+            System.err.println("jofka: the quorum was not reset. " + StartFailure.reason(failure));
+            System.exit(1);
+        }
+    }
+
+    private static void recover(Settings settings, boolean acceptsLoss) {
+        RaftConfig config = NodeConfigFactory.raft(settings);
+        try (QuorumReset reset = new QuorumReset(config, new SystemClock(), new SecureRandomSource())) {
+            ImageReplay replay = new ImageReplay(MetadataImage.empty());
+            reset.replay(entry -> replay.replay(RecordCodec.record(entry.bytes()), entry.index(), reset.term()));
+            MetadataImage image = replay.image();
+            if (image.clusterId().isEmpty()) {
+                throw new StartFailure("This node has never received the metadata. Use another node.", null);
+            }
+            System.out.println("Node " + config.nodeId() + " has the metadata up to term " + reset.term() + ", index "
+                    + reset.index() + ". Topics: " + image.topics().size() + ".");
+            if (!acceptsLoss) {
+                throw new StartFailure(
+                        "Later changes of the metadata would be lost, with the records of topics that this node does not"
+                                + " know. Add --accept-loss on the node with the highest term and, within it, index.",
+                        null);
+            }
+            requireStopped(ClusterSettings.of(settings), image);
+            Path copy = reset.reset(
+                    RecoveryMargins.raised(image).map(RecordCodec::bytes).iterator());
+            System.out.println("It is now the only voter; its earlier files are in " + copy + ".");
+            System.out.println(
+                    "Start it. On all other nodes, move the folder 'metadata' away, keep 'log', and start them.");
+        }
+    }
+
+    private static void requireStopped(ClusterSettings cluster, MetadataImage image) {
+        Set<Integer> nodes = new TreeSet<>(cluster.voters());
+        image.nodes().forEach(node -> nodes.add(node.id()));
+        nodes.removeIf(node -> PeerNetworkFactory.address(cluster, Optional.of(image), node)
+                .filter(RecoverCommand::listens)
+                .isEmpty());
+        if (!nodes.isEmpty()) {
+            throw new StartFailure("Stop all nodes first; these are running: " + nodes + ".", null);
+        }
+    }
+
+    private static boolean listens(PeerAddress address) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MS);
+            return true;
+        } catch (IOException unreachable) {
+            return false;
+        }
+    }
+}

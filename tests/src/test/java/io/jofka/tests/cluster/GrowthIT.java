@@ -1,0 +1,146 @@
+package io.jofka.tests.cluster;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.is;
+
+import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.Commands;
+import io.jofka.tests.harness.Folders;
+import io.jofka.tests.harness.NodeOptions;
+import io.jofka.tests.harness.NodeProcess;
+import io.jofka.tests.harness.TestNode;
+import io.jofka.tests.history.Checker;
+import io.jofka.tests.history.History;
+import io.jofka.tests.history.Verdict;
+import io.jofka.tests.workload.Load;
+import io.jofka.tests.workload.Readers;
+import io.jofka.tests.workload.Target;
+import io.jofka.tests.workload.Workload;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A single node becomes a cluster, by the steps of the manual. */
+@Tag("cluster")
+class GrowthIT {
+    private static final List<Integer> THREE = List.of(1, 2, 3);
+    private static final List<Integer> FIVE = List.of(1, 2, 3, 4, 5);
+
+    @Test
+    void aGrownClusterSurvivesALostDiskAndIsRecoveredFromOneNode() {
+        try (GrowingCluster cluster = new GrowingCluster("recover", TestNode::start)) {
+            cluster.startSingleNode();
+            assertThat(cluster.run(1, "jofka node resilience"), containsString("does not survive the loss of node 1."));
+            cluster.growToThree();
+            cluster.node(1).stop();
+            Folders.delete(cluster.options(1).data());
+            cluster.assertHasTheFirstData(2);
+            cluster.start(List.of(1));
+            cluster.awaitResilient(1);
+
+            cluster.node(2).stop();
+            assertThat(recover(cluster.options(2), "--accept-loss").err(), containsString("these are running: [1, 3]"));
+            cluster.node(3).stop();
+            Await.until(
+                    GrowingCluster.DEADLINE,
+                    "node 1 is not ready",
+                    () -> !cluster.node(1).api().ready());
+            assertThat(cluster.read(1, "/resilience").path("hasQuorum").asBoolean(), is(false));
+            assertThat(cluster.read(1, "/nodes").has("controller"), is(false));
+            cluster.node(1).stop();
+            Folders.delete(cluster.options(2).data());
+            assertThat(recover(cluster.options(1)).err(), containsString("Add --accept-loss"));
+            assertThat(recover(cluster.options(1), "--accept-loss").orFail(), containsString("the only voter"));
+            cluster.start(List.of(1, 2));
+            assertThat(
+                    NodeProcess.startRefused(cluster.options(3), GrowingCluster.DEADLINE),
+                    containsString("is from before 'jofka raft recover'"));
+            Folders.delete(cluster.options(3).data());
+            cluster.start(List.of(3));
+            cluster.awaitVoters(THREE);
+            cluster.awaitResilient(3);
+            cluster.node(1).stop();
+            cluster.assertHasTheFirstData(3);
+        }
+    }
+
+    private static Commands.Result recover(NodeOptions options, String... arguments) {
+        List<String> command = new ArrayList<>(List.of("-Djofka.data-dir=" + options.data()));
+        options.properties().forEach((key, value) -> command.add("-D" + key + "=" + value));
+        command.addAll(List.of("-cp", NodeProcess.jar().toString(), "io.jofka.node.boot.RecoverCommand"));
+        command.addAll(List.of(arguments));
+        return Commands.run(GrowingCluster.DEADLINE, Commands.java(command));
+    }
+
+    @Test
+    @Tag("share-5")
+    void nothingIsLostFromOneControllerToFiveAndBackToThree() {
+        try (GrowingCluster cluster = new GrowingCluster("growth", NodeProcess::start)) {
+            cluster.startSingleNode();
+            Target target = new Target(
+                    THREE.stream()
+                            .map(id -> URI.create(
+                                    "http://127.0.0.1:" + cluster.options(id).restPort()))
+                            .toList(),
+                    THREE.stream()
+                            .map(id -> "127.0.0.1:" + cluster.options(id).kafkaPort())
+                            .collect(Collectors.joining(",")),
+                    "orders",
+                    GrowingCluster.PARTITIONS,
+                    new History());
+            Workload workload = new Workload(target, "growth", Load.moderate());
+            try {
+                awaitAcknowledgements(target);
+                cluster.growToThree();
+                killInTurn(cluster, THREE, target, false);
+                cluster.list(FIVE);
+                cluster.start(List.of(4, 5));
+                killInTurn(cluster, THREE, target, false);
+                cluster.awaitVoters(FIVE);
+                killInTurn(cluster, FIVE, target, false);
+                cluster.run(1, "jofka raft remove 4 && jofka raft remove 5");
+                killInTurn(cluster, List.of(4, 5), target, false);
+                cluster.run(1, "jofka node decommission 4 --wait && jofka node decommission 5 --wait");
+                cluster.awaitVoters(THREE);
+                List.of(4, 5).forEach(id -> cluster.node(id).stop());
+                cluster.list(THREE);
+                killInTurn(cluster, THREE, target, true);
+            } catch (AssertionError | RuntimeException e) {
+                workload.abandon();
+                throw e;
+            }
+            workload.end();
+            for (History.FinalLog log : List.of(Readers.overRest(target), Readers.overKafka(target))) {
+                Verdict verdict = Checker.check(target.history(), log, true);
+                assertThat(verdict.toString(), verdict.clean());
+            }
+            cluster.assertHasTheFirstData(1);
+            assertThat(cluster.read(1, "/nodes").path("total").asInt(), is(3));
+        }
+    }
+
+    private static void killInTurn(GrowingCluster cluster, List<Integer> ids, Target target, boolean losesDisk) {
+        for (int id : ids) {
+            cluster.awaitResilient(id);
+            ((NodeProcess) cluster.node(id)).kill();
+            if (losesDisk) {
+                Folders.delete(cluster.options(id).data());
+            }
+            awaitAcknowledgements(target);
+            cluster.start(List.of(id));
+            cluster.awaitResilient(id);
+        }
+    }
+
+    private static void awaitAcknowledgements(Target target) {
+        long before = target.history().acked();
+        Await.until(
+                GrowingCluster.DEADLINE,
+                "more acknowledgements",
+                () -> target.history().acked() > before + 100);
+    }
+}
