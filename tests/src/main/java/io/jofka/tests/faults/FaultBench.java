@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -52,8 +53,12 @@ public final class FaultBench {
         return Plan.seedWithFailingDisk(base, lengthMs, kinds);
     }
 
-    /** The result of one run. */
-    public record Result(long seed, List<String> faults, FaultRun.Report report) {
+    /**
+     * The result of one run.
+     *
+     * @param pause the longest time without an acknowledgement in which the cluster could have served
+     */
+    public record Result(long seed, List<String> faults, FaultRun.Report report, Duration pause) {
         public Result {
             faults = List.copyOf(faults);
         }
@@ -106,11 +111,11 @@ public final class FaultBench {
         Nemesis nemesis = new Nemesis(cluster, disks, topic);
         try {
             FaultRun.Report report = FaultRun.withQueue(cluster, topic, clients -> nemesis.carryOut(plan, clients));
-            return new Result(seed, nemesis.done(), report.withProblems(nemesis.problems()));
+            return new Result(seed, nemesis.done(), report.withProblems(nemesis.problems()), nemesis.longestPause());
         } catch (AssertionError e) {
             List<String> problems = new ArrayList<>(nemesis.problems());
             problems.add(String.valueOf(e.getMessage()));
-            return new Result(seed, nemesis.done(), FaultRun.Report.failed(topic, problems));
+            return new Result(seed, nemesis.done(), FaultRun.Report.failed(topic, problems), Duration.ZERO);
         }
     }
 
@@ -123,6 +128,7 @@ public final class FaultBench {
                 .put("acknowledged", report.acked())
                 .put("refused", report.refused())
                 .put("unknown", report.unknown())
+                .put("pauseMs", result.pause().toMillis())
                 .put("servedAfterMs", report.servedAfterMs())
                 .put("inSyncAfterMs", report.inSyncAfterMs());
         report.longestGapMs().forEach(json.putObject("longestGapMs")::put);

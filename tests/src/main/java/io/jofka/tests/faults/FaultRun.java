@@ -31,8 +31,6 @@ public final class FaultRun {
     private static final int REPLICAS = 3;
     private static final int WARM = 200;
     private static final Duration SERVED = Duration.ofSeconds(60);
-    /** Gaps longer than this, which exceeds most faults, are explained in the output. */
-    private static final Duration LONG = Duration.ofSeconds(8);
     /** Small segments, so that faults hit segment rolls, and recovery has several segments. */
     static final Map<String, String> CONFIGS =
             Map.of("min.insync.replicas", "2", "segment.bytes", "1048576", "durability", "forced");
@@ -77,6 +75,10 @@ public final class FaultRun {
                             + history.pace().acknowledged(),
                     () -> history.pace().acknowledged().entrySet().stream()
                             .allMatch(now -> now.getValue() > before.getOrDefault(now.getKey(), 0L)));
+        }
+
+        List<Pace.Stretch> longGaps() {
+            return history.pace().longGaps();
         }
 
         /** Waits until a hundred more records are acknowledged, to whichever producers. */
@@ -181,10 +183,7 @@ public final class FaultRun {
             clients.awaitAllServed();
             long served = System.nanoTime();
             Map<String, Long> gaps = history.pace().longestMs();
-            history.pace()
-                    .longest()
-                    .filter(gap -> gap.length().compareTo(LONG) > 0)
-                    .ifPresent(gap -> explain(gap, history));
+            history.pace().longGaps().forEach(gap -> explain(gap, history));
             workload.end();
             long ended = System.nanoTime();
             cluster.awaitInSync(topic, REPLICAS);

@@ -3,16 +3,22 @@ package io.jofka.tests.faults;
 import io.jofka.tests.faults.DiskFaults.Trouble;
 import io.jofka.tests.faults.Plan.Episode;
 import io.jofka.tests.faults.Plan.Step;
+import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestCluster;
+import io.jofka.tests.history.Pace;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /** Executes a {@link Plan} on a cluster with relays, whose topic has three replicas. For one thread. */
 final class Nemesis {
@@ -34,6 +40,9 @@ final class Nemesis {
     private final TopicPolicies policies;
     private final List<String> problems = new ArrayList<>();
     private final FileDamage files;
+    private final Outages outages = new Outages();
+    private final long startNanos = System.nanoTime();
+    private Supplier<List<Pace.Stretch>> longGaps = List::of;
     private boolean otherSettings;
     private boolean hasDamage;
 
@@ -64,6 +73,24 @@ final class Nemesis {
         for (Episode episode : plan.episodes()) {
             carryOut(episode, clients, random);
         }
+        longGaps = clients::longGaps;
+    }
+
+    /** The longest pause of a client outside of outages; zero if no gap was longer than a fault. Prints each gap. */
+    Duration longestPause() {
+        for (Pace.Stretch gap : longGaps.get()) {
+            System.out.println(
+                    gap.client() + " paused from " + sinceStart(gap.fromNanos()) + " to " + sinceStart(gap.toNanos())
+                            + ", " + outages.unexcused(gap).toMillis() + " ms of it without an outage");
+        }
+        return longGaps.get().stream()
+                .map(outages::unexcused)
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+    }
+
+    private String sinceStart(long nanos) {
+        return String.format(Locale.ROOT, "%.1f s", (nanos - startNanos) / 1e9);
     }
 
     private void carryOut(Episode episode, FaultRun.Clients clients, SplittableRandom random) {
@@ -77,8 +104,11 @@ final class Nemesis {
         for (Step step : episode.steps()) {
             targets.add(target(step));
         }
+        // even one fault is too many for a cluster that has not recovered from the last one
+        boolean isOutage = episode.isOutage() || !isResilient();
         clients.startBurst();
         List<String> words = new ArrayList<>();
+        long began = System.nanoTime();
         try {
             for (int i = 0; i < targets.size(); i++) {
                 words.add(begin(episode.steps().get(i), targets.get(i), random));
@@ -87,9 +117,21 @@ final class Nemesis {
         } finally {
             end(episode, random);
         }
-        done.add(String.join(" + ", words) + " for " + episode.lastMs() + " ms");
+        if (isOutage) {
+            outages.add(began, System.nanoTime());
+        }
+        done.add(String.join(" + ", words) + " for " + episode.lastMs() + " ms (" + (isOutage ? "outage, " : "")
+                + sinceStart(began) + " to " + sinceStart(System.nanoTime()) + ")");
         // the pause ends with the burst of the next episode
         last(episode.restMs() - Plan.MIN_REST_MS);
+    }
+
+    private boolean isResilient() {
+        Rest controller = cluster.node(cluster.controller()).api();
+        return Await.served("resilience", () -> controller.get("/resilience"))
+                .json()
+                .path("survivesAnyNode")
+                .asBoolean();
     }
 
     private int target(Step step) {

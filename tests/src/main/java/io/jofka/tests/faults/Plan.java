@@ -81,6 +81,19 @@ record Plan(long seed, List<Episode> episodes) {
             };
         }
 
+        /** Whether the fault alone may leave no majority, or keeps clients from a leader that the cluster sees as healthy. */
+        boolean isOutage() {
+            return switch (this) {
+                case KILL_ALL, POWER_ALL, DAMAGE, DAMAGE_STOPPED, CUT_CLIENTS, TEAR -> true;
+                default -> false;
+            };
+        }
+
+        /** Whether the node goes on working, if slowly. */
+        boolean isMild() {
+            return this == DELAY || this == DISK_SLOW || this == INTERRUPTS;
+        }
+
         boolean failsDisk() {
             return this == WRITES_FAIL || this == FORCES_FAIL;
         }
@@ -109,6 +122,12 @@ record Plan(long seed, List<Episode> episodes) {
     record Episode(List<Step> steps, int lastMs, int restMs, boolean freshConnections) {
         Episode {
             steps = List.copyOf(steps);
+        }
+
+        /** Whether the cluster need not serve: two faults may hit two nodes, or one while a setting needs all three. */
+        boolean isOutage() {
+            return steps.stream().anyMatch(step -> step.kind().isOutage())
+                    || steps.stream().filter(step -> !step.kind().isMild()).count() > 1;
         }
     }
 

@@ -1,9 +1,10 @@
 package io.jofka.tests.history;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -12,10 +13,11 @@ import java.util.TreeMap;
  * Thread-safe. Times are those of {@link System#nanoTime}.
  */
 public final class Pace {
+    private static final Duration LONG = Duration.ofSeconds(8);
+
     private static final class Gap {
         long lastNanos;
         long longestNanos;
-        long longestToNanos;
         long count;
 
         Gap(long lastNanos) {
@@ -23,10 +25,7 @@ public final class Pace {
         }
 
         void next(long nanos) {
-            if (nanos - lastNanos > longestNanos) {
-                longestNanos = nanos - lastNanos;
-                longestToNanos = nanos;
-            }
+            longestNanos = Math.max(longestNanos, nanos - lastNanos);
             lastNanos = Math.max(lastNanos, nanos);
             count++;
         }
@@ -40,9 +39,19 @@ public final class Pace {
     }
 
     private final Map<String, Gap> clients = new TreeMap<>();
+    private final List<Stretch> longGaps = new ArrayList<>();
 
     synchronized void acknowledged(String client, long nanos) {
-        clients.computeIfAbsent(client, _ -> new Gap(nanos)).next(nanos);
+        Gap gap = clients.computeIfAbsent(client, _ -> new Gap(nanos));
+        if (nanos - gap.lastNanos > LONG.toNanos()) {
+            longGaps.add(new Stretch(client, gap.lastNanos, nanos));
+        }
+        gap.next(nanos);
+    }
+
+    /** The completed gaps since the mark that are longer than any fault. */
+    public synchronized List<Stretch> longGaps() {
+        return List.copyOf(longGaps);
     }
 
     /** Clients that have received an acknowledgement. */
@@ -60,6 +69,7 @@ public final class Pace {
     /** Discards the gaps so far, and measures from now on. */
     public synchronized void mark() {
         clients.values().forEach(gap -> gap.longestNanos = 0);
+        longGaps.clear();
     }
 
     /** The longest completed gap of each client since the mark, in whole milliseconds. */
@@ -68,17 +78,6 @@ public final class Pace {
         clients.forEach((client, gap) ->
                 gaps.put(client, Duration.ofNanos(gap.longestNanos).toMillis()));
         return gaps;
-    }
-
-    /** The longest completed gap of all clients since the mark; empty if no client got two acknowledgements. */
-    public synchronized Optional<Stretch> longest() {
-        return clients.entrySet().stream()
-                .filter(entry -> entry.getValue().longestNanos > 0)
-                .max(Comparator.comparingLong(entry -> entry.getValue().longestNanos))
-                .map(entry -> new Stretch(
-                        entry.getKey(),
-                        entry.getValue().longestToNanos - entry.getValue().longestNanos,
-                        entry.getValue().longestToNanos));
     }
 
     /** How long the client that has waited longest has been waiting now. */

@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.empty;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jofka.tests.faults.FaultBench;
+import io.jofka.tests.harness.TimeGoal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 @Tag("cluster")
 class FaultBenchIT {
     private static final int SECONDS = 40;
+    private static final long MAX_PAUSE_MS = 10_000;
 
     /** Its plan has faults of processes, of the network, of disks, of files and of the power. */
     private static final long REGRESSION_SEED = 2;
@@ -50,12 +52,15 @@ class FaultBenchIT {
     }
 
     private static void run(FaultBench bench, long first, int count, String options) {
-        List<String> failed = bench.run(first, count).stream()
+        List<FaultBench.Result> results = bench.run(first, count);
+        List<String> failed = results.stream()
                 .filter(result -> !result.report().problems().isEmpty())
                 .map(result -> "-Dseed=" + result.seed() + options)
                 .toList();
         System.out.println(bench.table());
         assertThat("repeat with " + String.join(" or ", failed) + "\n" + bench.table(), failed, empty());
+        results.forEach(result -> TimeGoal.report(
+                "longest pause with -Dseed=" + result.seed(), result.pause().toMillis(), MAX_PAUSE_MS));
         assumeTrue(bench.hasDiskFaults(), "no C compiler: disk faults and power failures were left out");
     }
 }
