@@ -2,6 +2,7 @@ package io.jofka.node.consensus;
 
 import java.lang.reflect.Field;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.apache.kafka.common.Uuid;
@@ -27,8 +28,25 @@ final class EngineVoters {
     }
 
     static VoterSet of(KafkaRaftClient<byte[]> client) {
+        return state(client).lastVoterSet();
+    }
+
+    /** The offset of the last voter record, if it removes this node. */
+    static OptionalLong removalOffset(KafkaRaftClient<byte[]> client, int node) {
+        KRaftControlRecordStateMachine state = state(client);
+        if (state.lastVoterSet().voterIds().contains(node)) {
+            return OptionalLong.empty();
+        }
+        return state.lastVoterSetOffset().stream()
+                .filter(offset -> state.voterSetAtOffset(offset - 1)
+                        .filter(before -> before.voterIds().contains(node))
+                        .isPresent())
+                .findFirst();
+    }
+
+    private static KRaftControlRecordStateMachine state(KafkaRaftClient<byte[]> client) {
         try {
-            return ((KRaftControlRecordStateMachine) STATE.get(client)).lastVoterSet();
+            return (KRaftControlRecordStateMachine) STATE.get(client);
         } catch (IllegalAccessException e) {
             throw new LinkageError("the Raft engine has changed", e);
         }

@@ -117,14 +117,18 @@ final class RaftChannel implements NetworkChannel {
         if (request instanceof VoteRequestData vote && response instanceof VoteResponseData answer) {
             var asked = vote.topics().getFirst().partitions().getFirst();
             if (asked.preVote() && asked.replicaEpoch() == inheritedTerm) {
-                answer.topics().stream()
-                        .flatMap(topic -> topic.partitions().stream())
-                        .filter(partition ->
-                                partition.errorCode() == 0 && partition.leaderEpoch() == asked.replicaEpoch())
-                        .forEach(partition -> partition.setVoteGranted(true));
+                grant(asked, answer);
             }
         }
         return response;
+    }
+
+    /** Turns the rejection of a pre-vote into a grant, unless it has an error or another term. */
+    static void grant(VoteRequestData.PartitionData asked, VoteResponseData answer) {
+        answer.topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .filter(partition -> partition.errorCode() == 0 && partition.leaderEpoch() == asked.replicaEpoch())
+                .forEach(partition -> partition.setVoteGranted(true));
     }
 
     /**

@@ -129,8 +129,9 @@ final class RaftReplica {
                 VoterDirectory.LISTENER, 0, request.version(), request.message(), time.milliseconds());
         return client.handle(inbound)
                 .thenApply(answer -> {
-                    elections.responded(request.message(), answer.data());
-                    return RaftWire.response(answer.data(), request.version());
+                    var response = VoterChangeGuard.correct(this, request.message(), answer.data());
+                    elections.responded(request.message(), response);
+                    return RaftWire.response(response, request.version());
                 })
                 .toCompletableFuture();
     }

@@ -173,20 +173,12 @@ final class QuorumRun {
         });
     }
 
-    /**
-     * One disk at a time, and only with three voters: what half of them have lost is lost. Not while a change of the voters is
-     * spreading, when the loss of the leader's disk can need a {@link QuorumReset}.
-     */
+    /** One disk at a time, and only with three voters: what half of them have lost is lost. */
     private void wipe(SimulatedVoter one) {
         // the leader may still be about to add the directory that was lost last
         boolean survives = !changesVoters
                 || (timeline.nowMs() > wipedMs + 8_000
                         && !one.nextConfig.isOnlyVoter()
-                        && nodes.stream()
-                                        .map(node -> node.disk.log.lastVoters())
-                                        .distinct()
-                                        .count()
-                                == 1
                         && nodes.stream()
                                 .allMatch(node -> node.disk.log.lastVoters().size() >= 3));
         if (survives && quorum.hasAllDisks()) {
