@@ -17,7 +17,7 @@ services:
     entrypoint: ["bash", "-euc"]
     command:
       - |
-        jofka certs security 1=node1 2=node2 3=node3 --cluster compose --admin
+        jofka certs security 1=node1 2=node2 3=node3 --cluster '${JOFKA_CLUSTER_ID:-compose}' --admin
         for node in node-1 node-2 node-3; do
           cp -r security/$$node security/ca.crt security/users security/admin.password /$$node/
           chown -R 10001:0 /$$node

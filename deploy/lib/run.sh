@@ -146,6 +146,12 @@ max_heap_mib() {
   esac
 }
 
+# Prints the garbage collector for a heap of $1 MiB.
+node_collector() {
+  cores=$(nproc 2>/dev/null || getconf _NPROCESSORS_ONLN 2>/dev/null || echo 1)
+  if [ "$1" -gt 1024 ] || { [ "$1" -eq 1024 ] && [ "$cores" -gt 2 ]; }; then echo G1; else echo Serial; fi
+}
+
 # docs/internals/decisions/0016-jvm-options.md has the reasons for these options.
 jvm_options() {
   size=$(heap_size) || exit 1
@@ -163,7 +169,7 @@ jvm_options() {
     *'[always]'* | *'[madvise]'*) pages=-XX:+UseTransparentHugePages ;;
     *) pages='' ;;
   esac
-  if [ "$(max_heap_mib "$heap")" -gt 1024 ]; then collector "${JOFKA_OPTS:-}" G1; else collector "${JOFKA_OPTS:-}"; fi
+  collector "${JOFKA_OPTS:-}" "$(node_collector "$(max_heap_mib "$heap")")"
   set -- "-Xms$initial" "$heap" ${pages:+"$pages"} -XX:InlineSmallCode=1000 -XX:+ExitOnOutOfMemoryError \
       -XX:+UnlockDiagnosticVMOptions -XX:TrimNativeHeapInterval=10000 \
       --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true

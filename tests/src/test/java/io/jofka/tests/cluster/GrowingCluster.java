@@ -52,7 +52,11 @@ final class GrowingCluster implements AutoCloseable {
     }
 
     void startSingleNode() {
-        start(List.of(1));
+        startSingleNode(starter);
+    }
+
+    void startSingleNode(Function<NodeOptions, TestNode> firstStarter) {
+        nodes.put(1, firstStarter.apply(options(1)));
         Rest api = node(1).api();
         api.createTopic("orders", PARTITIONS, Map.of());
         api.createTopic("jobs", 1, Map.of());

@@ -20,6 +20,7 @@ import io.jofka.tests.workload.Workload;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,20 +82,7 @@ class GrowthIT {
     void nothingIsLostFromOneControllerToFiveAndBackToThree() {
         try (GrowingCluster cluster = new GrowingCluster("growth", NodeProcess::start)) {
             cluster.startSingleNode();
-            Target target = new Target(
-                    THREE.stream()
-                            .map(id -> URI.create(
-                                    "http://127.0.0.1:" + cluster.options(id).restPort()))
-                            .toList(),
-                    THREE.stream()
-                            .map(id -> "127.0.0.1:" + cluster.options(id).kafkaPort())
-                            .collect(Collectors.joining(",")),
-                    "orders",
-                    GrowingCluster.PARTITIONS,
-                    new History());
-            Workload workload = new Workload(target, "growth", Load.moderate());
-            try {
-                awaitAcknowledgements(target);
+            underLoad(cluster, target -> {
                 cluster.growToThree();
                 killInTurn(cluster, THREE, target, false);
                 cluster.list(FIVE);
@@ -109,18 +97,50 @@ class GrowthIT {
                 List.of(4, 5).forEach(id -> cluster.node(id).stop());
                 cluster.list(THREE);
                 killInTurn(cluster, THREE, target, true);
-            } catch (AssertionError | RuntimeException e) {
-                workload.abandon();
-                throw e;
-            }
-            workload.end();
-            for (History.FinalLog log : List.of(Readers.overRest(target), Readers.overKafka(target))) {
-                Verdict verdict = Checker.check(target.history(), log, true);
-                assertThat(verdict.toString(), verdict.clean());
-            }
-            cluster.assertHasTheFirstData(1);
+            });
             assertThat(cluster.read(1, "/nodes").path("total").asInt(), is(3));
         }
+    }
+
+    @Test
+    @Tag("share-1")
+    void aSingleNodeOfTheLastReleaseGrowsIntoThree() {
+        try (GrowingCluster cluster = new GrowingCluster("growth-earlier", NodeProcess::start)) {
+            cluster.startSingleNode(options -> NodeProcess.start(options, EarlierBuild.jar()));
+            underLoad(cluster, target -> {
+                cluster.growToThree();
+                killInTurn(cluster, THREE, target, false);
+                killInTurn(cluster, THREE, target, true);
+            });
+        }
+    }
+
+    private static void underLoad(GrowingCluster cluster, Consumer<Target> steps) {
+        Target target = new Target(
+                THREE.stream()
+                        .map(id -> URI.create(
+                                "http://127.0.0.1:" + cluster.options(id).restPort()))
+                        .toList(),
+                THREE.stream()
+                        .map(id -> "127.0.0.1:" + cluster.options(id).kafkaPort())
+                        .collect(Collectors.joining(",")),
+                "orders",
+                GrowingCluster.PARTITIONS,
+                new History());
+        Workload workload = new Workload(target, "growth", Load.moderate());
+        try {
+            awaitAcknowledgements(target);
+            steps.accept(target);
+        } catch (AssertionError | RuntimeException e) {
+            workload.abandon();
+            throw e;
+        }
+        workload.end();
+        for (History.FinalLog log : List.of(Readers.overRest(target), Readers.overKafka(target))) {
+            Verdict verdict = Checker.check(target.history(), log, true);
+            assertThat(verdict.toString(), verdict.clean());
+        }
+        cluster.assertHasTheFirstData(1);
     }
 
     private static void killInTurn(GrowingCluster cluster, List<Integer> ids, Target target, boolean losesDisk) {
