@@ -128,6 +128,8 @@ test('a URL restores the view, also in another browser', async ({ page, browser,
   await page.getByRole('button', { name: 'More filters' }).click();
   await page.getByLabel('Key equals').fill('b');
   await page.keyboard.press('Enter');
+  // The unfiltered list has this record too, and a click on it is lost while the result replaces it.
+  await expect(page.getByRole('button', { name: /^Record/ })).toHaveCount(1);
   await page.getByRole('button', { name: 'Record 0: 1' }).click();
   const value = page.getByRole('region', { name: 'value' });
   await expect(value).toHaveText('second');
