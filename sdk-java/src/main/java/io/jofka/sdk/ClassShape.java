@@ -10,6 +10,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
 import java.math.BigDecimal;
+import java.time.Year;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -17,7 +18,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -43,7 +43,7 @@ final class ClassShape {
             Map.entry(UUID.class, "text"),
             Map.entry(byte[].class, "bytes"));
 
-    private final boolean isSnakeCase;
+    private final FieldNaming naming;
     private final Set<Class<?>> classes = new LinkedHashSet<>();
     private final Map<String, String> types = new LinkedHashMap<>();
     private final Map<Class<?>, String> enclosing = new HashMap<>();
@@ -55,9 +55,12 @@ final class ClassShape {
     /** @param scope the type arguments where this one was written */
     private record Argument(Type type, Map<Type, Argument> scope) {}
 
-    /** @param isSnakeCase whether the mapper writes {@code orderId} as {@code order_id} */
-    ClassShape(Class<?> type, boolean isSnakeCase) {
-        this.isSnakeCase = isSnakeCase;
+    ClassShape(Class<?> type) {
+        this(type, FieldNaming.LOWER_CAMEL_CASE);
+    }
+
+    ClassShape(Class<?> type, FieldNaming naming) {
+        this.naming = naming;
         String root = type(type, "");
         if (!types.isEmpty() && root.equals("object")) {
             types.put("@", type.getName().replaceAll(".*[.$]", ""));
@@ -171,9 +174,7 @@ final class ClassShape {
         boolean isUnknown = Modifier.isAbstract(type.getModifiers())
                 || Iterable.class.isAssignableFrom(type)
                 || Map.class.isAssignableFrom(type)
-                || Arrays.stream(type.getAnnotations())
-                        .map(Annotation::toString)
-                        .anyMatch(ClassShape::changesFields)
+                || naming.within(type).isEmpty()
                 || Stream.of("JsonUnwrapped", "JsonAny", "JsonValue", "JsonSubTypes")
                         .anyMatch(name -> hasAnnotation(members(type), name));
         subclassDepth += isUnknown ? 1 : 0;
@@ -190,11 +191,6 @@ final class ClassShape {
         subclassDepth -= isUnknown ? 1 : 0;
         enclosing.remove(type);
         return isUnknown ? ANY : "object";
-    }
-
-    /** Whether an annotation of a class renames fields in a way that is not followed here. */
-    private static boolean changesFields(String annotation) {
-        return annotation.contains("JsonNaming") && !annotation.contains("SnakeCase");
     }
 
     /** Adds the fields that an annotation of a class, or of the field that holds it, hides. */
@@ -223,7 +219,9 @@ final class ClassShape {
         places.forEach(place -> ignoreListed(place, path + "."));
         String type = type(field.getGenericType(), path + ".");
         if (Stream.of("Deserialize", "Adapter").noneMatch(custom -> hasAnnotation(places.stream(), custom))) {
-            values.addField(path + ".", type, field.getType());
+            boolean hasUnit = type.startsWith("time")
+                    && (field.getType() == Year.class || hasAnnotation(places.stream(), "Format"));
+            values.addField(path + ".", hasUnit ? ANY : type, field.getType());
         }
         types.put(path, subclassDepth > 0 ? "optional" : field.getType().isPrimitive() ? type : type + "?");
     }
@@ -251,9 +249,6 @@ final class ClassShape {
     }
 
     private String name(Field field, List<AnnotatedElement> places) {
-        boolean hasSnakeCase = isSnakeCase
-                || Arrays.stream(field.getDeclaringClass().getAnnotations())
-                        .anyMatch(annotation -> annotation.toString().contains("SnakeCase"));
         // the property of a bean's isFragile() is fragile
         String name = !field.getDeclaringClass().isRecord()
                         && field.getName().matches("is[A-Z].*")
@@ -264,9 +259,8 @@ final class ClassShape {
                         + field.getName().substring(3)
                 : field.getName();
         return givenName(places)
-                .orElseGet(() -> hasSnakeCase
-                        ? name.replaceAll("(?<=[^A-Z_])([A-Z])", "_$1").toLowerCase(Locale.ROOT)
-                        : name);
+                .orElseGet(() ->
+                        naming.within(field.getDeclaringClass()).orElse(naming).apply(name));
     }
 
     private static Optional<String> givenName(List<AnnotatedElement> places) {

@@ -58,8 +58,14 @@ record JobRunner<K, V>(
             job = new Job<>(reader.batch(List.of(stored)).read(0), deliveryCount);
         } catch (Throwable failure) {
             if (RecordReader.isUnreadable(failure)) {
-                LOG.log(Level.WARNING, "A job of queue " + calls.queue() + " is rejected. " + failure.getMessage());
-                return Map.of("action", "reject", "reason", String.valueOf(failure.getMessage()));
+                // during an upgrade, another worker may have a class that can hold it
+                boolean isRetried = reader.mapsObjects();
+                LOG.log(
+                        Level.WARNING,
+                        "A job of queue " + calls.queue() + (isRetried ? " is released. " : " is rejected. ")
+                                + failure.getMessage());
+                return Map.of(
+                        "action", isRetried ? "release" : "reject", "reason", String.valueOf(failure.getMessage()));
             }
             outages.warn(name + " cannot be read now, and is given back: " + failure);
             return Job.GIVEN_BACK;

@@ -106,7 +106,7 @@ final class JsonMapping<T> implements Serde<T> {
                 .findFirst()
                 .orElseThrow();
         try {
-            ClassShape shape = new ClassShape(type, false);
+            ClassShape shape = new ClassShape(type);
             Optional<Object> mapper = Optional.empty();
             for (String version : shape.hasAnnotation(JSONB) ? List.<String>of() : List.of(JACKSON_3, JACKSON_2)) {
                 mapper = mapper.isPresent() ? mapper : jackson(version, loader);
@@ -129,13 +129,13 @@ final class JsonMapping<T> implements Serde<T> {
 
     /** JSON-B would fail only at the first record, as if the record were at fault. */
     private static void requireFitForJsonb(Class<?> type) {
-        if (!type.isRecord() || new ClassShape(type, false).hasAnnotation(JSONB + "annotation.JsonbType")) {
+        if (!type.isRecord() || new ClassShape(type).hasAnnotation(JSONB + "annotation.JsonbType")) {
             return;
         }
         if (!Modifier.isPublic(type.getModifiers())) {
             throw new IllegalArgumentException("JSON-B cannot map " + type.getName() + ". Make the record public.");
         }
-        if (type.getDeclaredConstructors().length > 1 && !new ClassShape(type, false).hasAnnotation("JsonbCreator")) {
+        if (type.getDeclaredConstructors().length > 1 && !new ClassShape(type).hasAnnotation("JsonbCreator")) {
             throw new IllegalArgumentException(
                     "JSON-B cannot read " + type.getName() + ". Mark one of its constructors with @JsonbCreator.");
         }
@@ -175,6 +175,7 @@ final class JsonMapping<T> implements Serde<T> {
         boolean isOld = version.equals(JACKSON_2);
         Class<?> times = loader.loadClass(version + (isOld ? "SerializationFeature" : "cfg.DateTimeFeature"));
         configure(builder, times, "WRITE_DATES_AS_TIMESTAMPS", false);
+        configure(builder, times, "WRITE_DATES_WITH_ZONE_ID", true);
         configure(builder, times, "WRITE_DURATIONS_AS_TIMESTAMPS", false);
         configure(builder, isOld ? reading : times, "ADJUST_DATES_TO_CONTEXT_TIME_ZONE", false);
         return Optional.of(builder.getClass().getMethod("build").invoke(builder));
@@ -218,12 +219,10 @@ final class JsonMapping<T> implements Serde<T> {
     private Description described() {
         Description known = description;
         if (known == null) {
-            String probe = probe();
-            ClassShape shape = new ClassShape(mapped, probe.contains("two_words"));
+            Optional<FieldNaming> naming = FieldNaming.ofProbe(probe());
+            ClassShape shape = new ClassShape(mapped, naming.orElse(FieldNaming.LOWER_CAMEL_CASE));
             // with another way of naming, the fields are unknown, and records are read as they were written
-            known = new Description(
-                    probe.contains("twoWords") || probe.contains("two_words") ? shape.fields() : List.of(),
-                    shape.values());
+            known = new Description(naming.isPresent() ? shape.fields() : List.of(), shape.values());
             description = known;
         }
         return known;
@@ -266,7 +265,7 @@ final class JsonMapping<T> implements Serde<T> {
                 String text = new String(json, StandardCharsets.UTF_8);
                 try {
                     T value = (T) call(configured, readValue, text);
-                    described().values().check(text);
+                    described().values().check(text, isAlwaysStrict);
                     return value;
                 } catch (RuntimeException e) {
                     Throwable cause = e instanceof IllegalArgumentException && e.getCause() != null ? e.getCause() : e;
@@ -306,7 +305,7 @@ final class JsonMapping<T> implements Serde<T> {
             }
             if (isJsonb()) {
                 // it truncates numbers, and has no setting against that
-                described().values().check(json);
+                described().values().check(json, false);
             }
             return (T) call(mapper, read, json, type);
         } catch (CharacterCodingException e) {

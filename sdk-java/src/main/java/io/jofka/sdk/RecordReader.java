@@ -112,6 +112,10 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
         return fit != null && serde instanceof JsonMapping<T> mapping ? mapping.strict(fit.equals("exact")) : serde;
     }
 
+    boolean mapsObjects() {
+        return keys instanceof JsonMapping || values instanceof JsonMapping;
+    }
+
     private Parts intercepted(FetchedRecord stored) {
         LogRecord read = stored.record();
         if (interceptors.isEmpty()) {

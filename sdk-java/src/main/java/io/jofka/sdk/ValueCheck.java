@@ -41,24 +41,33 @@ final class ValueCheck {
         mapDepths.merge(prefix, 1, Integer::sum);
     }
 
-    /** @throws IllegalArgumentException with the field and its value */
-    void check(String json) {
-        check(Json.value(json), "", 0);
+    /**
+     * @param hasTextTimes whether the mapper has no unit for a time that is an integer
+     * @throws IllegalArgumentException with the field and its value
+     */
+    void check(String json, boolean hasTextTimes) {
+        check(Json.value(json), "", 0, hasTextTimes);
     }
 
-    private void check(@Nullable Object value, String prefix, int mapDepth) {
+    private void check(@Nullable Object value, String prefix, int mapDepth, boolean hasTextTimes) {
         Field field = fields.get(prefix);
-        if (field != null && !holds(field, value)) {
+        if (field != null
+                && (!holds(field, value)
+                        || (hasTextTimes
+                                && value instanceof Long
+                                && field.type().equals("time")))) {
             throw new IllegalArgumentException(
                     "The " + field.type() + " field '" + prefix.substring(0, prefix.length() - 1) + "' cannot hold "
                             + (value instanceof List<?> ? "null" : Json.text(value)) + ".");
         }
         if (value instanceof List<?> items) {
-            items.forEach(item -> check(item, prefix, mapDepth));
+            // a time may be an array of its year, month and day
+            items.forEach(item -> check(item, prefix, mapDepth, hasTextTimes && !(item instanceof Long)));
         } else if (value instanceof Map<?, ?> members && mapDepth < mapDepths.getOrDefault(prefix, 0)) {
-            members.values().forEach(member -> check(member, prefix, mapDepth + 1));
+            members.values().forEach(member -> check(member, prefix, mapDepth + 1, hasTextTimes));
         } else if (value instanceof Map<?, ?> members) {
-            members.forEach((name, member) -> check(member, recursions.getOrDefault(prefix, prefix) + name + ".", 0));
+            members.forEach((name, member) ->
+                    check(member, recursions.getOrDefault(prefix, prefix) + name + ".", 0, hasTextTimes));
         }
     }
 

@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -97,7 +98,7 @@ public class JsonMappingTest {
                         containsString("\"delay\":\"PT5S\""),
                         containsString("\"note\":null"),
                         containsString("\"picture\":\"/+8=\"")));
-        for (String wrong : List.of("{\"id\":\"one\"}", "{\"id\":", "text")) {
+        for (String wrong : List.of("{\"id\":\"one\"}", "{\"id\":", "text", "{\"at\":1772359200000}")) {
             assertThrows(RuntimeException.class, () -> readAndWrite(serde, wrong), wrong);
         }
     }
@@ -175,5 +176,13 @@ public class JsonMappingTest {
     @ValueSource(strings = {"{'id':null}", "{'id':''}", "{'id':1,'day':2}", "{'id':1,'day':'1'}"})
     void theOwnMapperGuessesNothingInPlainTopics(String json) {
         assertThrows(RuntimeException.class, () -> readAndWrite(Serde.json(Due.class), json.replace("'", "\"")));
+    }
+
+    public record Zoned(ZonedDateTime at) {}
+
+    @Test
+    void aTimeKeepsItsZone() {
+        String json = "{\"at\":\"2026-03-01T11:00:00+01:00[Europe/Berlin]\"}";
+        assertThat(readAndWrite(Serde.json(Zoned.class), json), is(json));
     }
 }

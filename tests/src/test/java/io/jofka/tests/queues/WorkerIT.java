@@ -21,6 +21,7 @@ import io.jofka.tests.harness.Commands;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.TestNode;
 import java.nio.charset.StandardCharsets;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -69,6 +70,20 @@ class WorkerIT {
             case 3 -> new CountDownLatch(1).await();
             default -> {}
         }
+    }
+
+    public record Due(DayOfWeek day) {}
+
+    @Test
+    void aJobThatTheClassCannotHoldGetsAllItsAttempts() {
+        TestQueue queue = TestQueue.create(node.api(), "upgraded", 1, "'share.delivery.count.limit':2");
+        queue.produce(1, _ -> "{'value':{'day':'HOLIDAY'}}");
+        try (Worker _ =
+                client.worker("upgraded", Serde.text(), Serde.json(Due.class)).start(job -> job.reject("unexpected"))) {
+            queue.awaitCount("dead", 1);
+        }
+        assertThat(
+                client.admin().queues().peek("upgraded", "dead", 1).getFirst().deliveryCount(), is(2));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.jofka.tests.sdk;
 
-import static io.jofka.tests.sdk.SdkFixture.DEADLINE;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
@@ -13,40 +12,18 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import io.jofka.api.model.SchemaSpec;
-import io.jofka.sdk.Consumer;
-import io.jofka.sdk.ConsumerConfig;
-import io.jofka.sdk.JofkaClient;
-import io.jofka.sdk.Producer;
-import io.jofka.sdk.Serde;
-import io.jofka.sdk.TopicPartition;
-import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.ProblemException;
-import io.jofka.tests.harness.TestNode;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
 /** Classes of old and new services under changes of a schema: a value arrives as it was sent, or there is an error. */
-public class SchemaChangesIT {
-    @SuppressWarnings("NullAway.Init")
-    private static TestNode node;
-
-    private final SdkFixture sdk =
-            new SdkFixture(JofkaClient.connect(node.rest().toString()));
-    private final String topic = "t-" + UUID.randomUUID();
-
+public class SchemaChangesIT extends TypedTopicFixture {
     public record Amount(long amount) {}
 
     public record Fraction(double amount) {}
@@ -134,66 +111,6 @@ public class SchemaChangesIT {
         public void setFragile(boolean fragile) {
             isFragile = fragile;
         }
-    }
-
-    @BeforeAll
-    static void start() {
-        node = TestNode.start("schema-changes");
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
-    }
-
-    @BeforeEach
-    void createTopic() {
-        node.api().createTopic(topic, 1, Map.of("schema.value", "full"));
-    }
-
-    @AfterEach
-    void close() {
-        sdk.close();
-    }
-
-    private void avro(String fields) {
-        String record = "{'type':'record','name':'R','fields':[" + fields + "]}";
-        sdk.client.admin().schemas().register(topic + "-value", SchemaSpec.avro(record.replace('\'', '"')));
-    }
-
-    private void protobuf(String messages) {
-        sdk.client
-                .admin()
-                .schemas()
-                .register(topic + "-value", SchemaSpec.protobuf("syntax = \"proto3\"; " + messages));
-    }
-
-    private <T> int send(Class<T> type, T value) {
-        try (Producer<String, T> producer = sdk.client.producer(Serde.text(), Serde.json(type))) {
-            return (int) producer.send(topic, value).join().offset();
-        }
-    }
-
-    /** Sends with the newest version. */
-    private void sendJson(String json) {
-        sdk.send(topic, 0, json.replace('\'', '"'));
-    }
-
-    private <T> T read(Class<T> type, int offset) {
-        TopicPartition only = new TopicPartition(topic, 0);
-        try (Consumer<String, T> consumer = sdk.client.consumer(new ConsumerConfig(), Serde.text(), Serde.json(type))) {
-            consumer.assign(List.of(only));
-            consumer.seek(only, offset);
-            return Objects.requireNonNull(consumer.poll(DEADLINE).getFirst().value());
-        }
-    }
-
-    private void assertUnreadable(Class<?> type, int offset) {
-        assertThat(
-                assertThrows(DataException.class, () -> read(type, offset))
-                        .unreadableRecord()
-                        .isPresent(),
-                is(true));
     }
 
     @Test
@@ -346,7 +263,7 @@ public class SchemaChangesIT {
     void anOptionalPropertyOfAJsonSchemaMayBeNullInAClass() {
         String schema =
                 "{'type':'object','properties':{'method':{'type':'object','properties':{'last4':{'type':'string'}}}}}";
-        sdk.client.admin().schemas().register(topic + "-value", SchemaSpec.json(schema.replace("'", "\"")));
+        jsonSchema(schema);
         assertThat(read(Paid.class, send(Paid.class, new Paid(null))), is(new Paid(null)));
         assertThat(read(Paid.class, send(Paid.class, new Paid(new Card(null)))), is(new Paid(new Card(null))));
     }
@@ -418,7 +335,7 @@ public class SchemaChangesIT {
     @Test
     void aPrimitiveGetsTheDefaultOfAJsonSchemaButNoNull() {
         String schema = "{'type':'object','properties':{'amount':{'type':['integer','null'],'default':1}}}";
-        sdk.client.admin().schemas().register(topic + "-value", SchemaSpec.json(schema.replace("'", "\"")));
+        jsonSchema(schema);
         sendJson("{}");
         sendJson("{'amount':null}");
         assertThat(read(Small.class, 0), is(new Small(1)));
@@ -477,7 +394,7 @@ public class SchemaChangesIT {
     void defaultsApplyInMapsAndNullsAreFoundInRecursions() {
         String schema =
                 "{'properties':{'entries':{'additionalProperties':{'oneOf':[{'type':'null'},{'type':'object','properties':{'amount':{'default':1}}}]}}}}";
-        sdk.client.admin().schemas().register(topic + "-value", SchemaSpec.json(schema.replace("'", "\"")));
+        jsonSchema(schema);
         sendJson("{'entries':{'a':{}},'amount':1,'parts':[{'amount':null}]}");
         assertThat(read(Index.class, 0), is(new Index(Map.of("a", new Small(1)))));
         assertUnreadable(Tree.class, 0);

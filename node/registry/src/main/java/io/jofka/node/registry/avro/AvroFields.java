@@ -21,6 +21,11 @@ final class AvroFields {
         for (int i = 0; i < record.children.length; i++) {
             AvroType field = record.children[i];
             String path = prefix + record.names.get(i);
+            record.schema
+                    .getFields()
+                    .get(i)
+                    .aliases()
+                    .forEach(alias -> fields.formerNames().add(prefix + alias));
             boolean isNullable = field.branches().stream().anyMatch(branch -> branch.kind == Schema.Type.NULL);
             fields.add(path, type(field, path) + (isNullable ? SchemaFields.NULLABLE : ""));
         }

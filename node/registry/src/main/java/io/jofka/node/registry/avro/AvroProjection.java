@@ -6,8 +6,8 @@ import io.jofka.node.rest.data.schema.JsonView;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.avro.Schema;
 
@@ -18,7 +18,8 @@ import org.apache.avro.Schema;
 final class AvroProjection {
     private final AvroInput in;
     private final JsonOut out;
-    private final Function<AvroInput, AvroToJson> printers;
+    private final JsonView view;
+    private final AvroFieldHistory history;
     private final AvroToJson printer;
     private final Map<String, String> classTypes;
     private final long maxLength;
@@ -47,11 +48,12 @@ final class AvroProjection {
         }
     }
 
-    AvroProjection(AvroInput in, JsonOut out, long maxBytes, JsonView view) {
+    AvroProjection(AvroInput in, JsonOut out, long maxBytes, JsonView view, AvroFieldHistory history) {
         this.in = in;
         this.out = out;
-        this.printers = from -> new AvroToJson(from, out, maxBytes, view.longs() == JsonView.Longs.STRINGS);
-        this.printer = printers.apply(in);
+        this.view = view;
+        this.history = history;
+        this.printer = new AvroToJson(in, out, maxBytes, view.longs() == JsonView.Longs.STRINGS);
         this.classTypes = view.reader().types();
         this.maxLength = out.length() + maxBytes;
     }
@@ -71,10 +73,16 @@ final class AvroProjection {
         if (kind != Schema.Type.NULL && declared.branches().size() > 1 && isOtherBranch(writer, reader)) {
             throw new InvalidValue("The value is a " + writer.type + ", which the class does not describe.");
         }
+        if ((writer.type.logical instanceof AvroTime || reader.type.logical instanceof AvroTime)
+                && (kind == Schema.Type.INT || kind == Schema.Type.LONG)
+                && classTypes.getOrDefault(path, "").matches("(int|long).*")) {
+            out.number(in.readLong());
+            return;
+        }
         switch (kind == reader.type.kind ? kind : Schema.Type.NULL) {
             case RECORD -> record(writer, reader, path.isEmpty() ? "" : path + ".", AvroInput.deeper(depth));
             case ARRAY, MAP -> items(writer, reader, path, AvroInput.deeper(depth));
-            case ENUM -> out.string(symbol(writer.type.names.get(in.index(writer.type)), reader, path));
+            case ENUM -> out.string(symbol(writer.type.names.get(in.index(writer.type)), path));
             default ->
                 printer.value(isReinterpreted(writer.type, reader.type) ? reader.type : writer.type, null, depth);
         }
@@ -95,10 +103,11 @@ final class AvroProjection {
     }
 
     /** The default stands in only for a symbol that the class lacks. */
-    private String symbol(String written, Side reader, String path) {
+    private String symbol(String written, String path) {
         List<String> known = List.of(classTypes.getOrDefault(path, "").split("[=,?\\[]", -1));
-        String fallback = reader.type.schema.getEnumDefault();
-        return fallback != null && known.getFirst().equals("enum") && !known.contains(written) ? fallback : written;
+        return known.getFirst().equals("enum") && !known.contains(written)
+                ? history.firstEnumDefault(path).orElse(written)
+                : written;
     }
 
     private void record(Side writer, Side reader, String prefix, int depth) {
@@ -117,17 +126,21 @@ final class AvroProjection {
         for (Schema.Field field : reader.renamed.getFields()) {
             if (writer.renamed.getField(field.name()) == null) {
                 String name = reader.type.names.get(field.pos());
-                byte[] fallback = reader.type.defaults[field.pos()];
-                if (fallback == null) {
-                    throw new InvalidValue("The record lacks '" + AvroText.shorten(prefix + name)
-                            + "', which has no default in the version of the class.");
-                }
                 out.ascii(out.length() > start ? "," : "").string(name).raw(':');
-                printers.apply(new AvroInput(fallback, 0, fallback.length))
-                        .value(reader.type.children[field.pos()], null, depth);
+                defaultValue(reader.type.children[field.pos()], prefix + name, depth);
             }
         }
         out.raw('}');
+    }
+
+    private void defaultValue(AvroType reader, String path, int depth) {
+        AvroFieldHistory.Declaration first = history.withFirstDefault(path)
+                .orElseThrow(() ->
+                        new InvalidValue("The record lacks '" + AvroText.shorten(path) + "', which has no default."));
+        byte[] data = Objects.requireNonNull(first.defaultData());
+        Schema renamed = Schema.applyAliases(first.type().schema, reader.schema);
+        new AvroProjection(new AvroInput(data, 0, data.length), out, maxLength - out.length(), view, history)
+                .value(new Side(first.type(), renamed), new Side(reader, reader.schema), path, depth);
     }
 
     private void items(Side writer, Side reader, String path, int depth) {

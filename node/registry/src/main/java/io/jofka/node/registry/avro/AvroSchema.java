@@ -130,7 +130,9 @@ public final class AvroSchema implements ParsedSchema {
         boolean isOlder = history.getFirst().equals(reader);
         Schema source = isOlder ? root.schema : renamed;
         Schema target = isOlder ? renamed : other.root.schema;
-        new AvroProjection(in, out, maxOutput(to - from) + other.defaultBytes, view)
+        var fields = new AvroFieldHistory(
+                history.stream().map(version -> ((AvroSchema) version).root).toList(), isOlder);
+        new AvroProjection(in, out, maxOutput(to - from) + other.defaultBytes, view, fields)
                 .value(new AvroProjection.Side(root, source), new AvroProjection.Side(other.root, target), "", 0);
         in.expectEnd();
     }

@@ -69,8 +69,11 @@ public interface ParsedSchema {
         return Optional.empty();
     }
 
-    /** As JSON, the default of a field such as {@code address.city}, in a format whose data may leave it out. Notes how many maps are nested in the fields above it. */
-    default Optional<String> defaultOf(String path, Map<String, Integer> mapDepths) {
+    /** @param defaultJson in ASCII */
+    record Property(Optional<String> defaultJson, boolean isRequired, boolean isNullable) {}
+
+    /** A field such as {@code address.city}, in a format whose data may leave it out. Notes how many maps are nested in the fields above it. */
+    default Optional<Property> property(String path, Map<String, Integer> mapDepths) {
         return Optional.empty();
     }
 

@@ -2,9 +2,11 @@ package io.jofka.node.registry.format;
 
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** The fields of a record or message at all depths, with the paths and types in which clients describe their classes. */
@@ -24,6 +26,21 @@ public final class SchemaFields {
 
     private final Map<String, Integer> numbers = new HashMap<>();
     private final Map<String, Integer> mapDepths = new HashMap<>();
+
+    private final Set<String> formerNames = new HashSet<>();
+
+    /** The paths that Avro fields have as aliases. */
+    public Set<String> formerNames() {
+        return formerNames;
+    }
+
+    /** Gives an Avro name a new number each time that its field is renamed, since it may then be used for another. */
+    public void numberAfter(SchemaFields previous) {
+        numbers.putAll(previous.numbers);
+        formerNames.stream()
+                .filter(path -> previous.types.containsKey(path) && !previous.formerNames.contains(path))
+                .forEach(path -> numbers.merge(path, 1, Integer::sum));
+    }
 
     /** Notes the number by which Protobuf identifies a field. */
     public void number(String path, int number) {

@@ -26,7 +26,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /** A JSON Schema of draft 4, 6, 7, 2019-09 or 2020-12. Its data is JSON in UTF-8. */
@@ -35,6 +39,7 @@ public final class JsonSchema implements ParsedSchema {
     private static final long STEPS_PER_BYTE = 100;
     private static final long STEPS_PER_SCHEMA_PART = 4;
     private static final long STEPS_FOR_COLUMNS = 1_000_000;
+    private static final Pattern NOT_ASCII = Pattern.compile("\\P{ASCII}");
     private static final int MAX_VISITS = 32;
 
     /** A tree takes up to 50 times the bytes of its JSON, so large records take turns in a fifth of the heap. */
@@ -98,18 +103,42 @@ public final class JsonSchema implements ParsedSchema {
     }
 
     @Override
-    public Optional<String> defaultOf(String path, Map<String, Integer> mapDepths) {
+    public Optional<Property> property(String path, Map<String, Integer> mapDepths) {
         JsonNode schema = tree;
         String above = "";
+        boolean isRequired = false;
         for (String name : path.split("\\.", -1)) {
             Nested owner = find(schema, part -> part.path("properties").has(name));
             mapDepths.merge(above, owner.maps(), Math::max);
+            isRequired = lists(owner.schema().path("required"), name);
             schema = owner.schema().path("properties").path(name);
             above = above.isEmpty() ? name : above + "." + name;
         }
-        return Optional.of(find(schema, part -> part.has("default")).schema().path("default"))
-                .filter(value -> value.isNumber() || value.isBoolean())
-                .map(JsonNode::toString);
+        if (schema.isMissingNode()) {
+            return Optional.empty();
+        }
+        JsonNode declared =
+                find(schema, part -> part.has("default") || part.has("type")).schema();
+        Optional<String> fallback = Optional.ofNullable(declared.get("default"))
+                .map(value -> NOT_ASCII.matcher(value.toString()).replaceAll(JsonSchema::escaped));
+        boolean isNullable = lists(declared.path("type"), "null")
+                || lists(schema.path("oneOf"), "null")
+                || lists(schema.path("anyOf"), "null");
+        return Optional.of(new Property(fallback, isRequired, isNullable));
+    }
+
+    private static String escaped(MatchResult found) {
+        return found.group()
+                .chars()
+                .mapToObj(unit -> "\\\\u%04x".formatted(unit))
+                .collect(Collectors.joining());
+    }
+
+    /** Whether an array has this text, or a schema of this type. */
+    private static boolean lists(JsonNode array, String text) {
+        return StreamSupport.stream(array.spliterator(), false)
+                .anyMatch(item ->
+                        (item.isObject() ? item.path("type") : item).asText().equals(text));
     }
 
     /** A part of a schema that applies inside this many maps. */

@@ -5,6 +5,7 @@ import io.jofka.node.registry.catalog.SchemaCatalog;
 import io.jofka.node.registry.catalog.SchemaCatalog.Version;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.format.SchemaFields;
+import io.jofka.node.registry.format.SchemaType;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.data.schema.ClassFields;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -27,6 +29,7 @@ import java.util.stream.Stream;
  */
 final class ClassBinding {
     private static final int MAX_DIGITS = 400;
+    private static final Pattern OFFSET = Pattern.compile("[+-](?!00:00)\\d\\d:\\d\\d");
     private static final Comparator<Fit> BEST_FIRST = Comparator.<Fit>comparingInt(
                     fit -> fit.match().missing().size())
             .thenComparingInt(fit -> fit.match().notHeld())
@@ -49,6 +52,11 @@ final class ClassBinding {
         this.fields = fields;
         for (Version version : versions) {
             catalog.parsed(version.id()).ifPresent(schema -> add(version, schema));
+        }
+        for (int i = 1; i < fits.size(); i++) {
+            if (catalog.type(fits.get(i).version().id()).equals(Optional.of(SchemaType.AVRO))) {
+                fits.get(i).fields().numberAfter(fits.get(i - 1).fields());
+            }
         }
     }
 
@@ -101,6 +109,9 @@ final class ClassBinding {
             if (!isProtobuf && ofClass.endsWith(SchemaFields.NULLABLE) && declared.endsWith(SchemaFields.NULLABLE)) {
                 nulls.put(path, "null");
             }
+            if (declared.startsWith("time") && ofClass.startsWith("time")) {
+                checks.put(path, json -> requireStorableTime(path, json));
+            }
             boolean zeroesNull = isProtobuf
                     && ofClass.endsWith(SchemaFields.NULLABLE)
                     && declared.matches("int|long|float|double|boolean")
@@ -117,7 +128,19 @@ final class ClassBinding {
                 });
             }
         });
-        return new FieldRules(nulls, checks, target.fields().mapDepths());
+        return new FieldRules(
+                nulls, checks, FieldRules.KEEPS_NULLS, target.fields().mapDepths());
+    }
+
+    private static void requireStorableTime(String path, String json) {
+        boolean isNumber = !json.startsWith("\"") && !json.equals("null");
+        if (isNumber || OFFSET.matcher(json).find()) {
+            throw new InvalidValue(
+                    "The time field '" + Parameters.shown(path) + "' cannot store " + Parameters.shown(json)
+                            + (isNumber
+                                    ? ", whose unit is unknown. Have the mapper write times as text; in Jackson, disable WRITE_DATES_AS_TIMESTAMPS."
+                                    : " with its offset. Send an Instant, or a time in UTC."));
+        }
     }
 
     private static boolean isRounded(String json, boolean isFloat) {

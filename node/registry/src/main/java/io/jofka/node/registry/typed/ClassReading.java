@@ -14,12 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Shows the records of one version to a client's class. */
 final class ClassReading {
     private final ParsedSchema written;
 
-    /** Of a JSON Schema, for primitive fields, which cannot show that they are absent. */
+    /** Of a JSON Schema, for the fields that a record lacks. */
     private final Map<String, String> defaults = new HashMap<>();
 
     private final Map<String, Integer> mapDepths = new HashMap<>();
@@ -41,10 +42,14 @@ final class ClassReading {
                 .filter(version -> catalog.mayRead(version.id(), mayDescribe))
                 .toList();
         if (recordName.isEmpty()) {
-            // the first default counts, so that a later one does not change stored records
-            readable.stream()
-                    .dropWhile(version -> version.id() != schema.id)
-                    .forEach(version -> addDefaults(parsed(catalog, version), fields));
+            List<ParsedSchema> all =
+                    readable.stream().map(version -> parsed(catalog, version)).toList();
+            int own = readable.stream().map(Version::id).toList().indexOf(schema.id);
+            if (own >= 0) {
+                fields.types()
+                        .forEach((path, type) ->
+                                forAbsent(all, own, path, type).ifPresent(json -> defaults.put(path, json)));
+            }
             isExact = false;
             conversion = Optional.empty();
             return;
@@ -55,15 +60,32 @@ final class ClassReading {
                 recordName,
                 schema.type == SchemaType.AVRO && written.recordNames().size() == 1);
         isExact = fit.match().otherFields() == 0;
-        conversion = fit.version().id() == schema.id ? Optional.empty() : Optional.of(conversion(catalog, schema, fit));
+        boolean isAsWritten = fit.version().id() == schema.id
+                && (schema.type != SchemaType.AVRO || fit.match().notHeld() == 0);
+        conversion = isAsWritten ? Optional.empty() : Optional.of(conversion(catalog, schema, fit));
     }
 
-    private void addDefaults(ParsedSchema version, ClassFields fields) {
-        fields.types().forEach((path, type) -> {
-            if (!type.endsWith(SchemaFields.NULLABLE)) {
-                version.defaultOf(path, mapDepths).ifPresent(json -> defaults.putIfAbsent(path, json));
-            }
-        });
+    /** The JSON for a field that a record lacks. The first default counts, so that a later one does not change stored records. */
+    private Optional<String> forAbsent(List<ParsedSchema> versions, int own, String path, String type) {
+        boolean isPrimitive = !type.endsWith(SchemaFields.NULLABLE);
+        if (!isPrimitive && written.property(path, mapDepths).isPresent()) {
+            // its writer may have left out a null
+            return Optional.empty();
+        }
+        List<ParsedSchema> earlier = versions.subList(0, own);
+        return properties(versions.subList(own, versions.size()), path)
+                .flatMap(property -> property.defaultJson().stream())
+                .filter(json -> !json.equals("null"))
+                .findFirst()
+                // the class may rely on a field that was required: it rejects null, but would take an absent one for 0
+                .or(() -> Optional.of("null")
+                        .filter(_ -> isPrimitive
+                                && !type.equals(FieldMatch.OPTIONAL)
+                                && properties(earlier, path).anyMatch(ParsedSchema.Property::isRequired)));
+    }
+
+    private Stream<ParsedSchema.Property> properties(List<ParsedSchema> versions, String path) {
+        return versions.stream().flatMap(version -> version.property(path, mapDepths).stream());
     }
 
     private static Conversion conversion(SchemaCatalog catalog, TopicSchema schema, ClassBinding.Fit fit) {
@@ -99,7 +121,7 @@ final class ClassReading {
         }
         int start = out.length();
         written.toJson(data.array, data.from, data.to, view, out);
-        ByteBuffer json = new FieldRules(defaults, Map.of(), mapDepths)
+        ByteBuffer json = new FieldRules(defaults, Map.of(), FieldRules.KEEPS_NULLS, mapDepths)
                 .apply(ByteBuffer.wrap(out.array(), start, out.length() - start));
         out.length(start);
         out.raw(json.array(), json.position(), json.limit());

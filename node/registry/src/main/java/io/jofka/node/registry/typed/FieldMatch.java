@@ -16,7 +16,7 @@ import java.util.Set;
  */
 record FieldMatch(List<String> missing, int notHeld, int otherTypes, int otherFields) {
     /** The type of a field that only some subclasses have. */
-    private static final String OPTIONAL = "optional";
+    static final String OPTIONAL = "optional";
 
     private static final String ENUM = "enum=";
     private static final Set<String> INTEGERS = Set.of("int", "long", "short", "byte");

@@ -9,20 +9,27 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Completes and checks the fields of valid JSON. A field has a path such as {@code lines.price}, to which arrays and maps add no name.
  *
  * @param defaults the JSON of fields that objects lack
  * @param checks take the JSON of each single value of a field, and may throw {@link InvalidValue}
+ * @param omitsNull whether a field that is null is left out
  * @param mapDepths how many maps are nested in each field
  */
-record FieldRules(Map<String, String> defaults, Map<String, Consumer<String>> checks, Map<String, Integer> mapDepths) {
-    static final FieldRules NONE = new FieldRules(Map.of(), Map.of(), Map.of());
+record FieldRules(
+        Map<String, String> defaults,
+        Map<String, Consumer<String>> checks,
+        Predicate<String> omitsNull,
+        Map<String, Integer> mapDepths) {
+    static final Predicate<String> KEEPS_NULLS = _ -> false;
+    static final FieldRules NONE = new FieldRules(Map.of(), Map.of(), KEEPS_NULLS, Map.of());
 
     /** @param valid JSON of limited depth, in an array */
     ByteBuffer apply(ByteBuffer valid) {
-        if (defaults.isEmpty() && checks.isEmpty()) {
+        if (defaults.isEmpty() && checks.isEmpty() && omitsNull.equals(KEEPS_NULLS)) {
             return valid;
         }
         int from = valid.arrayOffset() + valid.position();
@@ -70,7 +77,12 @@ record FieldRules(Map<String, String> defaults, Map<String, Consumer<String>> ch
                 String field = prefix + quoted.substring(quoted.indexOf('"') + 1, quoted.lastIndexOf('"'));
                 // a name with escapes may be that of any default
                 missing.keySet().removeIf(other -> other.equals(field) || quoted.contains("\\"));
-                out.ascii(out.length() > first ? "," : "").raw(bytes, start, json.position());
+                int nameEnd = json.position();
+                if (!isMap && json.peek() == 'n' && rules.omitsNull.test(field)) {
+                    json.value();
+                    continue;
+                }
+                out.ascii(out.length() > first ? "," : "").raw(bytes, start, nameEnd);
                 value(isMap ? path : field, isMap ? mapDepth + 1 : 0);
             }
             missing.forEach((field, value) -> out.ascii(out.length() > first ? "," : "")

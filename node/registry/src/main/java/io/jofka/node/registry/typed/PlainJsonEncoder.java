@@ -2,10 +2,10 @@ package io.jofka.node.registry.typed;
 
 import io.jofka.api.fault.Fault;
 import io.jofka.node.registry.catalog.SchemaCatalog.Version;
+import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.format.SchemaType;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
-import io.jofka.node.rest.data.json.NullMembers;
 import io.jofka.node.rest.data.schema.ClassFields;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.RecordEncoder;
@@ -97,13 +97,24 @@ final class PlainJsonEncoder implements RecordEncoder {
         if (fields.isKnown()
                 && !targets.isEmpty()
                 && lookup.catalog.type(targets.getFirst().id()).equals(Optional.of(SchemaType.JSON))) {
-            // a class cannot leave a field out, and a JSON Schema may allow that rather than null
-            return encode(NullMembers.without(json), targets.getFirst().id(), null, coerce, null);
+            int id = targets.getFirst().id();
+            return encode(withoutForbiddenNulls(id, fields).apply(json), id, null, coerce, null);
         }
         throw reported(
                 first != null
                         ? first
                         : new InvalidValue("All versions that have the fields of the class are deleted."));
+    }
+
+    /** A class cannot leave a field out, and a JSON Schema may allow that rather than null. */
+    private FieldRules withoutForbiddenNulls(int id, ClassFields fields) {
+        ParsedSchema schema = permitted.computeIfAbsent(id, this::readable).parsed();
+        Map<String, Integer> mapDepths = new HashMap<>();
+        fields.types().keySet().forEach(path -> schema.property(path, mapDepths));
+        Predicate<String> omitsNull = path -> schema.property(path, new HashMap<>())
+                .map(property -> !property.isRequired() && !property.isNullable())
+                .orElse(fields.types().containsKey(path));
+        return new FieldRules(Map.of(), Map.of(), omitsNull, mapDepths);
     }
 
     private record Target(int id, @Nullable String message, FieldRules rules) {

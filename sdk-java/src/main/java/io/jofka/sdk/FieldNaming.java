@@ -1,0 +1,47 @@
+package io.jofka.sdk;
+
+import java.lang.annotation.Annotation;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The naming strategies of Jackson and JSON-B. */
+enum FieldNaming {
+    LOWER_CAMEL_CASE,
+    UPPER_CAMEL_CASE,
+    UPPER_SNAKE_CASE,
+    SNAKE_CASE,
+    KEBAB_CASE,
+    LOWER_CASE;
+
+    /** @param json what a mapper writes for a field {@code twoWords} */
+    static Optional<FieldNaming> ofProbe(String json) {
+        return Arrays.stream(values())
+                .filter(naming -> json.contains(naming.apply("twoWords")))
+                .findFirst();
+    }
+
+    /** The strategy that {@code @JsonNaming} gives a class. Empty if it is none of these. */
+    Optional<FieldNaming> within(Class<?> type) {
+        for (Annotation annotation : type.getAnnotations()) {
+            if (annotation.annotationType().getSimpleName().equals("JsonNaming")) {
+                String text = annotation.toString().toUpperCase(Locale.ROOT);
+                return Arrays.stream(values())
+                        .filter(naming -> text.contains(naming.name().replace("_", "")))
+                        .findFirst();
+            }
+        }
+        return Optional.of(this);
+    }
+
+    String apply(String name) {
+        return switch (this) {
+            case LOWER_CAMEL_CASE -> name;
+            case UPPER_CAMEL_CASE -> Character.toUpperCase(name.charAt(0)) + name.substring(1);
+            case UPPER_SNAKE_CASE -> SNAKE_CASE.apply(name).toUpperCase(Locale.ROOT);
+            case SNAKE_CASE -> name.replaceAll("(?<=[^A-Z_])([A-Z])", "_$1").toLowerCase(Locale.ROOT);
+            case KEBAB_CASE -> SNAKE_CASE.apply(name).replace('_', '-');
+            case LOWER_CASE -> name.toLowerCase(Locale.ROOT);
+        };
+    }
+}

@@ -1,0 +1,138 @@
+package io.jofka.tests.sdk;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.is;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import com.fasterxml.jackson.databind.util.StdConverter;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+/** Defaults, reused names, nulls and times: a field keeps its value through all versions, or there is an error. */
+public class FieldHistoryIT extends TypedTopicFixture {
+    private static final String ID = "{'name':'id','type':'long'}";
+
+    public record Taxed(long id, long vat) {}
+
+    public record Amount(long amount) {}
+
+    @JsonNaming(PropertyNamingStrategies.UpperCamelCaseStrategy.class)
+    public record Capitalized(long amount) {}
+
+    public enum Currency {
+        OTHER,
+        EUR
+    }
+
+    public record Priced(Currency currency) {}
+
+    public record Labelled(String currency) {}
+
+    public record Open(@Nullable String paidAt, @Nullable String note, Map<String, @Nullable String> rates) {}
+
+    public record Millis(long at) {}
+
+    public record Dated(
+            @JsonSerialize(using = ToStringSerializer.class) OffsetDateTime at) {}
+
+    public record Numeric(
+            @JsonSerialize(converter = ToSeconds.class) Instant at) {}
+
+    public static final class ToSeconds extends StdConverter<Instant, Long> {
+        @Override
+        public Long convert(Instant time) {
+            return time.getEpochSecond();
+        }
+    }
+
+    @Test
+    void theFirstDefaultCountsWhicheverVersionFitsTheClass() {
+        avro(ID);
+        sendJson("{'id':1}");
+        avro(ID + ",{'name':'vat','type':'int','default':19},{'name':'fee','type':'long','default':0}");
+        avro(ID + ",{'name':'vat','type':'long','default':21}");
+        assertThat(read(Taxed.class, 0), is(new Taxed(1, 19)));
+    }
+
+    @Test
+    void defaultsThatPrepareAChangeApply() {
+        String currency = ",{'name':'currency','type':{'type':'enum','name':'C','symbols':['OTHER','EUR'%s]%s}}";
+        avro(ID + currency.formatted("", "") + ",{'name':'vat','type':'long'}");
+        avro(ID + currency.formatted("", ",'default':'OTHER'") + ",{'name':'vat','type':'long','default':7}");
+        avro(ID + currency.formatted(",'CHF'", ",'default':'OTHER'"));
+        sendJson("{'id':1,'currency':'CHF'}");
+        assertThat(read(Taxed.class, 0), is(new Taxed(1, 7)));
+        assertThat(read(Priced.class, 0), is(new Priced(Currency.OTHER)));
+    }
+
+    @Test
+    void aNameThatIsUsedAgainIsAnotherField() {
+        avro("{'name':'amount','type':'long'}");
+        avro("{'name':'net','type':'long','aliases':['amount']}");
+        avro("{'name':'net','type':'long'},{'name':'amount','type':'long','default':0}");
+        sendJson("{'net':100,'amount':119}");
+        assertThat(read(Amount.class, 0), is(new Amount(100)));
+    }
+
+    @Test
+    void aRenameIsFollowedUnderANamingStrategy() {
+        avro("{'name':'Amount','type':'long'}");
+        avro("{'name':'Net','type':'long','aliases':['Amount']}");
+        sendJson("{'Net':300}");
+        assertThat(read(Capitalized.class, 0), is(new Capitalized(300)));
+    }
+
+    @Test
+    void aPropertyThatIsNoLongerRequiredIsNotZero() {
+        jsonSchema("{'type':'object','required':['vat'],'properties':{'vat':{'type':'integer'}}}");
+        jsonSchema("{'type':'object'}");
+        sendJson("{'id':1}");
+        assertUnreadable(Taxed.class, 0);
+    }
+
+    @Test
+    void aNewPropertyOfAnyTypeGetsItsDefault() {
+        String schema = "{'type':'object','additionalProperties':false,'properties':{%s}}";
+        jsonSchema(schema.formatted(""));
+        sendJson("{}");
+        jsonSchema(schema.formatted("'currency':{'type':'string','default':'€'}"));
+        assertThat(read(Labelled.class, 0), is(new Labelled("€")));
+    }
+
+    @Test
+    void onlyForbiddenNullsAreLeftOut() {
+        jsonSchema("{'required':['paidAt'],'properties':{'paidAt':{'type':['string','null']},'note':{'type':'string'},"
+                + "'rates':{'additionalProperties':{'type':['string','null']}}}}");
+        Map<String, @Nullable String> rates = new HashMap<>();
+        rates.put("CH", null);
+        Open sent = new Open(null, null, rates);
+        assertThat(read(Open.class, send(Open.class, sent)), is(sent));
+    }
+
+    @Test
+    void aTimeIsStoredUnchangedOrRejected() {
+        avro("{'name':'at','type':{'type':'long','logicalType':'timestamp-millis'}}");
+        OffsetDateTime time = OffsetDateTime.parse("2027-01-01T00:30+01:00");
+        Millis millis = new Millis(time.toInstant().toEpochMilli());
+        assertThat(read(Millis.class, send(Millis.class, millis)), is(millis));
+        Dated utc = new Dated(time.withOffsetSameInstant(ZoneOffset.UTC));
+        assertThat(read(Millis.class, send(Dated.class, utc)), is(millis));
+        for (Executable send : List.<Executable>of(
+                () -> send(Dated.class, new Dated(time)), () -> send(Numeric.class, new Numeric(time.toInstant())))) {
+            assertThat(assertThrows(CompletionException.class, send).getMessage(), containsString("'at' cannot store"));
+        }
+    }
+}
