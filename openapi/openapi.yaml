@@ -3801,7 +3801,7 @@ components:
       type: object
       required: [cause, nodes, racks, detail]
       properties:
-        cause: {type: string, description: "voters, settings, replicas, min-insync, out-of-sync or racks"}
+        cause: {type: string, description: "voters, settings, replicas, min-insync, out-of-sync, offline or racks"}
         topic: {type: string}
         nodes: {type: array, items: {type: integer, format: int32}, description: The nodes whose loss it would not survive}
         racks: {type: array, items: {type: string}, description: The racks whose loss it would not survive}

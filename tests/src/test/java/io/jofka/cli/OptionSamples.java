@@ -115,6 +115,7 @@ final class OptionSamples {
             Map.entry("consume --end", "TranscriptIT"),
             Map.entry("perf produce --rate", "OptionsIT.aRateSlowsTheProducer"),
             Map.entry("node await-sync --within", "OfflinePartitionIT"),
+            Map.entry("node elect --accept-loss", "GrowthIT"),
             Map.entry("node decommission --wait", "OfflinePartitionIT"),
             Map.entry("queue work --concurrency", "QueueCommandsIT"),
             Map.entry("queue work --max-job-time", "QueueCommandsIT"),

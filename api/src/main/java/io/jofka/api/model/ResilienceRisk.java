@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Something that would not survive a loss.
  *
- * @param cause voters, settings, replicas, min-insync, out-of-sync or racks
+ * @param cause voters, settings, replicas, min-insync, out-of-sync, offline or racks
  * @param nodes the nodes whose loss it would not survive
  * @param racks likewise
  * @param detail what is wrong and what to do, in sentences

@@ -54,7 +54,8 @@ public final class RecoverCommand {
             if (!acceptsLoss) {
                 throw new StartFailure(
                         "Later changes of the metadata would be lost, with the records of topics that this node does not"
-                                + " know. Add --accept-loss on the node with the highest term and, within it, index.",
+                                + " know. So would the records and committed offsets that only lost disks had."
+                                + " Add --accept-loss on the node with the highest term and, within it, index.",
                         null);
             }
             requireStopped(ClusterSettings.of(settings), image);
@@ -63,6 +64,7 @@ public final class RecoverCommand {
             System.out.println("It is now the only voter; its earlier files are in " + copy + ".");
             System.out.println(
                     "Start it. On all other nodes, move the folder 'metadata' away, keep 'log', and start them.");
+            System.out.println("Then run 'jofka node elect': until then, replicated partitions have no leader.");
         }
     }
 

@@ -144,6 +144,13 @@ final class NodeCommands {
         }
     }
 
+    @Command(description = "Show which replica has the most records of each partition without a leader, and elect it.")
+    int elect(
+            @Option(names = "--accept-loss", description = "Elect them, and give up the records that they lack.")
+                    boolean acceptsLoss) {
+        return (new UncleanElections(main).run(acceptsLoss) ? ExitCode.DONE : ExitCode.UNREACHABLE).number();
+    }
+
     @Command(description = "Show a node.")
     void describe(@Parameters(paramLabel = NODE) int node) {
         main.out().details(nodes().get(node));

@@ -17,7 +17,10 @@ import io.jofka.tests.workload.Load;
 import io.jofka.tests.workload.Readers;
 import io.jofka.tests.workload.Target;
 import io.jofka.tests.workload.Workload;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -60,11 +63,42 @@ class GrowthIT {
             assertThat(
                     NodeProcess.startRefused(cluster.options(3), GrowingCluster.DEADLINE),
                     containsString("is from before 'jofka raft recover'"));
+            assertThat(
+                    cluster.run(1, "! jofka node elect --accept-loss 2>&1"), containsString("may have more records"));
             Folders.delete(cluster.options(3).data());
             cluster.start(List.of(3));
             cluster.awaitVoters(THREE);
+            assertThat(cluster.run(3, "jofka node elect").replaceAll(" +", " "), containsString("jobs 0 1 1"));
+            assertThat(cluster.run(3, "jofka node resilience"), containsString("repair: jofka node elect"));
+            cluster.run(3, "jofka node elect --accept-loss");
             cluster.awaitResilient(3);
             cluster.node(1).stop();
+            cluster.assertHasTheFirstData(3);
+        }
+    }
+
+    @Test
+    void aClusterThatWasFoundedWithoutTheFirstDataStaysApartFromIt() throws IOException {
+        try (GrowingCluster cluster = new GrowingCluster("apart", TestNode::start)) {
+            cluster.startSingleNode();
+            cluster.node(1).stop();
+            Path data = cluster.options(1).data();
+            Path unmounted = Files.move(data, data.resolveSibling(data.getFileName() + "-unmounted"));
+            cluster.list(THREE);
+            cluster.start(THREE);
+            cluster.node(1).stop();
+            Folders.delete(data);
+            Files.move(unmounted, data);
+            cluster.start(List.of(1));
+            THREE.forEach(id -> cluster.node(id).awaitLog("two clusters with the same id"));
+            cluster.assertHasTheFirstData(1);
+            for (int id : List.of(2, 3)) {
+                assertThat(cluster.node(id).alive(), is(true));
+                cluster.node(id).stop();
+                Folders.delete(cluster.options(id).data());
+            }
+            cluster.start(List.of(2, 3));
+            cluster.awaitVoters(THREE);
             cluster.assertHasTheFirstData(3);
         }
     }
@@ -92,7 +126,10 @@ class GrowthIT {
                 killInTurn(cluster, FIVE, target, false);
                 cluster.run(1, "jofka raft remove 4 && jofka raft remove 5");
                 killInTurn(cluster, List.of(4, 5), target, false);
-                cluster.run(1, "jofka node decommission 4 --wait && jofka node decommission 5 --wait");
+                assertThat(
+                        cluster.run(1, "jofka node decommission 4 --wait && jofka node decommission 5 --wait")
+                                .replaceAll(" +", " "),
+                        containsString("voter false"));
                 cluster.awaitVoters(THREE);
                 List.of(4, 5).forEach(id -> cluster.node(id).stop());
                 cluster.list(THREE);

@@ -149,8 +149,7 @@ final class ResilienceCheck {
                     int needed = Math.min(minInSync, layout.replicas().size());
                     for (Domain lost : domains) {
                         if (lost.survivors(layout.inSync()) < needed) {
-                            found.computeIfAbsent(
-                                            ofPartition(topic, layout.replicas(), needed, lost), _ -> new HashSet<>())
+                            found.computeIfAbsent(ofPartition(topic, layout, needed, lost), _ -> new HashSet<>())
                                     .add(lost);
                         }
                     }
@@ -162,11 +161,19 @@ final class ResilienceCheck {
         return image.node(node).filter(known -> !known.fenced()).isPresent();
     }
 
-    private Finding ofPartition(TopicImage topic, List<Integer> replicas, int needed, Domain lost) {
+    private Finding ofPartition(TopicImage topic, Layout layout, int needed, Domain lost) {
+        List<Integer> replicas = layout.replicas();
         String name = (topic.internal() ? "Internal topic " : "Topic ") + topic.name();
         String setMinimum = "jofka config set --topic " + topic.name() + " min.insync.replicas=";
         String replicate = "jofka topic replicate " + topic.name() + " " + SAFE_COPIES;
         String first = brokers < SAFE_COPIES ? " The cluster needs three brokers first." : "";
+        if (layout.inSync().isEmpty()) {
+            return new Finding(
+                    "offline",
+                    name
+                            + " has partitions without a leader. Start the brokers that are down. If that does not help, elect leaders.",
+                    "jofka node elect");
+        }
         if (lost.survivors(replicas) >= needed) {
             return new Finding(
                     "out-of-sync",

@@ -72,7 +72,7 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
             RaftEngine running = engine;
             return running == null
                     ? CompletableFuture.failedFuture(new IllegalStateException("the metadata log is not running"))
-                    : running.replica().receive(bytes);
+                    : receive(running.replica(), from, bytes);
         });
         net.serve(Network.Call.STANDING, (from, bytes) -> {
             if (closed) {
@@ -82,6 +82,20 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
             VoterHistory history = VoterHistory.of(
                     folder.membership(), folder.identity(), config, running == null ? null : running.replica());
             return CompletableFuture.completedFuture(history.answerTo(bytes));
+        });
+    }
+
+    /** A single node that is to grow first makes sure that the new controllers have not founded a cluster without it. */
+    private CompletableFuture<byte[]> receive(RaftReplica replica, int from, byte[] message) {
+        if (!config.voters().contains(from) || !replica.voters().keySet().equals(Set.of(config.nodeId()))) {
+            return replica.receive(message);
+        }
+        return VoterHistory.request(net, List.of(from)).thenCompose(answers -> {
+            VoterHistory theirs = answers.get(from);
+            return theirs == null || replica.history().isFoundedApartFrom(config.nodeId(), theirs)
+                    ? CompletableFuture.failedFuture(
+                            new IllegalStateException("node " + from + " may belong to another cluster"))
+                    : replica.receive(message);
         });
     }
 

@@ -59,20 +59,24 @@ final class MembershipWatch {
             return;
         }
         nextCheckNanos = clock.nanos() + CHECK_NANOS;
-        long own = running.identity().lineage();
+        VoterHistory own = running.history();
         var _ = VoterHistory.request(net, config.otherVoters())
-                .thenAccept(
-                        answers -> answers.values().stream()
-                                .mapToLong(VoterHistory::lineage)
-                                .filter(lineage -> lineage > own)
-                                .max()
-                                .ifPresent(
-                                        lineage -> failed.accept(
-                                                new UnusableMetadataFolderException(
-                                                        "The metadata in "
-                                                                + config.directory()
-                                                                + " is from before 'jofka raft recover' at "
-                                                                + Instant.ofEpochMilli(lineage)
-                                                                + ". Move that folder away, keep the folder 'log' beside it, and start the node again."))));
+                .thenAccept(answers -> answers.forEach((node, theirs) -> compare(own, node, theirs)));
+    }
+
+    private void compare(VoterHistory own, int node, VoterHistory theirs) {
+        boolean isSingle = own.isFoundedApartFrom(config.nodeId(), theirs);
+        if (theirs.lineage() > own.lineage()) {
+            failed.accept(new UnusableMetadataFolderException("The metadata in " + config.directory()
+                    + " is from before 'jofka raft recover' at " + Instant.ofEpochMilli(theirs.lineage())
+                    + ". Move that folder away, keep the folder 'log' beside it, and start the node again."));
+        } else if (isSingle || theirs.isFoundedApartFrom(node, own)) {
+            LOGGER.log(
+                    System.Logger.Level.ERROR,
+                    "this node and node " + node
+                            + " belong to two clusters with the same id: one was founded with another data directory of node "
+                            + (isSingle ? config.nodeId() : node)
+                            + ". Stop all nodes of the cluster that you do not want, and then start them with empty data directories");
+        }
     }
 }

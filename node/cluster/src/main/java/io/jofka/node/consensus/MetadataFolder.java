@@ -109,6 +109,14 @@ record MetadataFolder(
 
     private static MetadataFolder format(RaftConfig config, Path file, RandomSource seed, FileChannel lock)
             throws IOException {
+        boolean hasRecords = hasPartitions(config.directory().resolveSibling("log"));
+        if (hasRecords && config.isOnlyVoter()) {
+            lock.close();
+            throw new UnusableMetadataFolderException("The folder " + config.directory()
+                    + " has no metadata, but the folder 'log' beside it has records, which a new cluster would not know."
+                    + " Put the metadata back, or use an empty data directory.");
+        }
+        Membership joining = hasRecords ? Membership.LOST : Membership.NEW;
         String clusterId = config.clusterId().isEmpty() ? clusterId(seed.nextUuid()) : config.clusterId();
         boolean manyVoters = config.isVoter() && !config.isOnlyVoter();
         MetadataFolder made = new MetadataFolder(
@@ -117,12 +125,21 @@ record MetadataFolder(
                 0,
                 config.nodeId(),
                 manyVoters ? VoterDirectory.directoryId(clusterId, config.nodeId()) : seed.nextUuid(),
-                config.isOnlyVoter() ? Membership.SETTLED : Membership.NEW,
+                config.isOnlyVoter() ? Membership.SETTLED : joining,
                 lock);
         made.write(file);
         ChecksummedProperties.forceName(config.directory());
         ChecksummedProperties.forceName(config.directory().resolve(".."));
         return made;
+    }
+
+    private static boolean hasPartitions(Path log) throws IOException {
+        if (!Files.isDirectory(log)) {
+            return false;
+        }
+        try (var entries = Files.list(log)) {
+            return entries.anyMatch(entry -> entry.getFileName().toString().matches("[\\p{XDigit}-]{36}-\\d+"));
+        }
     }
 
     private void write(Path file) throws IOException {

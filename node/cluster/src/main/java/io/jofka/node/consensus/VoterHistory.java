@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -73,6 +74,23 @@ record VoterHistory(Past past, int term, int leader, long logEnd, Optional<Detai
                                 .thenAccept(bytes -> answers.put(node, of(bytes))))
                         .toArray(CompletableFuture<?>[]::new))
                 .handle((_, _) -> answers);
+    }
+
+    /** Whether the cluster has a history, and this node knows its lineage. */
+    boolean hasMetadata() {
+        return past != Past.NONE
+                && details.map(known -> !known.voters().isEmpty()).orElse(true);
+    }
+
+    /** Whether this node is the only voter of its log, and the other node's voters have it with another directory: two clusters with one id. */
+    boolean isFoundedApartFrom(int self, VoterHistory other) {
+        Map<Integer, UUID> ours = details.map(Details::voters).orElse(Map.of());
+        return ours.keySet().equals(Set.of(self))
+                && lineage() == other.lineage()
+                && other.details
+                        .map(theirs -> theirs.voters().get(self))
+                        .filter(id -> !id.equals(ours.get(self)))
+                        .isPresent();
     }
 
     long lineage() {

@@ -52,9 +52,13 @@ final class VoterRecovery {
     Optional<String> tick() {
         if (!host.membership().isClear()) {
             poll(config.voters()).ifPresent(this::join);
+            if (host.membership() == MetadataFolder.Membership.LOST) {
+                return waiting(
+                        "this node has lost its metadata, and waits for a controller that has it. If none has, put its folder 'metadata' back");
+            }
             return waiting(
                     "this node has no metadata. It waits for a controller that has it or, in a new cluster, for all"
-                            + " controllers, which must have the same server.cluster.peers");
+                            + " controllers, which must have the same server.cluster.peers and no records");
         }
         RaftReplica running = host.replica();
         if (running == null) {
@@ -85,7 +89,7 @@ final class VoterRecovery {
 
     private void join(Map<Integer, VoterHistory> answers) {
         Collection<VoterHistory> all = answers.values();
-        if (all.stream().anyMatch(answer -> answer.past() != VoterHistory.Past.NONE)) {
+        if (all.stream().anyMatch(VoterHistory::hasMetadata)) {
             // the engine fails if it is told that it leads a term that it does not know
             if (all.stream().noneMatch(answer -> answer.leader() == config.nodeId())) {
                 host.follow(all.stream().mapToLong(VoterHistory::lineage).max().orElseThrow());
@@ -93,6 +97,7 @@ final class VoterRecovery {
         } else if (host.membership() == MetadataFolder.Membership.NEW
                 && config.isVoter()
                 && silent.isEmpty()
+                && all.stream().allMatch(answer -> answer.past() == VoterHistory.Past.NONE)
                 && all.stream().flatMap(answer -> answer.details().stream()).allMatch(this::hasSameFirstVoters)) {
             host.found(all.stream().mapToInt(VoterHistory::term).max().orElse(0));
         }

@@ -1,5 +1,6 @@
 package io.jofka.node.metadata;
 
+import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -21,13 +22,15 @@ public final class RecoveryMargins {
                 Stream.of(new MetadataRecord.ProducerIdBlock(-1, 0, image.nextProducerId() + PRODUCER_IDS)));
     }
 
+    /** Any replica may have fallen behind since, so only an election that compares the logs can choose among several. */
     private static PartitionImage raised(PartitionImage old) {
+        boolean isReplicated = old.replicas().size() > 1;
         return new PartitionImage(
                 old.partition(),
                 old.replicas(),
-                old.isr(),
-                old.eligible(),
-                old.leader(),
+                isReplicated ? List.of() : old.isr(),
+                isReplicated ? List.of() : old.eligible(),
+                isReplicated ? -1 : old.leader(),
                 old.leaderEpoch() + EPOCHS,
                 old.partitionEpoch() + EPOCHS,
                 old.adding(),

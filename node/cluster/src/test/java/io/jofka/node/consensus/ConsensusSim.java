@@ -59,7 +59,7 @@ class ConsensusSim {
     /** Half of the runs start with one voter (docs/internals/decisions/0020-voter-changes.md). */
     @Test
     void listedNodesBecomeVotersAndLoseNothing() {
-        runRange(true, 150);
+        runRange(true, 150, 392, 558);
     }
 
     @Test
@@ -72,9 +72,9 @@ class ConsensusSim {
                 13);
     }
 
-    private static void runRange(boolean changesVoters, int usual) {
+    private static void runRange(boolean changesVoters, int usual, long... regressions) {
         Map<String, Integer> met = new TreeMap<>();
-        Seeds.of(usual).forEach(seed -> {
+        Seeds.of(usual, regressions).forEach(seed -> {
             SimulatedQuorum quorum = run(seed, changesVoters, Planted.NOTHING);
             quorum.marks.forEach((mark, times) -> met.merge(mark.name(), times, Integer::sum));
             quorum.failures.forEach((what, times) -> met.merge("ended: " + what, times, Integer::sum));
@@ -115,6 +115,10 @@ class ConsensusSim {
                 planted,
                 planted.finding,
                 seed -> run(seed, planted == Planted.NO_GUARD || planted == Planted.PARTIAL_PROMOTION, planted),
-                1);
+                switch (planted) {
+                    case NO_GUARD -> 23;
+                    case PARTIAL_PROMOTION -> 2;
+                    default -> 1;
+                });
     }
 }

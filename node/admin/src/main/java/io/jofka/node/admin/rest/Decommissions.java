@@ -2,9 +2,9 @@ package io.jofka.node.admin.rest;
 
 import io.jofka.api.model.Decommission;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.decide.ReassignmentPlanner;
 import io.jofka.node.metadata.decide.ReassignmentPlanner.Leaving;
+import java.util.List;
 import java.util.Set;
 
 /** Progress of a node's decommissioning, computed from the metadata image, so any node can report it. */
@@ -12,7 +12,7 @@ final class Decommissions {
     private Decommissions() {}
 
     /** @param planned whether to describe a decommissioning that has not started */
-    static Decommission of(ClusterImage image, int node, boolean planned) {
+    static Decommission of(ClusterImage image, int node, List<Integer> voters, boolean planned) {
         Leaving leaving = ReassignmentPlanner.leave(image, node, 0, Set.of());
         String state = leaving.held() == 0 ? "empty" : leaving.stuck() > 0 ? "stuck" : "moving";
         return new Decommission(
@@ -22,7 +22,7 @@ final class Decommissions {
                 leaving.moving(),
                 leaving.stuck(),
                 leaving.firstStuck().orElse(null),
-                image.node(node).map(NodeImage::controller).orElse(false),
+                voters.contains(node),
                 planned ? null : leaving.waitsFor().orElse(null));
     }
 }

@@ -132,7 +132,7 @@ public final class NodesResource {
         if (node.broker()) {
             roles.add("broker");
         }
-        if (platform.metadata().quorum().controllers().voters().contains(node.id())) {
+        if (voters().contains(node.id())) {
             roles.add("controller");
         }
         List<Endpoint> endpoints = node.listeners().entrySet().stream()
@@ -203,7 +203,7 @@ public final class NodesResource {
         int number = find(platform.images().current(), id).id();
         long index = changes.await(platform.metadata().cluster().decommission(number, dryRun, timeoutMs), timeoutMs, "")
                 .index();
-        Decommission progress = Decommissions.of(platform.images().current(), number, dryRun);
+        Decommission progress = Decommissions.of(platform.images().current(), number, voters(), dryRun);
         return dryRun
                 ? Response.ok(progress).build()
                 : Response.status(Response.Status.ACCEPTED)
@@ -222,7 +222,11 @@ public final class NodesResource {
         if (!node.decommissioning()) {
             throw new ProblemException(Fault.NOT_FOUND, "Node " + node.id() + " is not being decommissioned.");
         }
-        return Decommissions.of(image, node.id(), false);
+        return Decommissions.of(image, node.id(), voters(), false);
+    }
+
+    private List<Integer> voters() {
+        return platform.metadata().quorum().controllers().voters();
     }
 
     @GET

@@ -1,0 +1,74 @@
+package io.jofka.cli;
+
+import static io.jofka.cli.Column.number;
+import static io.jofka.cli.Column.text;
+
+import io.jofka.api.model.ElectionCandidate;
+import io.jofka.api.model.ElectionResult;
+import io.jofka.api.model.ElectionSpec;
+import io.jofka.api.model.Node;
+import io.jofka.api.model.Partition;
+import io.jofka.api.model.Replica;
+import io.jofka.sdk.admin.TopicAdmin;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Gives partitions without a leader the replica with the most records. */
+record UncleanElections(Main main) {
+    private static final ElectionSpec MOST_RECORDS = new ElectionSpec(null, true, null);
+
+    /** Returns whether no partition was skipped. */
+    boolean run(boolean acceptsLoss) {
+        TopicAdmin topics = main.admin().topics();
+        List<Partition> leaderless = topics.list().stream()
+                .filter(topic -> topic.offlinePartitions() > 0)
+                .flatMap(topic -> topics.partitions(topic.name()).stream())
+                .filter(partition -> Objects.requireNonNullElse(partition.leader(), -1) < 0)
+                .toList();
+        Set<Integer> online = main.admin().nodes().list().items().stream()
+                .filter(node -> !node.fenced())
+                .map(Node::id)
+                .collect(Collectors.toSet());
+        List<ElectionResult> results = new ArrayList<>();
+        Set<Integer> silent = new TreeSet<>();
+        for (Partition partition : leaderless) {
+            List<Integer> missing = new ArrayList<>(
+                    partition.replicas().stream().map(Replica::node).toList());
+            if (online.containsAll(missing)) {
+                ElectionResult plan = topics.planElection(partition.topic(), partition.partition(), MOST_RECORDS);
+                plan.candidates().stream()
+                        .filter(candidate -> candidate.logEndOffset() != null)
+                        .map(ElectionCandidate::node)
+                        .forEach(missing::remove);
+                if (missing.isEmpty()) {
+                    ElectionSpec planned = new ElectionSpec(null, true, plan.leader());
+                    results.add(acceptsLoss ? topics.electLeader(plan.topic(), plan.partition(), planned) : plan);
+                }
+            } else {
+                missing.removeAll(online);
+            }
+            silent.addAll(missing);
+        }
+        main.out()
+                .list(
+                        results,
+                        text("TOPIC", ElectionResult::topic),
+                        number("PARTITION", ElectionResult::partition),
+                        number("LEADER", ElectionResult::leader),
+                        number("MAY BE LOST FROM OFFSET", ElectionResult::lostFromOffset));
+        if (!acceptsLoss && !results.isEmpty()) {
+            main.note(
+                    "nothing was changed; --accept-loss elects these leaders, and new records then get those offsets");
+        }
+        if (!silent.isEmpty()) {
+            main.note("skipped " + NumberFormat.of(leaderless.size() - results.size(), "partition")
+                    + ", because the nodes " + silent
+                    + " may have more records. Start them, with an empty data directory if theirs is lost");
+        }
+        return silent.isEmpty();
+    }
+}
