@@ -85,7 +85,8 @@ class ConfigCheckIT {
     void theCollectorFollowsHeapAndCores(String heap, int cores, String collector) {
         String nproc = "mkdir bin && printf '#!/bin/sh\\necho " + cores + "\\n' >bin/nproc && chmod +x bin/nproc";
         assertThat(
-                sh(nproc + " && PATH=$PWD/bin:$PATH JOFKA_OPTS= JOFKA_HEAP=" + heap + " ./jofka options").orFail(),
+                sh(nproc + " && PATH=$PWD/bin:$PATH JOFKA_OPTS= JOFKA_HEAP=" + heap + " ./jofka options")
+                        .orFail(),
                 containsString("-XX:+Use" + collector + "GC"));
     }
 
