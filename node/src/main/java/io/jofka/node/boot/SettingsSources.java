@@ -156,7 +156,7 @@ public final class SettingsSources implements ConfigSourceProvider {
         if (!strays.faults().isEmpty()) {
             throw new Settings.BadSettings(strays.faults());
         }
-        return settings.withWarnings(strays.warnings());
+        return settings.withWarnings(strays.warnings()).withValueFiles(ValueFiles.inEffect(System.getenv(), settings));
     }
 
     /** Those that set the key, the strongest first. */

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * Settings whose values are in files, as container platforms provide them: {@code JOFKA_CLUSTER_ID_FILE} names the file
@@ -48,5 +49,29 @@ final class ValueFiles {
             throw new Settings.BadSettings(faults);
         }
         return values;
+    }
+
+    /** Readers of the files by key, without those whose values another source overrides. */
+    static Map<String, Supplier<String>> inEffect(Map<String, String> environment, Settings settings) {
+        Map<String, Supplier<String>> files = new HashMap<>();
+        read(environment).forEach((key, value) -> {
+            if (!value.isEmpty() && value.strip().equals(settings.text(key).strip())) {
+                Path file = Path.of(environment.get(SettingKeyCheck.environmentName(key) + SUFFIX));
+                files.put(key, () -> reread(key, file));
+            }
+        });
+        return files;
+    }
+
+    private static String reread(String key, Path file) {
+        try {
+            String value = Files.readString(file).stripTrailing();
+            if (value.isEmpty()) {
+                throw new Settings.BadSettings(List.of("The file " + file + " of " + key + " is empty"));
+            }
+            return value;
+        } catch (IOException e) {
+            throw new Settings.BadSettings(List.of("The file " + file + " of " + key + " cannot be read"));
+        }
     }
 }

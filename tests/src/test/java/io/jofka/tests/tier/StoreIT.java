@@ -17,6 +17,7 @@ import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.S3Server;
+import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.config.ConfigResource;
@@ -36,7 +38,7 @@ class StoreIT {
     private static final Duration DEADLINE = Duration.ofMinutes(1);
     private static final String ENABLE = "remote.storage.enable";
 
-    private static JsonNode await(NodeProcess node, String pointer, String pattern) {
+    private static JsonNode await(TestNode node, String pointer, String pattern) {
         AtomicReference<JsonNode> status = new AtomicReference<>(Rest.JSON.nullNode());
         Await.until(
                 DEADLINE,
@@ -103,6 +105,33 @@ class StoreIT {
                             .path("unknownPrefixes")
                             .toString(),
                     is("[\"" + own + "/stray/\",\"other/\"]"));
+        }
+    }
+
+    @Test
+    void aStoreThatTakesNoSnapshotsIsFailing(@TempDir Path store) throws IOException {
+        NodeOptions options = NodeOptions.fresh("no-snapshots")
+                .withProperty("jofka.tier.url", store.toUri().toString())
+                .withProperty("jofka.tier.delete-delay", "1s");
+        try (TestNode node = TestNode.start(options)) {
+            Path snapshots = store.resolve(await(node, "/nodes/0/state", "ready")
+                            .path("generation")
+                            .asText())
+                    .resolve("cluster");
+            Await.until(DEADLINE, "a file is in the place of the folder", () -> replaceWithFile(snapshots));
+            await(node, "/nodes/0/problem", ".*a restore may be outdated.*");
+            Files.delete(snapshots);
+            await(node, "/nodes/0/state", "ready");
+        }
+    }
+
+    private static boolean replaceWithFile(Path folder) {
+        try {
+            Files.move(folder, folder.resolveSibling(UUID.randomUUID().toString()));
+            Files.createFile(folder);
+            return true;
+        } catch (IOException notYetOrCreatedAgain) {
+            return false;
         }
     }
 

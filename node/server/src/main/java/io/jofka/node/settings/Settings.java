@@ -3,6 +3,7 @@ package io.jofka.node.settings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** All settings of a node, each validated once at startup. Immutable. */
@@ -12,6 +13,7 @@ public final class Settings {
     private final Map<String, String> brokerConfigs;
     private final Map<String, String> givenAs;
     private final List<String> warnings;
+    private final Map<String, Supplier<String>> valueFiles;
 
     /**
      * @param table all settings, in the order of the documentation
@@ -23,6 +25,17 @@ public final class Settings {
             Map<String, String> brokerConfigs,
             Map<String, String> givenAs,
             List<String> warnings) {
+        this(table, values, brokerConfigs, givenAs, warnings, Map.of());
+    }
+
+    private Settings(
+            List<Setting> table,
+            Map<String, String> values,
+            Map<String, String> brokerConfigs,
+            Map<String, String> givenAs,
+            List<String> warnings,
+            Map<String, Supplier<String>> valueFiles) {
+        this.valueFiles = valueFiles;
         this.table = table;
         this.givenAs = givenAs;
         this.values = Map.copyOf(values);
@@ -46,7 +59,22 @@ public final class Settings {
                 values,
                 brokerConfigs,
                 givenAs,
-                Stream.concat(more.stream(), warnings.stream()).distinct().toList());
+                Stream.concat(more.stream(), warnings.stream()).distinct().toList(),
+                valueFiles);
+    }
+
+    /** @param files by key, what reads a value from its file */
+    public Settings withValueFiles(Map<String, Supplier<String>> files) {
+        return new Settings(table, values, brokerConfigs, givenAs, warnings, Map.copyOf(files));
+    }
+
+    /**
+     * Like {@link #text}, but a value from a file is read again, since secrets are replaced while the node runs.
+     *
+     * @throws BadSettings if that file is empty or cannot be read
+     */
+    public String reread(String key) {
+        return valueFiles.getOrDefault(key, () -> text(key)).get();
     }
 
     /** Whether the key was given, under any of its names. */

@@ -72,8 +72,8 @@ public final class Tier implements NodeFeature {
         context.broker().tiering(reads, platform.metadata().remoteCommits());
         Uploader uploader = uploader(context, reads);
         repeat("jofka-tier-tick", uploader::tick);
-        TierMetrics.register(platform, store, uploader, settings.intervalMs());
-        serve(context.extensions(), new TierReport(platform, settings.url(), store, uploader));
+        TierMetrics.register(platform, store, recovery, uploader, settings.intervalMs());
+        serve(context.extensions(), new TierReport(platform, settings.url(), store, recovery, uploader));
     }
 
     private Uploader uploader(FeatureContext context, StoreReads reads) {

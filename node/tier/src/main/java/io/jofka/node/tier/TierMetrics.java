@@ -13,17 +13,13 @@ import java.util.function.Supplier;
 final class TierMetrics {
     private TierMetrics() {}
 
-    static void register(Platform platform, CheckedStore store, Uploader uploader, long intervalMs) {
+    static void register(Platform platform, CheckedStore store, Recovery recovery, Uploader uploader, long intervalMs) {
         MeterRegistry metrics = platform.node().metrics();
         gauge(
                 metrics,
                 "store.failing",
-                "1 while this node cannot use the object store, or a restore is unfinished",
-                () -> store.problem()
-                                .or(() -> Recovery.problem(platform.images().current()))
-                                .isPresent()
-                        ? 1
-                        : 0);
+                "1 while this node cannot use the object store or upload snapshots, or a restore is unfinished",
+                () -> store.problem().or(recovery::problem).isPresent() ? 1 : 0);
         Supplier<Uploader.Status> status = uploader::status;
         gauge(
                 metrics,

@@ -22,15 +22,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Collects the state of tiered storage from the metadata, the store and all nodes. */
-record TierReport(Platform platform, String url, CheckedStore store, Uploader uploader) {
+record TierReport(Platform platform, String url, CheckedStore store, Recovery recovery, Uploader uploader) {
     static final Network.Call CALL = new Network.Call("TIER_STATUS", Network.Lane.CONTROL);
     private static final int WAIT_MS = 3_000;
     private static final int MAX_PREFIXES = 1_000;
 
     StoreReport own() {
-        Optional<String> problem = store.problem()
-                .or(() -> Recovery.problem(platform.images().current()))
-                .or(uploader.status()::problem);
+        Optional<String> problem = store.problem().or(recovery::problem).or(uploader.status()::problem);
         String state = problem.isPresent() ? "failing" : store.isReady() ? "ready" : "checking";
         StoreReport.Builder report = StoreReport.newBuilder()
                 .setState(url.isEmpty() ? "unconfigured" : state)

@@ -10,6 +10,7 @@ import io.jofka.node.tier.store.S3Store;
 import io.jofka.node.tls.BadKeys;
 import io.jofka.node.tls.KeyFiles;
 import java.io.IOException;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -46,6 +47,13 @@ public record TierSettings(
     private static final String CREDENTIALS = "jofka.tier.credentials";
     private static final String ACCESS_KEY = "jofka.tier.access-key";
     private static final String SECRET_KEY = "jofka.tier.secret-key";
+    private static final String SESSION_TOKEN = "jofka.tier.session-token";
+    private static final String PATH_STYLE = "jofka.tier.path-style";
+    private static final String PROXY = "jofka.tier.proxy";
+    private static final String ENCRYPTION = "jofka.tier.encryption";
+    private static final String KMS_KEY = "jofka.tier.kms-key";
+    private static final String STORAGE_CLASS = "jofka.tier.storage-class";
+    private static final String SERVER = "([\\p{Alnum}.-]+|\\[[\\p{XDigit}:]+])";
     private static final String INTERVAL = "jofka.tier.interval";
     private static final String CACHE = "jofka.tier.cache";
     private static final String UPLOAD_RATE = "jofka.tier.upload-rate";
@@ -72,6 +80,21 @@ public record TierSettings(
                     "`keys` uses the next two settings. `aws` lets the AWS SDK search the environment, profiles and roles."),
             Setting.secret(ACCESS_KEY, "Access key for the bucket."),
             Setting.secret(SECRET_KEY, "Secret key for the bucket."),
+            Setting.secret(SESSION_TOKEN, "Session token of temporary keys."),
+            Setting.flag(
+                    PATH_STYLE,
+                    true,
+                    "Whether requests to `jofka.tier.endpoint` have the bucket in the path. With `false`, it is in the host name."),
+            Setting.text(PROXY, "", "HTTP proxy for requests to the bucket, such as `http://proxy:3128`."),
+            Setting.text(
+                    ENCRYPTION,
+                    "",
+                    "Server-side encryption of uploads: `AES256`, `aws:kms` or `aws:kms:dsse`. Without it, the bucket's default applies."),
+            Setting.text(KMS_KEY, "", "Id or ARN of the key for `aws:kms` and `aws:kms:dsse`."),
+            Setting.text(
+                    STORAGE_CLASS,
+                    "",
+                    "Storage class of uploads, such as `INTELLIGENT_TIERING`. Its objects must be readable at once."),
             Setting.duration(
                     INTERVAL,
                     "1h",
@@ -107,7 +130,19 @@ public record TierSettings(
     public static List<String> warnings(Settings settings) {
         TierSettings tier = of(settings);
         if (tier.isFolder()) {
-            return Stream.of(ENDPOINT, CA, REGION, CREDENTIALS, ACCESS_KEY, SECRET_KEY)
+            return Stream.of(
+                            ENDPOINT,
+                            CA,
+                            REGION,
+                            CREDENTIALS,
+                            ACCESS_KEY,
+                            SECRET_KEY,
+                            SESSION_TOKEN,
+                            PATH_STYLE,
+                            PROXY,
+                            ENCRYPTION,
+                            KMS_KEY,
+                            STORAGE_CLASS)
                     .filter(settings::isSet)
                     .map(key -> key + " has no effect with a folder in " + URL)
                     .toList();
@@ -158,7 +193,7 @@ public record TierSettings(
     }
 
     private static Bucket bucket(Settings settings) {
-        Matcher url = Pattern.compile("s3://([\\w.-]{3,255})((?:/[\\w=-][\\w.=-]*)*)/?")
+        Matcher url = Pattern.compile("s3://((?:\\w+:)?[\\w.-]{3,255})((?:/[\\w=-][\\w.=-]*)*)/?")
                 .matcher(settings.text(URL));
         require(
                 url.matches(),
@@ -166,7 +201,7 @@ public record TierSettings(
                         + " must be file:/absolute/path, or s3://bucket/prefix with only letters, digits and . _ - = in its names");
         String endpoint = settings.text(ENDPOINT);
         require(
-                endpoint.matches("(https?://([\\p{Alnum}.-]+|\\[[\\p{XDigit}:]+])(:\\d{1,5})?(/[\\w./-]*)?)?"),
+                endpoint.matches("(https?://" + SERVER + "(:\\d{1,5})?(/[\\w./-]*)?)?"),
                 ENDPOINT + " must be a URL such as https://host:9000, without a user, or an underscore in the host");
         require(settings.text(REGION).matches("[\\p{Alnum}-]*"), REGION + " must be a name such as eu-west-1");
         require(settings.text(CREDENTIALS).matches("keys|aws"), CREDENTIALS + " must be keys or aws");
@@ -177,14 +212,51 @@ public record TierSettings(
                     key + (aws ? " must not be set with " : " must be set for a bucket, unless ") + CREDENTIALS
                             + "=aws");
         }
+        require(
+                !aws || settings.text(SESSION_TOKEN).isBlank(),
+                SESSION_TOKEN + " must not be set with " + CREDENTIALS + "=aws");
+        require(
+                !url.group(1).contains(":") || !endpoint.isEmpty(),
+                "A tenant in " + URL + " needs " + ENDPOINT + ", which is also the place for a host and port");
+        Supplier<Bucket.Keys> keys = () -> new Bucket.Keys(
+                settings.reread(ACCESS_KEY).strip(),
+                settings.reread(SECRET_KEY).strip(),
+                settings.reread(SESSION_TOKEN).strip());
         return new Bucket(
                 url.group(1),
                 (url.group(2) + "/").substring(1),
                 endpoint,
                 settings.text(REGION),
-                settings.text(ACCESS_KEY).strip(),
-                settings.text(SECRET_KEY).strip(),
+                aws ? Optional.empty() : Optional.of(keys),
+                connection(settings),
+                storage(settings));
+    }
+
+    private static Bucket.Connection connection(Settings settings) {
+        String proxy = settings.text(PROXY).replaceFirst("/$", "");
+        require(
+                proxy.matches("(http://" + SERVER + ":\\d{1,5})?"),
+                PROXY + " must be a URL such as http://proxy:3128, without a user");
+        return new Bucket.Connection(
+                settings.flag(PATH_STYLE),
+                proxy.isEmpty() ? Optional.empty() : Optional.of(URI.create(proxy)),
                 trust(settings));
+    }
+
+    private static Bucket.Storage storage(Settings settings) {
+        var storage =
+                new Bucket.Storage(settings.text(ENCRYPTION), settings.text(KMS_KEY), settings.text(STORAGE_CLASS));
+        require(
+                storage.encryption().matches("(AES256|aws:kms|aws:kms:dsse)?"),
+                ENCRYPTION + " must be AES256, aws:kms or aws:kms:dsse");
+        require(
+                storage.kmsKey().isEmpty() || storage.encryption().startsWith("aws:kms"),
+                KMS_KEY + " needs " + ENCRYPTION + "=aws:kms");
+        require(
+                storage.storageClass().matches("(?i)(?!(GLACIER|DEEP_ARCHIVE)$)[\\w-]*"),
+                STORAGE_CLASS
+                        + " must name a class whose objects can be read at once, such as STANDARD_IA or GLACIER_IR");
+        return storage;
     }
 
     private static Optional<TrustManager> trust(Settings settings) {

@@ -1,5 +1,6 @@
 package io.jofka.node.tier.restore;
 
+import com.google.common.base.Throwables;
 import io.jofka.api.model.RestoreReport;
 import io.jofka.api.model.TierGeneration;
 import io.jofka.node.common.Meters;
@@ -13,13 +14,16 @@ import io.jofka.node.tier.proto.Lineage;
 import io.jofka.node.tier.proto.Lineage.Stage;
 import io.jofka.node.tier.proto.SavedMetadata;
 import io.jofka.node.tier.store.ObjectStore;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -35,6 +39,7 @@ public final class Recovery implements AutoCloseable {
     private static final long SNAPSHOT_PERIOD_MS = 60_000;
     private static final long RETRY_MS = 10_000;
     private static final int LEASE_PERIODS = 3;
+    private static final int REPORTED_FAILURES = 3;
     private static final Pattern GENERATION = Pattern.compile("[\\p{XDigit}-]{36}");
 
     /** Delete delays between two listings of old generations while there is nothing to delete. */
@@ -44,6 +49,9 @@ public final class Recovery implements AutoCloseable {
     private final SnapshotUploads uploads;
     private final long deleteDelayMs;
     private final LongAdder failures;
+    /** By job. */
+    private final Map<String, String> storeProblems = new ConcurrentSkipListMap<>();
+
     private final CountDownLatch closed = new CountDownLatch(1);
 
     public Recovery(Platform platform, ConsumerGroups groups, ObjectStore store, long deleteDelayMs) {
@@ -63,11 +71,11 @@ public final class Recovery implements AutoCloseable {
     }
 
     /** Why the cluster uploads no snapshots, although its topics may work. */
-    public static Optional<String> problem(ClusterImage image) {
-        return OwnCluster.isHalfRestored(image)
+    public Optional<String> problem() {
+        return OwnCluster.isHalfRestored(cluster.platform().images().current())
                 ? Optional.of(
                         "The restore is unfinished, so no snapshots are uploaded. If it was interrupted, repeat it")
-                : Optional.empty();
+                : storeProblems.values().stream().findFirst();
     }
 
     /** A revision of {@link TierTables#POINTERS} that the generation has committed; zero if none is known. Blocks. */
@@ -117,17 +125,25 @@ public final class Recovery implements AutoCloseable {
                 pauseMs -= tickMs;
                 if (!isInCharge(image)) {
                     uploads.forget();
+                    storeProblems.remove(name);
                 } else if (pauseMs <= 0 || !trigger.apply(image).equals(seen)) {
                     seen = trigger.apply(image);
                     try {
                         pauseMs = job.getAsLong();
+                        storeProblems.remove(name);
                         failed = 0;
                     } catch (RuntimeException e) {
                         failures.increment();
                         pauseMs = Math.min(RETRY_MS, tickMs * ++failed);
+                        if (failed >= REPORTED_FAILURES && Throwables.getRootCause(e) instanceof IOException cause) {
+                            storeProblems.put(
+                                    name,
+                                    "The " + name + " job keeps failing, so a restore may be outdated or impossible: "
+                                            + cause.getMessage());
+                        }
                         // a single failure is normal while the cluster starts
                         LOG.log(
-                                failed == 3 ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG,
+                                failed == REPORTED_FAILURES ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG,
                                 "The " + name + " job of the tier store keeps failing: " + e.getMessage());
                     }
                 }

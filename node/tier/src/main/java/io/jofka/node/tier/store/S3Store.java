@@ -1,5 +1,6 @@
 package io.jofka.node.tier.store;
 
+import com.google.common.base.Strings;
 import com.google.common.base.Throwables;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -18,12 +19,16 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
@@ -43,12 +48,16 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 /** An S3-compatible bucket, through the AWS SDK. Most stores fail with the SDK's default checksums. */
 public final class S3Store implements BlockingStore {
     private static final int RANGE_NOT_SATISFIABLE = 416;
+    private static final Duration THROTTLE_PAUSE = Duration.ofMillis(500);
     private static final String CONNECTIONS = "http.maxConnections";
 
     private final Bucket bucket;
     private final Duration silence;
     private final int page;
     private final S3Client client;
+
+    /** The current keys and those before them, which a running request may still use. */
+    private final AtomicReference<List<Bucket.Keys>> usedKeys = new AtomicReference<>(List.of());
 
     /** @param silence how long a connection may make no progress */
     public S3Store(Bucket bucket, Duration silence) {
@@ -59,13 +68,19 @@ public final class S3Store implements BlockingStore {
         this.page = page;
         this.bucket = bucket;
         this.silence = silence;
-        boolean looksUp = bucket.accessKey().isEmpty();
+        boolean looksUp = bucket.keys().isEmpty();
         UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder();
-        bucket.trust().ifPresent(trust -> http.tlsTrustManagersProvider(() -> new TrustManager[] {trust}));
+        bucket.connection().trust().ifPresent(trust -> http.tlsTrustManagersProvider(() -> new TrustManager[] {trust}));
         S3ClientBuilder builder = S3Client.builder()
                 .httpClient(new Disconnecting(http.connectionTimeout(silence.dividedBy(3))
                         .socketTimeout(silence)
-                        .proxyConfiguration(proxy -> proxy.useEnvironmentVariablesValues(looksUp))
+                        .proxyConfiguration(proxy -> bucket.connection()
+                                .proxy()
+                                .ifPresentOrElse(
+                                        url -> proxy.endpoint(url)
+                                                .useSystemPropertyValues(false)
+                                                .useEnvironmentVariablesValues(false),
+                                        () -> proxy.useEnvironmentVariablesValues(looksUp)))
                         .build()))
                 .defaultsMode(DefaultsMode.STANDARD)
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
@@ -78,20 +93,31 @@ public final class S3Store implements BlockingStore {
         if (!looksUp) {
             // the SDK takes whatever is not set here from the environment
 
-            builder.credentialsProvider(StaticCredentialsProvider.create(
-                            AwsBasicCredentials.create(bucket.accessKey(), bucket.secretKey())))
-                    .endpointOverride(URI.create("https://s3." + region + ".amazonaws.com"))
+            builder.credentialsProvider(this::credentials)
+                    .endpointOverride(Bucket.awsEndpoint(region))
                     .dualstackEnabled(false)
                     .fipsEnabled(false);
         }
         if (!bucket.endpoint().isEmpty()) {
-            builder.endpointOverride(URI.create(bucket.endpoint())).forcePathStyle(true);
+            builder.endpointOverride(URI.create(bucket.endpoint()))
+                    .forcePathStyle(bucket.connection().isPathStyle());
         }
         if (bucket.endpoint().startsWith("http:")) {
             builder.putAuthScheme(new HeaderSigning());
         }
         client = builder.overrideConfiguration(overrides -> overrides.retryStrategy(RetryMode.STANDARD))
                 .build();
+    }
+
+    private AwsCredentials credentials() {
+        Bucket.Keys keys = bucket.keys().orElseThrow().get();
+        usedKeys.updateAndGet(before -> Stream.concat(Stream.of(keys), before.stream())
+                .distinct()
+                .limit(2)
+                .toList());
+        return keys.sessionToken().isEmpty()
+                ? AwsBasicCredentials.create(keys.accessKey(), keys.secretKey())
+                : AwsSessionCredentials.create(keys.accessKey(), keys.secretKey(), keys.sessionToken());
     }
 
     /**
@@ -115,6 +141,7 @@ public final class S3Store implements BlockingStore {
 
     @Override
     public void put(String key, ObjectStore.Content content) throws IOException {
+        Bucket.Storage storage = bucket.storage();
         WatchedUpload upload = new WatchedUpload(content.source());
         upload.run(
                 silence.multipliedBy(2),
@@ -123,6 +150,9 @@ public final class S3Store implements BlockingStore {
                         () -> client.putObject(
                                 put -> put.bucket(bucket.name())
                                         .key(bucket.prefix() + key)
+                                        .serverSideEncryption(Strings.emptyToNull(storage.encryption()))
+                                        .ssekmsKeyId(Strings.emptyToNull(storage.kmsKey()))
+                                        .storageClass(Strings.emptyToNull(storage.storageClass()))
                                         .contentMD5(content.md5()),
                                 RequestBody.fromContentProvider(
                                         upload::open, content.bytes(), "application/octet-stream"))));
@@ -223,16 +253,16 @@ public final class S3Store implements BlockingStore {
     /** Failures have no cause, because a store may repeat a key in its answer. */
     private <T> T call(String key, Supplier<T> request) throws IOException {
         try {
-            return request.get();
+            return retryThrottled(request);
         } catch (NoSuchKeyException e) {
             throw new NoSuchFileException(key, null, "not found in " + bucket);
         } catch (RuntimeException e) {
             Throwable root = Throwables.getRootCause(e);
             String reason = e instanceof S3Exception refusal
                     ? reason(refusal)
-                    : root.getClass().getSimpleName() + ": " + root.getMessage();
-            if (!bucket.accessKey().isEmpty()) {
-                reason = reason.replace(bucket.secretKey(), "***").replace(bucket.accessKey(), "***");
+                    : root.getClass().getSimpleName() + (root.getMessage() == null ? "" : ": " + root.getMessage());
+            for (Bucket.Keys keys : Objects.requireNonNull(usedKeys.get())) {
+                reason = keys.hideIn(reason);
             }
             if (root instanceof GeneralSecurityException) {
                 reason += ". Check the store's certificate, and jofka.tier.ca";
@@ -246,19 +276,42 @@ public final class S3Store implements BlockingStore {
         }
     }
 
+    /** The SDK gives up after three attempts, and sooner when many requests fail. */
+    private <T> T retryThrottled(Supplier<T> request) {
+        long deadline = System.nanoTime() + silence.multipliedBy(2).toNanos();
+        while (true) {
+            try {
+                return request.get();
+            } catch (S3Exception refusal) {
+                if (!refusal.isThrottlingException() || System.nanoTime() - deadline > 0) {
+                    throw refusal;
+                }
+                LockSupport.parkNanos(THROTTLE_PAUSE.toNanos());
+            }
+        }
+    }
+
     private static String reason(S3Exception refusal) {
         String code = Objects.toString(refusal.awsErrorDetails().errorCode(), "");
+        String message = Objects.toString(refusal.awsErrorDetails().errorMessage(), "")
+                .strip()
+                .replaceFirst("\\.$", "");
         String advice = switch (code) {
             case "NoSuchBucket" -> "Create the bucket, or correct jofka.tier.url";
             case "InvalidAccessKeyId" -> "Check jofka.tier.access-key";
             case "SignatureDoesNotMatch" -> "Check jofka.tier.secret-key";
             case "AccessDenied" ->
-                "The credentials must allow listing the bucket, and getting, putting and deleting objects";
+                message.matches("(?i)(access denied)?")
+                        ? "The credentials must allow listing the bucket, and getting, putting and deleting objects"
+                        : "";
             case "PermanentRedirect", "AuthorizationHeaderMalformed" -> "Check jofka.tier.region";
             case "" -> "This is not an S3 response; check jofka.tier.endpoint";
-            default -> refusal.awsErrorDetails().errorMessage();
+            case "ExpiredToken", "InvalidToken" -> "Check jofka.tier.session-token";
+            default -> "";
         };
-        return ("HTTP " + refusal.statusCode() + " " + code).strip() + ". " + advice;
+        return Stream.of(("HTTP " + refusal.statusCode() + " " + code).strip(), message, advice)
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(". "));
     }
 
     /** The SDK leaves the connection open if the source of an upload fails, and the store would keep waiting. */

@@ -70,7 +70,14 @@ final class StoreContractTest {
 
     private static S3Store s3(String bucket, String prefix, String accessKey, String secretKey) {
         return new S3Store(
-                new Bucket(bucket, prefix, "http://" + address, "us-east-1", accessKey, secretKey, Optional.empty()),
+                new Bucket(
+                        bucket,
+                        prefix,
+                        "http://" + address,
+                        "us-east-1",
+                        Optional.of(() -> new Bucket.Keys(accessKey, secretKey, "")),
+                        TestBuckets.DIRECT,
+                        TestBuckets.DEFAULT_STORAGE),
                 Duration.ofMinutes(1),
                 PAGE);
     }

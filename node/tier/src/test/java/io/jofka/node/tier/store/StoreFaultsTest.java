@@ -46,9 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Stores that hang or answer nonsense. */
 final class StoreFaultsTest {
     private static S3Store s3(int port, Duration silence) {
-        return new S3Store(
-                new Bucket("records", "", "http://127.0.0.1:" + port, "", "testkey", "testsecret", Optional.empty()),
-                silence);
+        return new S3Store(TestBuckets.at("http://127.0.0.1:" + port, TestBuckets.DIRECT), silence);
     }
 
     private static String failureOfRead(int status, String body, int missingBytes) throws IOException {
@@ -113,7 +111,7 @@ final class StoreFaultsTest {
 
     /** The object, or why it cannot be read. */
     private static String readOverTls(String address, Optional<TrustManager> trust) {
-        Bucket bucket = new Bucket("records", "", "https://" + address, "", "testkey", "testsecret", trust);
+        Bucket bucket = TestBuckets.at("https://" + address, new Bucket.Connection(true, Optional.empty(), trust));
         try {
             return new String(new S3Store(bucket, Duration.ofMinutes(1)).get("a", 0, 1), StandardCharsets.UTF_8);
         } catch (IOException e) {
@@ -126,6 +124,14 @@ final class StoreFaultsTest {
         assertThat(
                 failureOfRead(403, "<Error><Code>Odd</Code><Message>not testkey, testsecret</Message></Error>", 0),
                 endsWith("HTTP 403 Odd. not ***, ***"));
+    }
+
+    @Test
+    void aRefusalIsPassedOnInTheWordsOfTheStore() throws IOException {
+        assertThat(
+                failureOfRead(403, "<Error><Code>AccessDenied</Code><Message>No kms:Decrypt.</Message></Error>", 0),
+                endsWith("HTTP 403 AccessDenied. No kms:Decrypt"));
+        assertThat(failureOfRead(403, "<Error><Code>Odd</Code></Error>", 0), endsWith("HTTP 403 Odd"));
     }
 
     @Test
@@ -202,5 +208,10 @@ final class StoreFaultsTest {
     void otherUsersCannotReadTheObjectsInAFolder(@TempDir Path root) throws IOException {
         new FolderStore(root).put("a/b", ObjectStore.Content.of(new byte[1]));
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve("a/b"))), endsWith("---"));
+    }
+
+    @Test
+    void theRegionsOfChinaHaveTheirOwnDomain() {
+        assertThat(Bucket.awsEndpoint("cn-north-1").getHost(), is("s3.cn-north-1.amazonaws.com.cn"));
     }
 }
