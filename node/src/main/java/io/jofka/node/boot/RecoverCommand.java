@@ -7,6 +7,7 @@ import io.jofka.node.consensus.RaftConfig;
 import io.jofka.node.metadata.ImageReplay;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.RecoveryMargins;
+import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.codec.RecordCodec;
 import io.jofka.node.peer.PeerAddress;
 import io.jofka.node.settings.Settings;
@@ -50,7 +51,12 @@ public final class RecoverCommand {
                 throw new StartFailure("This node has never received the metadata. Use another node.", null);
             }
             System.out.println("Node " + config.nodeId() + " has the metadata up to term " + reset.term() + ", index "
-                    + reset.index() + ". Topics: " + image.topics().size() + ".");
+                    + reset.index() + ". Topics: "
+                    + image.topics().stream()
+                            .filter(topic -> !topic.internal())
+                            .map(TopicImage::name)
+                            .sorted()
+                            .toList() + ".");
             if (!acceptsLoss) {
                 throw new StartFailure(
                         "Later changes of the metadata would be lost, with the records of topics that this node does not"
@@ -63,7 +69,7 @@ public final class RecoverCommand {
                     RecoveryMargins.raised(image).map(RecordCodec::bytes).iterator());
             System.out.println("It is now the only voter; its earlier files are in " + copy + ".");
             System.out.println(
-                    "Start it. On all other nodes, move the folder 'metadata' away, keep 'log', and start them.");
+                    "Start it. On all other nodes, rename the folder 'metadata' to 'metadata.old', keep 'log', and start them.");
             System.out.println("Then run 'jofka node elect': until then, replicated partitions have no leader.");
         }
     }

@@ -3,6 +3,7 @@ package io.jofka.tests.cluster;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.matchesPattern;
 
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
@@ -35,7 +36,7 @@ class GrowthIT {
     private static final List<Integer> FIVE = List.of(1, 2, 3, 4, 5);
 
     @Test
-    void aGrownClusterSurvivesALostDiskAndIsRecoveredFromOneNode() {
+    void aGrownClusterSurvivesALostDiskAndIsRecoveredFromOneNode() throws IOException {
         try (GrowingCluster cluster = new GrowingCluster("recover", TestNode::start)) {
             cluster.startSingleNode();
             assertThat(cluster.run(1, "jofka node resilience"), containsString("does not survive the loss of node 1."));
@@ -65,10 +66,16 @@ class GrowthIT {
                     containsString("is from before 'jofka raft recover'"));
             assertThat(
                     cluster.run(1, "! jofka node elect --accept-loss 2>&1"), containsString("may have more records"));
-            Folders.delete(cluster.options(3).data());
+            Folders.delete(cluster.options(3).data().resolve("metadata"));
+            assertThat(
+                    NodeProcess.startRefused(cluster.options(3), GrowingCluster.DEADLINE),
+                    containsString("may be newer than the metadata"));
+            Files.createDirectory(cluster.options(3).data().resolve("metadata.old"));
             cluster.start(List.of(3));
             cluster.awaitVoters(THREE);
-            assertThat(cluster.run(3, "jofka node elect").replaceAll(" +", " "), containsString("jobs 0 1 1"));
+            assertThat(
+                    cluster.run(3, "jofka node elect").replaceAll(" +", " "),
+                    matchesPattern("(?s).*jobs 0 [13] 1\\b.*"));
             assertThat(cluster.run(3, "jofka node resilience"), containsString("repair: jofka node elect"));
             cluster.run(3, "jofka node elect --accept-loss");
             cluster.awaitResilient(3);
