@@ -3032,7 +3032,7 @@ components:
       description: |
         The fields of the client's class, such as `address.city:text?`. Arrays, maps and unions add no name to a path. The types are
         boolean, int, long, float, double, decimal, text, bytes, time, object, any, `enum=A,B` with sorted symbols, and optional for
-        a field of some subclasses; `[]` marks a list, and `?` allows null. `@:Name` is the name of the class. Avro and Protobuf records are
+        a field of some subclasses; `[]` marks a list, and `?` allows null. `@:Name` is the name of the class, and `#:3` its version. Without one, Avro and Protobuf records are
         written as the oldest version that has all these fields, the fewest with another type, and the fewest others, and are read as that version
         if the class cannot hold their own. If there is none, the request is rejected.
     EncodedRecord:

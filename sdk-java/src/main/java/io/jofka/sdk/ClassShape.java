@@ -70,7 +70,7 @@ final class ClassShape {
     /** All fields as the nodes take them, such as {@code address.city:text?}; empty if the class has none that are known. */
     List<String> fields() {
         return types.entrySet().stream()
-                .limit(MAX_FIELDS + 100)
+                .limit(MAX_FIELDS + 99)
                 .map(field -> field.getKey() + ":" + field.getValue())
                 .toList();
     }
@@ -222,6 +222,11 @@ final class ClassShape {
             boolean hasUnit = type.startsWith("time")
                     && (field.getType() == Year.class || hasAnnotation(places.stream(), "Format"));
             values.addField(path + ".", hasUnit ? ANY : type, field.getType());
+            boolean hasOtherNames = hasAnnotation(places.stream(), "JsonAlias")
+                    || hasAnnotation(Stream.of(field.getDeclaringClass()), "Deserialize");
+            if (field.getType().isPrimitive() && !hasOtherNames) {
+                values.addPrimitive(prefix, path.substring(prefix.length()));
+            }
         }
         types.put(path, subclassDepth > 0 ? "optional" : field.getType().isPrimitive() ? type : type + "?");
     }

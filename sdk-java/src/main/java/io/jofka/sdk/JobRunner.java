@@ -57,7 +57,7 @@ record JobRunner<K, V>(
         try {
             job = new Job<>(reader.batch(List.of(stored)).read(0), deliveryCount);
         } catch (Throwable failure) {
-            if (RecordReader.isUnreadable(failure)) {
+            if (RecordReader.isUnreadable(failure) && !reader.isValidBySchema(stored)) {
                 // during an upgrade, another worker may have a class that can hold it
                 boolean isRetried = reader.mapsObjects();
                 LOG.log(

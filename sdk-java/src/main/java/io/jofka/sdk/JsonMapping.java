@@ -34,6 +34,10 @@ final class JsonMapping<T> implements Serde<T> {
     /** In plain topics, a Jackson mapper of the application keeps its settings. */
     private final boolean isAlwaysStrict;
 
+    private final boolean zeroesAbsent;
+    /** Of the subject; 0 if the fields of the class select it. */
+    private final int schemaVersion;
+
     private final Map<Boolean, Serde<T>> strictSerdes = new ConcurrentHashMap<>();
     private volatile @Nullable Description description;
 
@@ -59,13 +63,38 @@ final class JsonMapping<T> implements Serde<T> {
         this.write = write;
         this.read = read;
         this.type = type;
+        this.zeroesAbsent = false;
+        this.schemaVersion = 0;
     }
 
-    static <T> Serde<T> of(Object mapper, Class<T> type) {
+    private JsonMapping(JsonMapping<T> other, boolean zeroesAbsent, int schemaVersion) {
+        this.isAlwaysStrict = other.isAlwaysStrict;
+        this.mapped = other.mapped;
+        this.mapper = other.mapper;
+        this.write = other.write;
+        this.read = other.read;
+        this.type = other.type;
+        this.zeroesAbsent = zeroesAbsent;
+        this.schemaVersion = schemaVersion;
+    }
+
+    Serde<T> zeroingAbsentPrimitives() {
+        return new JsonMapping<>(this, true, schemaVersion);
+    }
+
+    @Override
+    public Serde<T> withSchemaVersion(int version) {
+        if (version < 1) {
+            throw new IllegalArgumentException("The versions of a subject begin with 1, not " + version + ".");
+        }
+        return new JsonMapping<>(this, zeroesAbsent, version);
+    }
+
+    static <T> JsonMapping<T> of(Object mapper, Class<T> type) {
         return of(mapper, type, false);
     }
 
-    private static <T> Serde<T> of(Object mapper, Class<T> type, boolean isOwn) {
+    private static <T> JsonMapping<T> of(Object mapper, Class<T> type, boolean isOwn) {
         ClassLoader loader = mapper.getClass().getClassLoader();
         Class<?> api = Stream.of(JSONB + "Jsonb", JACKSON_3 + "ObjectMapper", JACKSON_2 + "ObjectMapper")
                 .flatMap(name -> find(name, loader).stream())
@@ -213,7 +242,10 @@ final class JsonMapping<T> implements Serde<T> {
 
     /** The fields of the class as the mapper names them, by which a node selects the version of a schema. */
     List<String> fields() {
-        return described().fields();
+        List<String> own = described().fields();
+        return schemaVersion == 0
+                ? own
+                : Stream.concat(Stream.of("#:" + schemaVersion), own.stream()).toList();
     }
 
     private Description described() {
@@ -265,7 +297,7 @@ final class JsonMapping<T> implements Serde<T> {
                 String text = new String(json, StandardCharsets.UTF_8);
                 try {
                     T value = (T) call(configured, readValue, text);
-                    described().values().check(text, isAlwaysStrict);
+                    check(text, value);
                     return value;
                 } catch (RuntimeException e) {
                     Throwable cause = e instanceof IllegalArgumentException && e.getCause() != null ? e.getCause() : e;
@@ -277,6 +309,12 @@ final class JsonMapping<T> implements Serde<T> {
         } catch (ReflectiveOperationException e) {
             throw new DataException("This version of Jackson is not supported: " + e, e);
         }
+    }
+
+    private void check(String json, T value) {
+        described()
+                .values()
+                .check(json, isAlwaysStrict, () -> zeroesAbsent ? json : (String) call(mapper, write, value));
     }
 
     private String probe() {
@@ -303,11 +341,9 @@ final class JsonMapping<T> implements Serde<T> {
             if (isAlwaysStrict) {
                 return strict(false).fromBytes(bytes);
             }
-            if (isJsonb()) {
-                // it truncates numbers, and has no setting against that
-                described().values().check(json, false);
-            }
-            return (T) call(mapper, read, json, type);
+            T value = (T) call(mapper, read, json, type);
+            check(json, value);
+            return value;
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException("the data is not UTF-8", e);
         }

@@ -2,12 +2,12 @@ package io.jofka.sdk;
 
 import jakarta.json.bind.Jsonb;
 
-/** Another name for {@link Serde#json(Object, Class)} with JSON-B. */
+/** Like {@link Serde#json(Object, Class)} with JSON-B, except that an absent member is 0 in a primitive field. */
 public final class JsonSerde {
     private JsonSerde() {}
 
     /** For example {@code JsonSerde.of(JsonbBuilder.create(), Order.class)}. */
     public static <T> Serde<T> of(Jsonb jsonb, Class<T> type) {
-        return Serde.json(jsonb, type);
+        return JsonMapping.of(jsonb, type).zeroingAbsentPrimitives();
     }
 }

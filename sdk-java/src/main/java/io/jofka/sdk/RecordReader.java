@@ -112,6 +112,30 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
         return fit != null && serde instanceof JsonMapping<T> mapping ? mapping.strict(fit.equals("exact")) : serde;
     }
 
+    /** Whether a record that the classes cannot hold is valid by its schema, so that they are at fault. */
+    boolean isValidBySchema(FetchedRecord stored) {
+        try {
+            Parts parts = intercepted(stored);
+            if (!mapsObjects() || !needsDecoding(parts)) {
+                return false;
+            }
+            new RecordReader<>(
+                            schemas,
+                            interceptors,
+                            withoutClass(keys, parts.key(), parts, KEY_ID),
+                            withoutClass(values, parts.value(), parts, VALUE_ID))
+                    .batch(List.of(stored))
+                    .read(0);
+            return true;
+        } catch (JofkaException failure) {
+            return !isUnreadable(failure);
+        }
+    }
+
+    private static Serde<?> withoutClass(Serde<?> serde, @Nullable ByteBuffer data, Parts parts, String id) {
+        return needsDecoding(serde, data, parts.headers(), id) ? Serde.text() : serde;
+    }
+
     boolean mapsObjects() {
         return keys instanceof JsonMapping || values instanceof JsonMapping;
     }

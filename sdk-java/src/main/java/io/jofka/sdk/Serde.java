@@ -56,6 +56,16 @@ public interface Serde<T> {
         return JsonMapping.of(mapper, type);
     }
 
+    /**
+     * Names the version of the topic's subject that the class of {@link #json} describes. Records are written with exactly this
+     * version, and read with its field names.
+     *
+     * @throws UnsupportedOperationException for other serdes
+     */
+    default Serde<T> withSchemaVersion(int version) {
+        throw new UnsupportedOperationException("Only Serde.json takes the version of a schema.");
+    }
+
     /** UTF-8 text. */
     static Serde<String> text() {
         return new Serde<>() {

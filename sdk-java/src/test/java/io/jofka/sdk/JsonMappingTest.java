@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
@@ -152,7 +153,7 @@ public class JsonMappingTest {
     void annotationsSelectTheirLibrary() {
         assertThat(readAndWrite(Serde.json(OfJsonb.class), "{\"order_id\":7}"), is("{\"order_id\":7}"));
         assertThat(
-                readAndWrite(Serde.json(Outer.class), "{\"lines\":[{\"order_id\":7}]}"),
+                readAndWrite(Serde.json(Outer.class), "{\"lines\":[{\"order_id\":7}],\"totalCents\":1}"),
                 containsString("\"order_id\":7"));
         assertThat(readAndWrite(Serde.json(Renamed.class), "{\"order_id\":7}"), is("{\"order_id\":7}"));
     }
@@ -184,5 +185,41 @@ public class JsonMappingTest {
     void aTimeKeepsItsZone() {
         String json = "{\"at\":\"2026-03-01T11:00:00+01:00[Europe/Berlin]\"}";
         assertThat(readAndWrite(Serde.json(Zoned.class), json), is(json));
+    }
+
+    public record Reading(float level, double total, boolean ok) {}
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'level':1234567.89,'total':1", "'level':1,'total':9007199254740993", "'level':1"})
+    void noMapperRoundsANumberOrInventsAZero(String members) {
+        for (Serde<Reading> serde : List.of(
+                Serde.json(Reading.class),
+                Serde.json(new ObjectMapper(), Reading.class),
+                Serde.json(JsonbBuilder.create(), Reading.class))) {
+            assertThrows(
+                    IllegalArgumentException.class, () -> readAndWrite(serde, json("{'ok':true," + members + "}")));
+            for (String level : List.of("0.1", "0.100000001", "0.10000000149011612")) {
+                assertThat(
+                        readAndWrite(serde, json("{'ok':false,'total':0,'level':" + level + "}")),
+                        containsString(":0.1"));
+            }
+        }
+    }
+
+    public static final class WithDefaults {
+        public int retries = 3;
+
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        public int priority;
+    }
+
+    @Test
+    void anAbsentPrimitiveIsReadIfTheClassSaysWhatItMeans() {
+        assertThat(readAndWrite(Serde.json(WithDefaults.class), "{}"), is(json("{'retries':3}")));
+        assertThat(readAndWrite(JsonSerde.of(JsonbBuilder.create(), Renamed.class), "{}"), is(json("{'id':0}")));
+    }
+
+    private static String json(String singleQuoted) {
+        return singleQuoted.replace("'", "\"");
     }
 }

@@ -16,11 +16,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A queue and its topic of the same name, over REST. Bodies have ' for ". */
-record TestQueue(Rest api, String name) {
+public record TestQueue(Rest api, String name) {
     static final Duration DEADLINE = Duration.ofSeconds(60);
 
     /** @param configs members of a JSON object */
-    static TestQueue create(Rest api, String name, int partitions, String configs) {
+    public static TestQueue create(Rest api, String name, int partitions, String configs) {
         api.createTopic(name, partitions, Map.of());
         TestQueue queue = new TestQueue(api, name);
         queue.put("", "{'topics':['" + name + "'],'configs':{" + configs + "}}").orFail();
@@ -35,14 +35,14 @@ record TestQueue(Rest api, String name) {
         return api.post("/queues/" + name + path, body.replace('\'', '"'));
     }
 
-    void produce(int count, IntFunction<String> record) {
+    public void produce(int count, IntFunction<String> record) {
         String records =
                 IntStream.range(0, count).mapToObj(record).collect(Collectors.joining(",", "{'records':[", "]}"));
         api.post("/topics/" + name + "/records", records.replace('\'', '"')).orFail();
     }
 
     /** The values are numbers from 0. */
-    void produce(int count) {
+    public void produce(int count) {
         produce(count, i -> "{'value':'" + i + "'}");
     }
 

@@ -10,13 +10,22 @@ import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.databind.util.StdConverter;
+import io.jofka.api.model.SchemaSpec;
+import io.jofka.sdk.Serde;
+import io.jofka.sdk.Worker;
+import io.jofka.sdk.error.ProblemException;
+import io.jofka.tests.queues.TestQueue;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -133,6 +142,67 @@ public class FieldHistoryIT extends TypedTopicFixture {
         for (Executable send : List.<Executable>of(
                 () -> send(Dated.class, new Dated(time)), () -> send(Numeric.class, new Numeric(time.toInstant())))) {
             assertThat(assertThrows(CompletionException.class, send).getMessage(), containsString("'at' cannot store"));
+        }
+    }
+
+    @Test
+    void aClassThatCouldMeanTwoFieldsMustNameItsVersion() {
+        String id = "{'name':'id','type':'long','default':0},";
+        avro(id + "{'name':'amount','type':'long'}");
+        avro(id + "{'name':'net','type':'long','aliases':['amount']}");
+        avro(id + "{'name':'net','type':'long'},{'name':'amount','type':'long','default':0}");
+        sendJson("{'net':100,'amount':119}");
+        Serde<Amount> amounts = Serde.json(Amount.class);
+
+        assertThat(
+                assertThrows(ProblemException.class, () -> read(amounts, 0)).getMessage(),
+                containsString("withSchemaVersion"));
+        assertThat(read(amounts.withSchemaVersion(1), 0), is(new Amount(100)));
+        assertThat(read(amounts.withSchemaVersion(3), 0), is(new Amount(119)));
+        assertThat(
+                read(amounts.withSchemaVersion(3), send(amounts.withSchemaVersion(1), new Amount(5))),
+                is(new Amount(0)));
+        assertThat(
+                assertThrows(ProblemException.class, () -> read(amounts.withSchemaVersion(4), 0))
+                        .getMessage(),
+                containsString("no version 4"));
+    }
+
+    public record Billed(long amount, @Nullable String currency) {}
+
+    @Test
+    void aNewRequiredPropertyStopsOnlyTheClassesThatHaveIt() {
+        jsonSchema("{'type':'object','properties':{'amount':{'type':'integer'}}}");
+        sdk.client.admin().schemas().setCompatibility(topic + "-value", "FORWARD");
+        jsonSchema(
+                "{'type':'object','required':['currency'],'properties':{'amount':{'type':'integer'},'currency':{'type':'string'}}}");
+
+        assertThat(read(Amount.class, send(Amount.class, new Amount(5))), is(new Amount(5)));
+        assertThat(
+                assertThrows(CompletionException.class, () -> send(Billed.class, new Billed(5, null)))
+                        .getMessage(),
+                containsString("currency"));
+    }
+
+    @Test
+    void aValidJobWaitsForAWorkerWhoseClassCanHoldIt() throws InterruptedException {
+        TestQueue queue = TestQueue.create(node.api(), "upgraded", 1, "'share.delivery.count.limit':1");
+        int id = sdk.client
+                .admin()
+                .schemas()
+                .register("upgraded-value", SchemaSpec.json("{}"))
+                .id();
+        queue.produce(2, i -> "{'valueSchemaId':" + id + ",'value':{'currency':'" + (i == 0 ? "CHF" : "EUR") + "'}}");
+        BlockingQueue<Object> handled = new LinkedBlockingQueue<>();
+
+        for (Object expected : List.of(new Priced(Currency.EUR), new Labelled("CHF"))) {
+            try (Worker _ = sdk.client
+                    .worker("upgraded", Serde.text(), Serde.json(expected.getClass()))
+                    .concurrency(1)
+                    .start(job ->
+                            handled.add(Objects.requireNonNull(job.record().value())))) {
+                assertThat(handled.poll(SdkFixture.DEADLINE.toSeconds(), TimeUnit.SECONDS), is(expected));
+            }
         }
     }
 }

@@ -286,7 +286,7 @@ public class SchemaChangesIT extends TypedTopicFixture {
         protobuf("message M { int32 amount = 1; }");
         protobuf("message M { optional int32 amount = 1; }");
         assertThat(read(Boxed.class, send(Boxed.class, new Boxed(null))), is(new Boxed(null)));
-        assertThat(read(Small.class, 0), is(new Small(0)));
+        assertUnreadable(Small.class, 0);
     }
 
     @Test

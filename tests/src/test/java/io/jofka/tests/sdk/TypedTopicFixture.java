@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 /** A new typed topic for each test, which classes write and read. */
 abstract class TypedTopicFixture {
     @SuppressWarnings("NullAway.Init")
-    private static TestNode node;
+    static TestNode node;
 
     final SdkFixture sdk = new SdkFixture(JofkaClient.connect(node.rest().toString()));
     final String topic = "t-" + UUID.randomUUID();
@@ -64,7 +64,11 @@ abstract class TypedTopicFixture {
     }
 
     <T> int send(Class<T> type, T value) {
-        try (Producer<String, T> producer = sdk.client.producer(Serde.text(), Serde.json(type))) {
+        return send(Serde.json(type), value);
+    }
+
+    <T> int send(Serde<T> serde, T value) {
+        try (Producer<String, T> producer = sdk.client.producer(Serde.text(), serde)) {
             return (int) producer.send(topic, value).join().offset();
         }
     }
@@ -75,8 +79,12 @@ abstract class TypedTopicFixture {
     }
 
     <T> T read(Class<T> type, int offset) {
+        return read(Serde.json(type), offset);
+    }
+
+    <T> T read(Serde<T> serde, int offset) {
         TopicPartition only = new TopicPartition(topic, 0);
-        try (Consumer<String, T> consumer = sdk.client.consumer(new ConsumerConfig(), Serde.text(), Serde.json(type))) {
+        try (Consumer<String, T> consumer = sdk.client.consumer(new ConsumerConfig(), Serde.text(), serde)) {
             consumer.assign(List.of(only));
             consumer.seek(only, offset);
             return Objects.requireNonNull(consumer.poll(DEADLINE).getFirst().value());

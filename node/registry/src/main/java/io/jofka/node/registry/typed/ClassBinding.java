@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * How a client's class relates to the versions of an Avro or Protobuf schema. Its own version is the oldest that has all its
+ * How a client's class relates to the versions of an Avro or Protobuf schema. Unless the client names it, its own version is the oldest that has all its
  * fields, the fewest with another type, and the fewest others. Values are read as they were written, if necessary with the
  * field names and defaults of that version. Its Protobuf message is the one with its name, or the only one that had its fields first.
  */
@@ -85,8 +85,7 @@ final class ClassBinding {
                 .filter(fit -> !fit.version().deleted()
                         && message.map(fit.recordName()::equals).orElse(true))
                 .toList();
-        return usable.stream()
-                .min(BEST_FIRST)
+        return own(usable)
                 .map(own -> usable.subList(usable.indexOf(own), usable.size()).stream()
                         .filter(later -> later.fields()
                                 .hasSameNumbers(own.fields(), fields.types().keySet()))
@@ -197,8 +196,7 @@ final class ClassBinding {
         List<Fit> usable = complete()
                 .filter(fit -> isOfClass && (isOnlyRecord || fit.recordName().equals(recordName)))
                 .toList();
-        Fit own = usable.stream()
-                .min(BEST_FIRST)
+        Fit own = own(usable)
                 .orElseThrow(() ->
                         new InvalidValue("The record is a " + recordName + ", which the class does not describe."));
         return usable.stream()
@@ -212,15 +210,45 @@ final class ClassBinding {
 
     /** Throws a problem if no record has all fields of the class, which is not the fault of any record. */
     private Stream<Fit> complete() {
-        Fit nearest = fits.reversed().stream().min(BEST_FIRST).orElseThrow();
+        List<Fit> allowed = fits.stream()
+                .filter(fit -> fields.allowsVersion(fit.version().number()))
+                .toList();
+        Fit nearest = allowed.reversed().stream().min(BEST_FIRST).orElseThrow(() -> unknownVersion(fields));
         if (!nearest.isComplete()) {
             throw new ProblemException(
                     Fault.INVALID_BODY,
-                    "No version of subject '" + nearest.version().subject() + "' has all fields of the class. Version "
+                    "Subject '" + nearest.version().subject() + "' does not have all fields of the class. Version "
                             + nearest.version().number() + " lacks '"
                             + Parameters.shown(nearest.match().missing().getFirst())
                             + "'. Register the schema of the class, or have its mapper rename or ignore the field.");
         }
-        return fits.stream().filter(Fit::isComplete);
+        return allowed.stream().filter(Fit::isComplete);
+    }
+
+    static ProblemException unknownVersion(ClassFields fields) {
+        return new ProblemException(
+                Fault.INVALID_BODY,
+                "The subject of the topic has no version " + fields.version() + ", which the serde names.");
+    }
+
+    /** Throws a problem if a name of the class has meant two fields, and the class is not exactly one version. */
+    private Optional<Fit> own(List<Fit> usable) {
+        Optional<Fit> best = usable.stream().min(BEST_FIRST);
+        for (Fit other : usable) {
+            Fit own = best.orElseThrow();
+            if (own.match().otherFields() > 0
+                    && other.match().notHeld() <= own.match().notHeld()
+                    && !other.fields()
+                            .hasSameNumbers(own.fields(), fields.types().keySet())) {
+                throw new ProblemException(
+                        Fault.INVALID_BODY,
+                        "The names in the class mean different fields in the versions "
+                                + own.version().number() + " and "
+                                + other.version().number() + " of subject '"
+                                + own.version().subject()
+                                + "'. Name the version of the class with Serde.json(...).withSchemaVersion.");
+            }
+        }
+        return best;
     }
 }

@@ -72,16 +72,10 @@ final class ClassReading {
             // its writer may have left out a null
             return Optional.empty();
         }
-        List<ParsedSchema> earlier = versions.subList(0, own);
         return properties(versions.subList(own, versions.size()), path)
                 .flatMap(property -> property.defaultJson().stream())
                 .filter(json -> !json.equals("null"))
-                .findFirst()
-                // the class may rely on a field that was required: it rejects null, but would take an absent one for 0
-                .or(() -> Optional.of("null")
-                        .filter(_ -> isPrimitive
-                                && !type.equals(FieldMatch.OPTIONAL)
-                                && properties(earlier, path).anyMatch(ParsedSchema.Property::isRequired)));
+                .findFirst();
     }
 
     private Stream<ParsedSchema.Property> properties(List<ParsedSchema> versions, String path) {

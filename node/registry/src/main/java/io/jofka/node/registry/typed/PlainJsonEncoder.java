@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes the keys or the values that one request posts to a topic. Not thread-safe. */
@@ -91,14 +92,8 @@ final class PlainJsonEncoder implements RecordEncoder {
             try {
                 return encoded(target.rules().apply(json), target.id(), target.message(), coerce, null);
             } catch (InvalidValue invalid) {
-                first = first == null ? invalid : first;
+                first = target.id() == targets.getFirst().id() ? invalid : first;
             }
-        }
-        if (fields.isKnown()
-                && !targets.isEmpty()
-                && lookup.catalog.type(targets.getFirst().id()).equals(Optional.of(SchemaType.JSON))) {
-            int id = targets.getFirst().id();
-            return encode(withoutForbiddenNulls(id, fields).apply(json), id, null, coerce, null);
         }
         throw reported(
                 first != null
@@ -133,12 +128,39 @@ final class PlainJsonEncoder implements RecordEncoder {
                             : new Target(fit.version().id(), null, binding.rulesForWriting(fit, false)))
                     .toList();
         }
-        return rule.part() == RecordPart.KEY
-                ? newest.versions().stream()
-                        .filter(version -> !version.deleted())
-                        .map(version -> new Target(version.id(), null))
-                        .toList()
-                : List.of(new Target(newest.id, null));
+        List<Integer> ids = newest.versions().stream()
+                .filter(version -> !version.deleted() && fields.allowsVersion(version.number()))
+                .map(Version::id)
+                .toList();
+        if (ids.isEmpty() && fields.version() > 0) {
+            throw ClassBinding.unknownVersion(fields);
+        }
+        boolean hasProperties = newest.type == SchemaType.JSON && fields.isKnown();
+        if (rule.part() == RecordPart.VALUE && fields.version() == 0) {
+            ids = hasProperties ? withSameProperties(newest, ids.reversed(), fields) : List.of(newest.id);
+        }
+        return ids.stream()
+                .flatMap(id -> hasProperties
+                        ? Stream.of(new Target(id, null), new Target(id, null, withoutForbiddenNulls(id, fields)))
+                        : Stream.of(new Target(id, null)))
+                .toList();
+    }
+
+    /** The versions of a JSON Schema that the class may have been written for: it has no property that was added later. */
+    private List<Integer> withSameProperties(TopicSchema newest, List<Integer> newestFirst, ClassFields fields) {
+        List<String> declared = fields.types().keySet().stream()
+                .filter(path -> newest.parsed().property(path, new HashMap<>()).isPresent())
+                .toList();
+        return newestFirst.stream()
+                .takeWhile(id -> {
+                    TopicSchema older = permitted.computeIfAbsent(id, this::readable);
+                    return older.type == SchemaType.JSON
+                            && declared.stream()
+                                    .allMatch(path -> older.parsed()
+                                            .property(path, new HashMap<>())
+                                            .isPresent());
+                })
+                .toList();
     }
 
     private Encoded encoded(

@@ -1,5 +1,7 @@
 package io.jofka.node.rest.data.schema;
 
+import io.jofka.api.fault.Fault;
+import io.jofka.node.rest.ProblemException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,9 +14,10 @@ import java.util.stream.Collectors;
  *
  * @param types by paths such as {@code address.city}, in which arrays, maps and unions add no name. The OpenAPI document lists the types
  * @param className the simple name; empty if unknown
+ * @param version of the subject, if the client names it; otherwise 0
  * @param names all names in the paths
  */
-public record ClassFields(Map<String, String> types, Set<String> names, String className) {
+public record ClassFields(Map<String, String> types, Set<String> names, String className, int version) {
     public static final ClassFields UNKNOWN = of(List.of());
 
     /** @param fields each a path, a colon and a type */
@@ -25,13 +28,22 @@ public record ClassFields(Map<String, String> types, Set<String> names, String c
             types.put(parts[0], parts.length == 2 ? parts[1] : "any");
         }
         String className = Objects.requireNonNullElse(types.remove("@"), "");
+        String version = Objects.requireNonNullElse(types.remove("#"), "0");
+        if (!version.matches("\\d{1,9}")) {
+            throw new ProblemException(
+                    Fault.INVALID_BODY, "In the fields of a class, '#:' must be followed by a version.");
+        }
         Set<String> names = types.keySet().stream()
                 .flatMap(path -> List.of(path.split("\\.", -1)).stream())
                 .collect(Collectors.toUnmodifiableSet());
-        return new ClassFields(types, names, className);
+        return new ClassFields(types, names, className, Integer.parseInt(version));
     }
 
     public boolean isKnown() {
         return !types.isEmpty();
+    }
+
+    public boolean allowsVersion(int number) {
+        return version == 0 || version == number;
     }
 }
