@@ -59,8 +59,8 @@ public final class RecoverCommand {
                             .toList() + ".");
             if (!acceptsLoss) {
                 throw new StartFailure(
-                        "Later changes of the metadata would be lost, with the records of topics that this node does not"
-                                + " know. So would the records and committed offsets that only lost disks had."
+                        "Later changes of the metadata would be lost, such as the names and settings of newer topics."
+                                + " So would the records and committed offsets that only lost disks had."
                                 + " Add --accept-loss on the node with the highest term and, within it, index.",
                         null);
             }
@@ -69,8 +69,10 @@ public final class RecoverCommand {
                     RecoveryMargins.raised(image).map(RecordCodec::bytes).iterator());
             System.out.println("It is now the only voter; its earlier files are in " + copy + ".");
             System.out.println(
-                    "Start it. On all other nodes, rename the folder 'metadata' to 'metadata.old', keep 'log', and start them.");
-            System.out.println("Then run 'jofka node elect': until then, replicated partitions have no leader.");
+                    "Start it. On all other nodes, move the folder 'metadata' away, keep 'log', and start them.");
+            System.out.println("Then run 'jofka node elect': until then, no partition has a leader.");
+            System.out.println(
+                    "No record expires until you end the recovery mode, as 'jofka node resilience' describes.");
         }
     }
 

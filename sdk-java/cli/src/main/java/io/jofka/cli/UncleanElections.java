@@ -29,15 +29,20 @@ record UncleanElections(Main main) {
                 .flatMap(topic -> topics.partitions(topic.name()).stream())
                 .filter(partition -> Objects.requireNonNullElse(partition.leader(), -1) < 0)
                 .toList();
-        Set<Integer> online = main.admin().nodes().list().items().stream()
-                .filter(node -> !node.fenced())
-                .map(Node::id)
-                .collect(Collectors.toSet());
+        List<Node> brokers = main.admin().nodes().list().items().stream()
+                .filter(node -> node.roles().contains("broker"))
+                .toList();
+        Set<Integer> online =
+                brokers.stream().filter(node -> !node.fenced()).map(Node::id).collect(Collectors.toSet());
         List<ElectionResult> results = new ArrayList<>();
         Set<Integer> silent = new TreeSet<>();
         for (Partition partition : leaderless) {
             List<Integer> missing = new ArrayList<>(
                     partition.replicas().stream().map(Replica::node).toList());
+            if (partition.replicas().stream().noneMatch(Replica::inSync)) {
+                // after a recovery, any broker may have a log that the list of replicas lacks
+                brokers.stream().filter(Node::fenced).map(Node::id).forEach(missing::add);
+            }
             if (online.containsAll(missing)) {
                 ElectionResult plan = topics.planElection(partition.topic(), partition.partition(), MOST_RECORDS);
                 plan.candidates().stream()
@@ -53,22 +58,33 @@ record UncleanElections(Main main) {
             }
             silent.addAll(missing);
         }
-        main.out()
-                .list(
-                        results,
-                        text("TOPIC", ElectionResult::topic),
-                        number("PARTITION", ElectionResult::partition),
-                        number("LEADER", ElectionResult::leader),
-                        number("MAY BE LOST FROM OFFSET", ElectionResult::lostFromOffset));
-        if (!acceptsLoss && !results.isEmpty()) {
-            main.note(
-                    "nothing was changed; --accept-loss elects these leaders, and new records then get those offsets");
-        }
+        print(results, acceptsLoss);
         if (!silent.isEmpty()) {
             main.note("skipped " + NumberFormat.of(leaderless.size() - results.size(), "partition")
                     + ", because the nodes " + silent
                     + " may have more records. Start them, with an empty data directory if theirs is lost");
         }
         return silent.isEmpty();
+    }
+
+    private void print(List<ElectionResult> results, boolean acceptsLoss) {
+        List<ElectionResult> shown = results.stream()
+                .filter(result -> main.out().json() || !result.topic().startsWith("__"))
+                .toList();
+        main.out()
+                .list(
+                        shown,
+                        text("TOPIC", ElectionResult::topic),
+                        number("PARTITION", ElectionResult::partition),
+                        number("LEADER", ElectionResult::leader),
+                        number("MAY BE LOST FROM OFFSET", ElectionResult::lostFromOffset));
+        if (shown.size() < results.size()) {
+            main.note("also " + NumberFormat.of(results.size() - shown.size(), "partition")
+                    + " of internal topics: if they lack records, groups and queues repeat their newest work");
+        }
+        if (!acceptsLoss && !results.isEmpty()) {
+            main.note(
+                    "nothing was changed; --accept-loss elects these leaders, and new records then get those offsets");
+        }
     }
 }

@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.matchesPattern;
+import static org.hamcrest.Matchers.not;
 
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
@@ -36,7 +37,7 @@ class GrowthIT {
     private static final List<Integer> FIVE = List.of(1, 2, 3, 4, 5);
 
     @Test
-    void aGrownClusterSurvivesALostDiskAndIsRecoveredFromOneNode() throws IOException {
+    void aGrownClusterSurvivesALostDiskAndIsRecoveredFromOneNode() {
         try (GrowingCluster cluster = new GrowingCluster("recover", TestNode::start)) {
             cluster.startSingleNode();
             assertThat(cluster.run(1, "jofka node resilience"), containsString("does not survive the loss of node 1."));
@@ -67,10 +68,6 @@ class GrowthIT {
             assertThat(
                     cluster.run(1, "! jofka node elect --accept-loss 2>&1"), containsString("may have more records"));
             Folders.delete(cluster.options(3).data().resolve("metadata"));
-            assertThat(
-                    NodeProcess.startRefused(cluster.options(3), GrowingCluster.DEADLINE),
-                    containsString("may be newer than the metadata"));
-            Files.createDirectory(cluster.options(3).data().resolve("metadata.old"));
             cluster.start(List.of(3));
             cluster.awaitVoters(THREE);
             assertThat(
@@ -81,6 +78,35 @@ class GrowthIT {
             cluster.awaitResilient(3);
             cluster.node(1).stop();
             cluster.assertHasTheFirstData(3);
+        }
+    }
+
+    @Test
+    void logsThatAreNewerThanTheRecoveredMetadataKeepTheirRecords() {
+        try (GrowingCluster cluster = new GrowingCluster("newer", TestNode::start)) {
+            cluster.startSingleNode();
+            cluster.growToThree();
+            cluster.run(1, "jofka topic create audit -p 1 -r 3 -c retention.ms=1 -c segment.ms=1");
+            cluster.node(1).stop();
+            cluster.run(2, "jofka config set --topic audit retention.ms=-1 && jofka topic create newer -p 1 -r 2");
+            cluster.run(2, "echo kept | jofka produce audit && echo nameless | jofka produce newer");
+            String id = cluster.read(2, "/topics/newer").path("id").asText();
+            List.of(2, 3).forEach(node -> cluster.node(node).stop());
+            List.of(2, 3)
+                    .forEach(node -> Folders.delete(cluster.options(node).data().resolve("metadata")));
+
+            recover(cluster.options(1), "--accept-loss").orFail();
+            cluster.start(THREE);
+            cluster.awaitVoters(THREE);
+            cluster.run(1, "jofka node elect --accept-loss");
+
+            assertThat(cluster.read(1, "/topics/audit/records?from=earliest").toString(), containsString("kept"));
+            assertThat(
+                    cluster.read(1, "/topics/recovered-" + id + "/records?from=earliest")
+                            .toString(),
+                    containsString("nameless"));
+            cluster.run(1, cluster.read(1, "/resilience").findValue("command").asText());
+            assertThat(cluster.run(1, "jofka node resilience"), not(containsString("recovery mode")));
         }
     }
 

@@ -7,6 +7,7 @@ import io.jofka.node.controller.QuorumAdmin.Controllers;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.config.NodeConfigKeys;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -112,6 +113,12 @@ final class ResilienceCheck {
 
     private List<Finding> ofSettings() {
         List<Finding> findings = new ArrayList<>();
+        if (Boolean.parseBoolean(image.nodeConfigs("").get(NodeConfigKeys.RECOVERY_MODE))) {
+            findings.add(new Finding(
+                    "settings",
+                    "The cluster is in recovery mode, in which no record expires, so its disks fill up. Elect the leaders, and check the retention and cleanup policy of all topics, which may be outdated. Then end the mode.",
+                    "jofka config reset --all-nodes " + NodeConfigKeys.RECOVERY_MODE));
+        }
         for (int node : controllers.listed()) {
             if (controllers.voters().contains(node)) {
                 continue;

@@ -143,7 +143,6 @@ public final class KafkaRaftMetadataLog implements MetadataLog {
 
         @Override
         public void follow(long lineage) {
-            folder.requireSafeToJoin(lineage);
             LOGGER.log(
                     System.Logger.Level.INFO,
                     "this node has no metadata, but the cluster has: it follows as an observer");

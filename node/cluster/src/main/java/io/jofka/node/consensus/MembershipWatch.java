@@ -67,12 +67,9 @@ final class MembershipWatch {
     private void compare(VoterHistory own, int node, VoterHistory theirs) {
         boolean isSingle = own.isFoundedApartFrom(config.nodeId(), theirs);
         if (theirs.lineage() > own.lineage()) {
-            failed.accept(
-                    new UnusableMetadataFolderException(
-                            "The metadata in " + config.directory()
-                                    + " is from before 'jofka raft recover' at "
-                                    + Instant.ofEpochMilli(theirs.lineage())
-                                    + ". Rename that folder to 'metadata.old', keep the folder 'log' beside it, and start the node again."));
+            failed.accept(new UnusableMetadataFolderException("The metadata in " + config.directory()
+                    + " is from before 'jofka raft recover' at " + Instant.ofEpochMilli(theirs.lineage())
+                    + ". Move that folder away, keep the folder 'log' beside it, and start the node again."));
         } else if (isSingle || theirs.isFoundedApartFrom(node, own)) {
             LOGGER.log(
                     System.Logger.Level.ERROR,

@@ -133,27 +133,6 @@ record MetadataFolder(
         return made;
     }
 
-    /**
-     * Rejects records whose metadata is lost when the cluster has continued from that of another node, which may be older.
-     *
-     * @throws UnusableMetadataFolderException unless the operator has set the earlier metadata aside, or consents
-     */
-    void requireSafeToJoin(long clusterLineage) {
-        Path log = directory.resolveSibling("log");
-        Path earlier = directory.resolveSibling("metadata.old");
-        try {
-            if (clusterLineage != lineage && hasPartitions(log) && !Files.exists(earlier)) {
-                throw new UnusableMetadataFolderException(
-                        "The records in " + log + " may be newer than the metadata that 'jofka raft recover' has kept."
-                                + " Older retention settings and lists of replicas can delete them, and newer topics are unknown."
-                                + " Copy that folder to a safe place, and check the settings of the topics."
-                                + " Then create the folder " + earlier + ", and start the node again.");
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot list " + log, e);
-        }
-    }
-
     private static boolean hasPartitions(Path log) throws IOException {
         if (!Files.isDirectory(log)) {
             return false;

@@ -19,6 +19,15 @@ import java.util.stream.Stream;
  * cluster, then the node's startup configuration, then the built-in default. Immutable, thread-safe, pure.
  */
 public final class EffectiveConfigs {
+    private static final String FOREVER_MS = Long.toString(Long.MAX_VALUE / 4);
+    private static final Map<String, String> KEEP_ALL = Map.of(
+            "retention.ms", "-1",
+            "retention.bytes", "-1",
+            "local.retention.ms", "-1",
+            "local.retention.bytes", "-1",
+            "min.compaction.lag.ms", FOREVER_MS,
+            "max.compaction.lag.ms", FOREVER_MS);
+
     private final String nodeId;
     private final Map<String, String> startValues;
 
@@ -153,7 +162,15 @@ public final class EffectiveConfigs {
 
     /** The effective settings of a topic. Topics without their own settings should share one result. */
     public TopicSettings settings(ClusterImage image, Map<String, String> topicConfigs) {
-        return TopicSettings.of(key -> topicValue(image, topicConfigs, key));
+        Map<String, String> fixed = isRecovering(image) ? KEEP_ALL : Map.of();
+        return TopicSettings.of(key -> fixed.getOrDefault(key.name(), topicValue(image, topicConfigs, key)));
+    }
+
+    /** Whether settings and lists of replicas may be older than the logs. */
+    public boolean isRecovering(ClusterImage image) {
+        return nodeValue(image, NodeConfigKeys.RECOVERY_MODE)
+                .filter(Boolean::parseBoolean)
+                .isPresent();
     }
 
     private Optional<String> nodeValue(ClusterImage image, String name) {

@@ -265,6 +265,9 @@ public sealed interface MetadataCommand<A> {
         }
     }
 
+    /** Adds the logs on a node's disk that recovered metadata lacks; the result is their number. */
+    record AdoptLogs(int node, List<TopicPartition> logs) implements MetadataCommand<Outcome<Long>> {}
+
     /** Raises the level of the metadata, after which nodes of earlier versions cannot join; the result is the level. */
     record RaiseMetadataLevel(int level) implements MetadataCommand<Outcome<Integer>> {}
 

@@ -1,6 +1,9 @@
 package io.jofka.node.metadata;
 
+import io.jofka.node.metadata.config.NodeConfigKeys;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -11,26 +14,32 @@ public final class RecoveryMargins {
 
     private RecoveryMargins() {}
 
-    /** The records of a snapshot of the image, with raised epochs and producer ids. */
+    /** The records of a snapshot of the image in recovery mode, with raised epochs and producer ids, and all nodes offline. */
     public static Stream<MetadataRecord> raised(MetadataImage image) {
         return Stream.concat(
                 ImageRecords.of(image).stream()
                         .filter(record -> !(record instanceof MetadataRecord.ProducerIdBlock))
-                        .map(record -> record instanceof MetadataRecord.Partition(UUID topic, PartitionImage partition)
-                                ? new MetadataRecord.Partition(topic, raised(partition))
-                                : record),
-                Stream.of(new MetadataRecord.ProducerIdBlock(-1, 0, image.nextProducerId() + PRODUCER_IDS)));
+                        .map(record -> switch (record) {
+                            case MetadataRecord.Partition(UUID topic, PartitionImage partition) ->
+                                new MetadataRecord.Partition(topic, raised(partition));
+                            case MetadataRecord.NodeRegistered(NodeImage node) ->
+                                new MetadataRecord.NodeRegistered(
+                                        node.with(true, node.draining(), node.decommissioning()));
+                            default -> record;
+                        }),
+                Stream.of(
+                        new MetadataRecord.ProducerIdBlock(-1, 0, image.nextProducerId() + PRODUCER_IDS),
+                        new MetadataRecord.NodeConfig("", Map.of(NodeConfigKeys.RECOVERY_MODE, Optional.of("true")))));
     }
 
-    /** Any replica may have fallen behind since, so only an election that compares the logs can choose among several. */
+    /** Any replica may have fallen behind or moved since, so only an election that compares the logs can choose a leader. */
     private static PartitionImage raised(PartitionImage old) {
-        boolean isReplicated = old.replicas().size() > 1;
         return new PartitionImage(
                 old.partition(),
                 old.replicas(),
-                isReplicated ? List.of() : old.isr(),
-                isReplicated ? List.of() : old.eligible(),
-                isReplicated ? -1 : old.leader(),
+                List.of(),
+                List.of(),
+                -1,
                 old.leaderEpoch() + EPOCHS,
                 old.partitionEpoch() + EPOCHS,
                 old.adding(),

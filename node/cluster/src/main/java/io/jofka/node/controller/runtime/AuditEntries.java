@@ -78,6 +78,7 @@ final class AuditEntries {
                     MetadataCommand.TakeProducerIds _,
                     MetadataCommand.AddSessionKey _,
                     MetadataCommand.Restore _,
+                    MetadataCommand.AdoptLogs _,
                     MetadataCommand.ChangeTable _,
                     MetadataCommand.CommitRemote _,
                     MetadataCommand.RaiseMetadataLevel _,

@@ -114,6 +114,7 @@ public final class CommandSubmitter {
                     MetadataCommand.AlterQuotas _,
                     MetadataCommand.AddSessionKey _,
                     MetadataCommand.CommitRemote _,
+                    MetadataCommand.AdoptLogs _,
                     MetadataCommand.NameCluster _ -> true;
             case MetadataCommand.CreateTopics _,
                     MetadataCommand.DeleteTopics _,

@@ -7,6 +7,7 @@ import io.jofka.node.common.Network;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.Outcome;
 import io.jofka.node.common.PeriodicThread;
+import io.jofka.node.common.TopicPartition;
 import io.jofka.node.consensus.MetadataLog;
 import io.jofka.node.controller.AccessAdmin;
 import io.jofka.node.controller.ClientChange;
@@ -23,6 +24,7 @@ import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.controller.UserAdmin;
 import io.jofka.node.metadata.ControllerReply;
 import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.MetadataCommand.AdoptLogs;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
 import io.jofka.node.metadata.NodeImage;
 import io.jofka.node.metadata.NodeImage.Endpoint;
@@ -31,6 +33,7 @@ import io.jofka.node.storage.snapshot.H2Images;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Collection;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.UUID;
@@ -43,12 +46,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Gatherers;
 
 /**
  * Creates and connects the metadata components of a node: log, state machine, loop, images and snapshots. Call {@link
  * #start}, then {@link #register} once the listeners are bound, and finally {@link #close}.
  */
 public final class MetadataPlane implements AutoCloseable {
+    private static final int LOGS_PER_COMMAND = 1_000;
     private final MetadataPlaneConfig config;
     private final MetadataLog log;
     private final UUID incarnation;
@@ -206,6 +211,17 @@ public final class MetadataPlane implements AutoCloseable {
         pulse = true;
         heartbeatThread.wake();
         return registered;
+    }
+
+    /** In recovery mode, tells the controller which logs this node has. Call it before the node is ready. Blocks. */
+    public void adoptLogs(Collection<TopicPartition> stored) {
+        if (configs().isRecovering(images().current())) {
+            stored.stream()
+                    .gather(Gatherers.windowFixed(LOGS_PER_COMMAND))
+                    .forEach(some -> registration
+                            .adoptLogs(new AdoptLogs(config.raft().nodeId(), some))
+                            .join());
+        }
     }
 
     private long tick() {

@@ -12,7 +12,6 @@ import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataCommand.FenceNode;
 import io.jofka.node.metadata.MetadataCommand.RegisterNode;
 import io.jofka.node.metadata.NodeImage;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -39,9 +38,12 @@ record NodeRegistration(CommandSubmitter submitter, LocalMetadataImages images, 
         return submit(() -> new FenceNode(node.id(), node.incarnation(), false), false);
     }
 
+    CompletableFuture<Long> adoptLogs(MetadataCommand.AdoptLogs command) {
+        return submit(() -> command, false);
+    }
+
     /** @param refersToImage whether the command is rejected if this node's image was behind, and then built again */
-    private CompletableFuture<Long> submit(
-            Supplier<MetadataCommand<Outcome<OptionalInt>>> command, boolean refersToImage) {
+    private <T> CompletableFuture<Long> submit(Supplier<MetadataCommand<Outcome<T>>> command, boolean refersToImage) {
         long deadlineNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS);
         return new LeaderCall<>(
                         () -> submitter.submit(command.get(), false, Math.clamp(leftMs(deadlineNanos), 1, ATTEMPT_MS)),
@@ -55,22 +57,21 @@ record NodeRegistration(CommandSubmitter submitter, LocalMetadataImages images, 
         return TimeUnit.NANOSECONDS.toMillis(deadlineNanos - clock.nanos());
     }
 
-    private static Proof proof(ControllerReply<Outcome<OptionalInt>> reply, boolean refersToImage) {
+    private static <T> Proof proof(ControllerReply<Outcome<T>> reply, boolean refersToImage) {
         return switch (reply) {
-            case ControllerReply.Done<Outcome<OptionalInt>>(var _, Outcome.Ok<OptionalInt> _) -> Proof.EXECUTED;
-            case ControllerReply.Done<Outcome<OptionalInt>>(var _, Outcome.Refused<OptionalInt> refused) ->
+            case ControllerReply.Done<Outcome<T>>(var _, Outcome.Ok<T> _) -> Proof.EXECUTED;
+            case ControllerReply.Done<Outcome<T>>(var _, Outcome.Refused<T> refused) ->
                 refersToImage && refused.fault() == Fault.PRECONDITION_FAILED ? Proof.TRANSIENT : Proof.REJECTED;
-            case ControllerReply.Failed<Outcome<OptionalInt>> _ -> Proof.TRANSIENT;
+            case ControllerReply.Failed<Outcome<T>> _ -> Proof.TRANSIENT;
         };
     }
 
-    private static CompletableFuture<Long> index(ControllerReply<Outcome<OptionalInt>> reply) {
+    private static <T> CompletableFuture<Long> index(ControllerReply<Outcome<T>> reply) {
         return switch (reply) {
-            case ControllerReply.Done<Outcome<OptionalInt>>(long index, Outcome.Ok<OptionalInt> _) ->
+            case ControllerReply.Done<Outcome<T>>(long index, Outcome.Ok<T> _) ->
                 CompletableFuture.completedFuture(index);
-            case ControllerReply.Done<Outcome<OptionalInt>>(var _, Outcome.Refused<OptionalInt> refused) ->
-                failed(refused.detail());
-            case ControllerReply.Failed<Outcome<OptionalInt>> failed -> failed(failed.detail());
+            case ControllerReply.Done<Outcome<T>>(var _, Outcome.Refused<T> refused) -> failed(refused.detail());
+            case ControllerReply.Failed<Outcome<T>> failed -> failed(failed.detail());
         };
     }
 
@@ -78,7 +79,7 @@ record NodeRegistration(CommandSubmitter submitter, LocalMetadataImages images, 
         return CompletableFuture.failedFuture(new IllegalStateException("cannot register the node: " + detail));
     }
 
-    private void pause(ControllerReply<Outcome<OptionalInt>> last, Runnable retry) {
+    private void pause(ControllerReply<?> last, Runnable retry) {
         // after a rejection, the missing registration has been applied here
         scheduler.run(last instanceof ControllerReply.Done ? 0 : PAUSE_MS, retry);
     }

@@ -126,8 +126,10 @@ public final class CommandAnswerCodec {
                     MetadataCommand.UnregisterNode _ -> only(message, v -> OptionalInt.of(integer(v)));
             case MetadataCommand.RaiseMetadataLevel _, MetadataCommand.AddSessionKey _ ->
                 only(message, CommandAnswerCodec::integer);
-            case MetadataCommand.TakeProducerIds _, MetadataCommand.Restore _, MetadataCommand.ChangeTable _ ->
-                only(message, VerdictMessage::getNumber);
+            case MetadataCommand.TakeProducerIds _,
+                    MetadataCommand.Restore _,
+                    MetadataCommand.AdoptLogs _,
+                    MetadataCommand.ChangeTable _ -> only(message, VerdictMessage::getNumber);
             case MetadataCommand.NameCluster _, MetadataCommand.PinPartitions _, MetadataCommand.SetBalanceMode _ ->
                 only(message, VerdictMessage::getText);
         };

@@ -113,6 +113,10 @@ final class CommandCodec {
             case MetadataCommand.ChangeTable c ->
                 message.setChangeTable(TableCodec.message(c.table(), c.revision(), c.rows()));
             case MetadataCommand.Restore c -> message.setRestore(TableCodec.message(c));
+            case MetadataCommand.AdoptLogs c ->
+                message.getAdoptLogsBuilder()
+                        .setNode(c.node())
+                        .addAllLogs(c.logs().stream().map(ProtoIds::id).toList());
             case NameCluster c -> message.setNameCluster(c.clusterId());
         }
         return message.build();
@@ -227,6 +231,7 @@ final class CommandCodec {
             case COMMIT_REMOTE -> TableCodec.command(message.getCommitRemote());
             case CHANGE_TABLE -> TableCodec.command(message.getChangeTable());
             case RESTORE -> TableCodec.command(message.getRestore());
+            case ADOPT_LOGS -> TableCodec.command(message.getAdoptLogs());
             case NAME_CLUSTER -> new NameCluster(message.getNameCluster());
             case REPAIR_NODE, COMMAND_NOT_SET ->
                 throw new UnreadableMetadata("A command has a kind that this version does not support");

@@ -5,6 +5,7 @@ import io.jofka.node.common.ProtoIds;
 import io.jofka.node.metadata.MetadataCommand;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.RemoteLog;
+import io.jofka.node.metadata.proto.AdoptLogsMessage;
 import io.jofka.node.metadata.proto.CommitRemoteMessage;
 import io.jofka.node.metadata.proto.RestoreMessage;
 import io.jofka.node.metadata.proto.TableChangeRecord;
@@ -74,5 +75,11 @@ final class TableCodec {
     static MetadataCommand.ChangeTable command(TableChangeRecord message) {
         MetadataRecord.TableChange change = change(message);
         return new MetadataCommand.ChangeTable(change.table(), change.revision(), change.rows());
+    }
+
+    static MetadataCommand.AdoptLogs command(AdoptLogsMessage message) {
+        return new MetadataCommand.AdoptLogs(
+                message.getNode(),
+                message.getLogsList().stream().map(ProtoIds::partition).toList());
     }
 }

@@ -31,6 +31,9 @@ public final class NodeConfigKeys {
     /** What happens in the whole cluster with requests that the ACLs deny. */
     public static final String SECURITY_MODE = "security.mode";
 
+    /** Whether the logs may be newer than the metadata, after {@code jofka raft recover}. */
+    public static final String RECOVERY_MODE = "recovery.mode";
+
     private static final ConfigTable TABLE = new ConfigTable(rows());
 
     private NodeConfigKeys() {}
@@ -72,6 +75,10 @@ public final class NodeConfigKeys {
                         "Cluster-wide only: what happens with requests that the ACLs deny. observe: they are served and"
                                 + " reported. enforce: they are rejected. A node's jofka.security.mode can be stricter. Only a"
                                 + " super user can change it."));
+        rows.add(
+                flag(RECOVERY_MODE, "false")
+                        .honoured(
+                                "Set by 'jofka raft recover'. No record expires or is compacted, and a node that starts adds the logs that the metadata lacks."));
         rows.addAll(withoutEffect());
         rows.addAll(defaultsOf("topic", TopicConfigKeys.table()));
         rows.addAll(defaultsOf("group", GroupConfigs.table()));

@@ -79,6 +79,7 @@ public final class MetadataMachine {
             case MetadataCommand.ChangeTable change -> TableDecisions.change(image, change);
             case MetadataCommand.CommitRemote commit -> TierDecisions.commit(image, commit);
             case MetadataCommand.Restore restore -> restores.restore(image, restore);
+            case MetadataCommand.AdoptLogs adopt -> LogAdoption.decide(image, adopt);
             case NameCluster name -> nodes.nameCluster(image, name);
         };
         return (Decision<A>) decision;
