@@ -188,6 +188,9 @@ final class ClassShape {
         if (type.isSealed()) {
             Arrays.stream(type.getPermittedSubclasses()).forEach(subclass -> type(subclass, prefix));
         }
+        listed(Stream.of(type), "JsonSubTypes")
+                .filter(any -> !type.isSealed())
+                .forEach(subtype -> type((Class<?>) value((Annotation) subtype), prefix));
         subclassDepth -= isUnknown ? 1 : 0;
         enclosing.remove(type);
         return isUnknown ? ANY : "object";
@@ -222,11 +225,16 @@ final class ClassShape {
             boolean hasUnit = type.startsWith("time")
                     && (field.getType() == Year.class || hasAnnotation(places.stream(), "Format"));
             values.addField(path + ".", hasUnit ? ANY : type, field.getType());
-            boolean hasOtherNames = hasAnnotation(places.stream(), "JsonAlias")
-                    || hasAnnotation(Stream.of(field.getDeclaringClass()), "Deserialize");
-            if (field.getType().isPrimitive() && !hasOtherNames) {
+            if (field.getType().isPrimitive() && !hasAnnotation(Stream.of(field.getDeclaringClass()), "Deserialize")) {
                 values.addPrimitive(prefix, path.substring(prefix.length()));
             }
+        }
+        listed(places.stream(), "JsonAlias").forEach(alias -> {
+            values.addAlias(prefix + alias, path.substring(prefix.length()));
+            types.putIfAbsent(prefix + alias, "=" + path);
+        });
+        if (subclassDepth == 0) {
+            values.addMember(prefix, path.substring(prefix.length()));
         }
         types.put(path, subclassDepth > 0 ? "optional" : field.getType().isPrimitive() ? type : type + "?");
     }
@@ -247,6 +255,15 @@ final class ClassShape {
                         .isPresent())
                 .forEach(places::add);
         return places;
+    }
+
+    /** The items in the value of an annotation. */
+    private static Stream<Object> listed(Stream<AnnotatedElement> elements, String name) {
+        return elements.flatMap(element -> Arrays.stream(element.getAnnotations()))
+                .filter(annotation ->
+                        annotation.annotationType().getSimpleName().equals(name))
+                .flatMap(annotation ->
+                        value(annotation) instanceof Object[] items ? Arrays.stream(items) : Stream.empty());
     }
 
     private static boolean isOwn(Class<?> type) {

@@ -9,6 +9,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +19,22 @@ record JobRunner<K, V>(
         QueueCalls calls,
         RecordReader<K, V> reader,
         Job.Handler<K, V> handler,
-        RateLimitedLog outages) {
+        RateLimitedLog outages,
+        AtomicLong unreadable) {
+    /** The more jobs a worker cannot read, the longer they wait, so that they do not keep it from the others. */
+    private static final long DELAY_PER_JOB_MS = 50;
+
+    private static final long MAX_DELAY_MS = 600_000;
     private static final Logger LOG = System.getLogger(Worker.class.getName());
+
+    JobRunner(
+            ClientContext context,
+            QueueCalls calls,
+            RecordReader<K, V> reader,
+            Job.Handler<K, V> handler,
+            RateLimitedLog outages) {
+        this(context, calls, reader, handler, outages, new AtomicLong());
+    }
 
     /** @param isClosing ends the attempts to acknowledge while no node responds */
     void run(Map<String, @Nullable Object> members, LockedJob lock, BooleanSupplier isClosing) {
@@ -68,7 +83,17 @@ record JobRunner<K, V>(
                         "action", isRetried ? "release" : "reject", "reason", String.valueOf(failure.getMessage()));
             }
             outages.warn(name + " cannot be read now, and is given back: " + failure);
-            return Job.GIVEN_BACK;
+            return RecordReader.isUnreadable(failure)
+                    ? Map.of(
+                            "action",
+                            "release",
+                            "count",
+                            false,
+                            "reason",
+                            "The class of a worker cannot hold the record.",
+                            "delayMs",
+                            Math.min(MAX_DELAY_MS, 1_000 + DELAY_PER_JOB_MS * unreadable.getAndIncrement()))
+                    : Job.GIVEN_BACK;
         }
         TraceContext.Scope trace = TraceContext.enter(job.record());
         try (trace) {

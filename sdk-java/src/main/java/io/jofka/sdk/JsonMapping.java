@@ -125,7 +125,7 @@ final class JsonMapping<T> implements Serde<T> {
         }
     }
 
-    /** Prefers Jackson, which maps more classes, unless annotations of JSON-B are used. */
+    /** Prefers Jackson, which maps more classes, unless annotations of JSON-B are used. Jackson 3 would ignore some of Jackson 2. */
     static <T> Serde<T> of(Class<T> type) {
         ClassLoader loader = Stream.of(
                         type.getClassLoader(),
@@ -137,7 +137,9 @@ final class JsonMapping<T> implements Serde<T> {
         try {
             ClassShape shape = new ClassShape(type);
             Optional<Object> mapper = Optional.empty();
-            for (String version : shape.hasAnnotation(JSONB) ? List.<String>of() : List.of(JACKSON_3, JACKSON_2)) {
+            for (String version : shape.hasAnnotation(JSONB)
+                    ? List.<String>of()
+                    : shape.hasAnnotation(JACKSON_2) ? List.of(JACKSON_2) : List.of(JACKSON_3, JACKSON_2)) {
                 mapper = mapper.isPresent() ? mapper : jackson(version, loader);
             }
             if (mapper.isEmpty()) {
@@ -246,6 +248,16 @@ final class JsonMapping<T> implements Serde<T> {
         return schemaVersion == 0
                 ? own
                 : Stream.concat(Stream.of("#:" + schemaVersion), own.stream()).toList();
+    }
+
+    boolean lacksMember(ByteBuffer json) {
+        try {
+            return described()
+                    .values()
+                    .lacksMember(StandardCharsets.UTF_8.decode(json.duplicate()).toString());
+        } catch (RuntimeException reportedByTheMapper) {
+            return false;
+        }
     }
 
     private Description described() {

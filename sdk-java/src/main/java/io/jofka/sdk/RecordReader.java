@@ -57,7 +57,7 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
             Parts parts = known == null ? intercepted(stored) : known;
             Serde<K> keySerde = keys;
             Serde<V> valueSerde = values;
-            if (needsDecoding(parts)) {
+            if (needsDecoding(parts) || needsDefaults(stored.partition().topic(), parts)) {
                 if (!decoded.containsKey(index)) {
                     decodeFrom(index, parts);
                 }
@@ -77,7 +77,7 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
         private void decodeFrom(int first, Parts parts) {
             String topic = records.get(first).partition().topic();
             List<Integer> indexes = new ArrayList<>(List.of(first));
-            List<Map<String, Object>> request = new ArrayList<>(List.of(members(parts)));
+            List<Map<String, Object>> request = new ArrayList<>(List.of(members(topic, parts)));
             long bytes = size(parts);
             for (int i = first + 1; i < records.size() && indexes.size() < SchemaConversions.MAX_RECORDS; i++) {
                 Parts next = records.get(i).partition().topic().equals(topic) ? peek(i) : null;
@@ -85,9 +85,9 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
                 if (next == null || bytes > SchemaConversions.MAX_BYTES) {
                     break;
                 }
-                if (needsDecoding(next)) {
+                if (needsDecoding(next) || needsDefaults(topic, next)) {
                     indexes.add(i);
-                    request.add(members(next));
+                    request.add(members(topic, next));
                 }
             }
             Map<String, Object> body = SchemaConversions.body(request, keys, values);
@@ -157,6 +157,14 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
         return record(stored, bytes(read.key()), bytes(read.value()), headers(read.headers()));
     }
 
+    /** A value from before its topic became typed gets the defaults and names of later versions too. */
+    private boolean needsDefaults(String topic, Parts parts) {
+        return values instanceof JsonMapping<V> mapping
+                && parts.value() != null
+                && schemas.isTypedForReader(topic)
+                && mapping.lacksMember(parts.value());
+    }
+
     private boolean needsDecoding(Parts parts) {
         return needsDecoding(keys, parts.key(), parts.headers(), KEY_ID)
                 || needsDecoding(values, parts.value(), parts.headers(), VALUE_ID);
@@ -168,12 +176,12 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
                 && (SchemaSerde.prefixBytes(data) > 0 || last(headers, id) != null);
     }
 
-    private Map<String, Object> members(Parts parts) {
+    private Map<String, Object> members(String topic, Parts parts) {
         Map<String, Object> members = new HashMap<>();
         if (needsDecoding(keys, parts.key(), parts.headers(), KEY_ID)) {
             members.put("keyBase64", base64(bytes(parts.key())));
         }
-        if (needsDecoding(values, parts.value(), parts.headers(), VALUE_ID)) {
+        if (needsDecoding(values, parts.value(), parts.headers(), VALUE_ID) || needsDefaults(topic, parts)) {
             members.put("valueBase64", base64(bytes(parts.value())));
         }
         members.put(

@@ -7,6 +7,7 @@ import io.jofka.api.model.TopicSchemas;
 import io.jofka.sdk.admin.Admin;
 import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.JofkaException;
+import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.error.UnreachableException;
 import io.jofka.sdk.http.HttpRequest;
 import io.jofka.sdk.http.HttpResponse;
@@ -76,6 +77,19 @@ final class SchemaConversions {
     private boolean isTyped(String topic) {
         TopicState known = topics.get(topic);
         return (known != null && known.isTyped()) || (!isKnownAsPlain(topic) && lookUp(topic));
+    }
+
+    /** False also if the topic was deleted meanwhile, or the node is older than schemas. */
+    boolean isTypedForReader(String topic) {
+        try {
+            return isTyped(topic);
+        } catch (ProblemException e) {
+            if (e.problem().status() != 404) {
+                throw e;
+            }
+            topics.put(topic, new TopicState(false, System.nanoTime()));
+            return false;
+        }
     }
 
     private boolean lookUp(String topic) {

@@ -34,6 +34,8 @@ final class ValueCheck {
     /** The names of the primitive fields of the object at a path. */
     private final Map<String, Set<String>> primitives = new HashMap<>();
 
+    private final Map<String, Set<String>> names = new HashMap<>();
+    private final Map<String, String> aliases = new HashMap<>();
     private final Map<String, Integer> mapDepths = new HashMap<>();
     private final Map<String, String> recursions = new HashMap<>();
 
@@ -46,6 +48,31 @@ final class ValueCheck {
                         declared.isPrimitive(),
                         declared.isArray() && declared.componentType().isPrimitive()),
                 (one, other) -> one.equals(other) ? one : new Field("", false, false));
+    }
+
+    void addAlias(String path, String name) {
+        aliases.put(path, name);
+    }
+
+    void addMember(String prefix, String name) {
+        names.computeIfAbsent(prefix, first -> new HashSet<>()).add(name);
+    }
+
+    /** Whether an object of the JSON lacks a field of its class. */
+    boolean lacksMember(String json) {
+        boolean[] lacks = new boolean[1];
+        forEachObject(
+                Json.value(json),
+                "",
+                0,
+                (prefix, members) -> lacks[0] |= !members.keySet().containsAll(names.getOrDefault(prefix, Set.of())));
+        return lacks[0];
+    }
+
+    private Map<?, ?> withoutAliases(String prefix, Map<?, ?> members) {
+        Map<String, @Nullable Object> renamed = new HashMap<>();
+        members.forEach((name, value) -> renamed.put(aliases.getOrDefault(prefix + name, String.valueOf(name)), value));
+        return renamed;
     }
 
     void addPrimitive(String prefix, String name) {
@@ -110,8 +137,9 @@ final class ValueCheck {
             members.values().forEach(member -> forEachObject(member, prefix, mapDepth + 1, visitor));
         } else if (value instanceof Map<?, ?> members) {
             String ofClass = recursions.getOrDefault(prefix, prefix);
-            visitor.accept(ofClass, members);
-            members.forEach((name, member) -> forEachObject(member, ofClass + name + ".", 0, visitor));
+            Map<?, ?> named = aliases.isEmpty() ? members : withoutAliases(ofClass, members);
+            visitor.accept(ofClass, named);
+            named.forEach((name, member) -> forEachObject(member, ofClass + name + ".", 0, visitor));
         }
     }
 

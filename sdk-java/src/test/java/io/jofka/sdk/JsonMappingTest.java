@@ -8,10 +8,14 @@ import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import jakarta.json.bind.JsonbBuilder;
 import jakarta.json.bind.annotation.JsonbProperty;
 import java.io.IOException;
@@ -221,5 +225,22 @@ public class JsonMappingTest {
 
     private static String json(String singleQuoted) {
         return singleQuoted.replace("'", "\"");
+    }
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+    @JsonSubTypes(@JsonSubTypes.Type(value = Paid.class, name = "paid"))
+    public interface Event {}
+
+    @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+    public record Paid(@JsonAlias("cents") long totalCents) implements Event {}
+
+    @Test
+    void subtypesAndAliasesAreCheckedWithTheJacksonOfTheirAnnotations() {
+        Serde<Event> events = Serde.json(Event.class);
+
+        assertThat(readAndWrite(events, json("{'type':'paid','cents':0}")), containsString(json("'total_cents':0")));
+        for (String lacking : List.of("{'type':'paid','cents':null}", "{'type':'paid'}")) {
+            assertThrows(IllegalArgumentException.class, () -> readAndWrite(events, json(lacking)), lacking);
+        }
     }
 }

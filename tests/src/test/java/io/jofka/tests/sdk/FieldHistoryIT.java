@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
@@ -204,5 +205,48 @@ public class FieldHistoryIT extends TypedTopicFixture {
                 assertThat(handled.poll(SdkFixture.DEADLINE.toSeconds(), TimeUnit.SECONDS), is(expected));
             }
         }
+    }
+
+    @Test
+    void anOldClassLeavesANewPropertyToItsDefault() {
+        String schema = "{'type':'object','additionalProperties':false,'properties':{'amount':{'type':'integer'}%s}}";
+        jsonSchema(schema.formatted(""));
+        jsonSchema(
+                schema.formatted(",'currency':{'type':'string','default':'EUR'},'net':{'type':'integer','default':1}"));
+
+        assertThat(read(Billed.class, send(Amount.class, new Amount(5))), is(new Billed(5, "EUR")));
+        assertThat(read(Aliased.class, 0), is(new Aliased(5)));
+        assertThrows(CompletionException.class, () -> send(Billed.class, new Billed(5, null)));
+    }
+
+    public record Aliased(@JsonAlias("amount") long net) {}
+
+    @Test
+    void aRecordFromBeforeTheTopicWasTypedGetsLaterDefaults() {
+        sdk.client.admin().topics().updateConfigs(topic, Map.of("schema.value", "off"));
+        node.api()
+                .post("/topics/" + topic + "/records", "{\"records\":[{\"value\":{\"amount\":5}}]}")
+                .orFail();
+        sdk.client.admin().topics().updateConfigs(topic, Map.of("schema.value", "full"));
+        avro("{'name':'amount','type':'long'}");
+        avro("{'name':'amount','type':'long'},{'name':'currency','type':'string','default':'EUR'}");
+
+        assertThat(read(Billed.class, 0), is(new Billed(5, "EUR")));
+    }
+
+    public record Unpriced(@Nullable Currency currency) {}
+
+    @Test
+    void protobufInventsNoValueForAReplacedFieldOrANullEnum() {
+        String message = "message M { enum C { OTHER = 0; EUR = 1; } C currency = 3; %s }";
+        protobuf(message.formatted("int64 amount = 1;"));
+        protobuf(message.formatted("reserved 1; int64 net = 2;"));
+
+        assertThat(read(Aliased.class, send(Amount.class, new Amount(5))), is(new Aliased(5)));
+        assertUnreadable(Amount.class, send(Aliased.class, new Aliased(7)));
+        assertThat(
+                assertThrows(CompletionException.class, () -> send(Unpriced.class, new Unpriced(null)))
+                        .getMessage(),
+                containsString("'currency' cannot store"));
     }
 }

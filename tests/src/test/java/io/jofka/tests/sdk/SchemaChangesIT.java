@@ -89,7 +89,7 @@ public class SchemaChangesIT extends TypedTopicFixture {
 
     public record Boxed(@Nullable Integer amount) {}
 
-    public record Noted(int amount, String status, String note) {}
+    public record Noted(int amount, String status, @Nullable String note) {}
 
     public record Ledger(Map<String, List<Noted>> entries) {}
 
@@ -295,7 +295,7 @@ public class SchemaChangesIT extends TypedTopicFixture {
         protobuf("message M { enum S { NEW = 0; PAID = 1; } int64 amount = 1; S status = 2; }");
         sendJson("{'amount':7,'status':'PAID'}");
         sendJson("{'amount':5000000000}");
-        assertThat(read(Noted.class, 0), is(new Noted(7, "PAID", "")));
+        assertThat(read(Noted.class, 0), is(new Noted(7, "PAID", null)));
         assertUnreadable(Noted.class, 1);
     }
 

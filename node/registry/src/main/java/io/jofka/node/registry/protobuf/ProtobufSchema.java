@@ -99,7 +99,11 @@ public final class ProtobufSchema implements ParsedSchema {
         var in = new WireReader(data, from);
         ProtobufSchema other = (ProtobufSchema) reader;
         MessageType written = messages.read(in, to);
-        new WireToJson(in, to, types, view, out).writeAs(written, other.messages.named("." + written.name()));
+        new WireToJson(in, to, types, view, out)
+                .writeAs(
+                        written,
+                        other.messages.named("." + written.name()),
+                        history.getFirst().equals(reader));
     }
 
     @Override

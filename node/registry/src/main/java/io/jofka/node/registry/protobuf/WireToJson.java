@@ -38,6 +38,7 @@ final class WireToJson {
 
     private int top;
     private int depth;
+    private boolean isReaderOlder;
 
     /** The current message in the version whose field names are wanted, if that is another one. */
     private @Nullable MessageType expected;
@@ -53,7 +54,8 @@ final class WireToJson {
     }
 
     /** Writes the values as they are, with the fields that the message has in another version. */
-    void writeAs(MessageType type, MessageType other) {
+    void writeAs(MessageType type, MessageType other, boolean isOtherOlder) {
+        isReaderOlder = isOtherOlder;
         expected = other;
         write(type);
     }
@@ -223,7 +225,10 @@ final class WireToJson {
             int from = written == null ? base : starts[written.index];
             int to = written == null ? base : starts[written.index + 1];
             Field field = written == null || isReinterpreted(written, wanted, from, to) ? wanted : written;
-            if (to > from || wanted.repeated || !(field.presence || field.descriptor.isExtension())) {
+            // the writer has said nothing of a field that its version has removed, and no text is right for one that is
+            // new
+            boolean isAbsent = written == null && (isReaderOlder || wanted.type == FieldDescriptor.Type.STRING);
+            if (to > from || wanted.repeated || !(isAbsent || field.presence || field.descriptor.isExtension())) {
                 MessageType inner = wanted.map ? wanted.messageType().fields[1].message : wanted.message;
                 expected = inner != null && inner.shape == MessageType.Shape.OBJECT ? inner : null;
                 name(wanted).raw(':');

@@ -113,15 +113,17 @@ final class ClassBinding {
             }
             boolean zeroesNull = isProtobuf
                     && ofClass.endsWith(SchemaFields.NULLABLE)
-                    && declared.matches("int|long|float|double|boolean")
+                    && declared.matches("int|long|float|double|boolean|enum=[^?\\[]*")
                     && !target.fields().mapDepths().containsKey(path);
-            boolean mayRound = declared.matches("(float|double).*") && ofClass.matches("(decimal|long|int).*");
+            boolean mayRound = declared.matches("(float|double).*")
+                    && ofClass.matches(
+                            declared.startsWith("float") ? "(decimal|long|int|double).*" : "(decimal|long|int).*");
             if (zeroesNull || mayRound) {
                 checks.put(path, json -> {
                     if (json.equals("null")
                             ? zeroesNull
                             : (mayRound && isRounded(json, declared.startsWith("float")))) {
-                        throw new InvalidValue("The " + declared.replaceAll("\\W", "") + " field '"
+                        throw new InvalidValue("The " + declared.replaceAll("\\W.*", "") + " field '"
                                 + Parameters.shown(path) + "' cannot store " + Parameters.shown(json) + " unchanged.");
                     }
                 });

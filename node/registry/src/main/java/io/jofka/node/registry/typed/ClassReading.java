@@ -3,7 +3,6 @@ package io.jofka.node.registry.typed;
 import io.jofka.node.registry.catalog.SchemaCatalog;
 import io.jofka.node.registry.catalog.SchemaCatalog.Version;
 import io.jofka.node.registry.format.ParsedSchema;
-import io.jofka.node.registry.format.SchemaFields;
 import io.jofka.node.registry.format.SchemaType;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.ClassFields;
@@ -13,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -24,6 +24,7 @@ final class ClassReading {
     private final Map<String, String> defaults = new HashMap<>();
 
     private final Map<String, Integer> mapDepths = new HashMap<>();
+    private final Map<String, String> aliases;
     private final boolean isExact;
     private final Optional<Conversion> conversion;
 
@@ -38,6 +39,7 @@ final class ClassReading {
             ClassFields fields,
             Predicate<String> mayDescribe) {
         written = schema.parsed();
+        aliases = fields.aliases();
         List<Version> readable = schema.versions().stream()
                 .filter(version -> catalog.mayRead(version.id(), mayDescribe))
                 .toList();
@@ -47,14 +49,19 @@ final class ClassReading {
             int own = readable.stream().map(Version::id).toList().indexOf(schema.id);
             if (own >= 0) {
                 fields.types()
-                        .forEach((path, type) ->
-                                forAbsent(all, own, path, type).ifPresent(json -> defaults.put(path, json)));
+                        .keySet()
+                        .forEach(path -> forAbsent(all, own, path).ifPresent(json -> defaults.put(path, json)));
             }
             isExact = false;
             conversion = Optional.empty();
             return;
         }
-        ClassBinding binding = new ClassBinding(catalog, readable, fields);
+        ClassBinding binding = new ClassBinding(
+                catalog,
+                readable,
+                fields.namedAsIn(written.fields(recordName, fields.names())
+                        .map(own -> own.types().keySet())
+                        .orElse(Set.of())));
         ClassBinding.Fit fit = binding.forReading(
                 schema.id,
                 recordName,
@@ -66,12 +73,7 @@ final class ClassReading {
     }
 
     /** The JSON for a field that a record lacks. The first default counts, so that a later one does not change stored records. */
-    private Optional<String> forAbsent(List<ParsedSchema> versions, int own, String path, String type) {
-        boolean isPrimitive = !type.endsWith(SchemaFields.NULLABLE);
-        if (!isPrimitive && written.property(path, mapDepths).isPresent()) {
-            // its writer may have left out a null
-            return Optional.empty();
-        }
+    private Optional<String> forAbsent(List<ParsedSchema> versions, int own, String path) {
         return properties(versions.subList(own, versions.size()), path)
                 .flatMap(property -> property.defaultJson().stream())
                 .filter(json -> !json.equals("null"))
@@ -115,7 +117,7 @@ final class ClassReading {
         }
         int start = out.length();
         written.toJson(data.array, data.from, data.to, view, out);
-        ByteBuffer json = new FieldRules(defaults, Map.of(), FieldRules.KEEPS_NULLS, mapDepths)
+        ByteBuffer json = new FieldRules(defaults, Map.of(), FieldRules.KEEPS_NULLS, mapDepths, aliases)
                 .apply(ByteBuffer.wrap(out.array(), start, out.length() - start));
         out.length(start);
         out.raw(json.array(), json.position(), json.limit());

@@ -17,15 +17,25 @@ import java.util.function.Predicate;
  * @param defaults the JSON of fields that objects lack
  * @param checks take the JSON of each single value of a field, and may throw {@link InvalidValue}
  * @param omitsNull whether a field that is null is left out
+ * @param aliases the field that another path also fills
  * @param mapDepths how many maps are nested in each field
  */
 record FieldRules(
         Map<String, String> defaults,
         Map<String, Consumer<String>> checks,
         Predicate<String> omitsNull,
-        Map<String, Integer> mapDepths) {
+        Map<String, Integer> mapDepths,
+        Map<String, String> aliases) {
     static final Predicate<String> KEEPS_NULLS = _ -> false;
     static final FieldRules NONE = new FieldRules(Map.of(), Map.of(), KEEPS_NULLS, Map.of());
+
+    FieldRules(
+            Map<String, String> defaults,
+            Map<String, Consumer<String>> checks,
+            Predicate<String> omitsNull,
+            Map<String, Integer> mapDepths) {
+        this(defaults, checks, omitsNull, mapDepths, Map.of());
+    }
 
     /** @param valid JSON of limited depth, in an array */
     ByteBuffer apply(ByteBuffer valid) {
@@ -76,7 +86,9 @@ record FieldRules(
                 String quoted = textFrom(start);
                 String field = prefix + quoted.substring(quoted.indexOf('"') + 1, quoted.lastIndexOf('"'));
                 // a name with escapes may be that of any default
-                missing.keySet().removeIf(other -> other.equals(field) || quoted.contains("\\"));
+                missing.keySet()
+                        .removeIf(other ->
+                                other.equals(rules.aliases.getOrDefault(field, field)) || quoted.contains("\\"));
                 int nameEnd = json.position();
                 if (!isMap && json.peek() == 'n' && rules.omitsNull.test(field)) {
                     json.value();

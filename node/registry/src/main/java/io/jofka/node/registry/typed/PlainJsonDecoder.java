@@ -2,9 +2,11 @@ package io.jofka.node.registry.typed;
 
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.RecordHeader;
+import io.jofka.node.registry.catalog.SchemaCatalog.Version;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.registry.format.SchemaType;
 import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.json.JsonText;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
 import io.jofka.node.rest.data.schema.RecordDecoder;
@@ -13,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -49,7 +52,9 @@ final class PlainJsonDecoder implements RecordDecoder {
     public int decode(String topic, RecordPart part, LogRecord record, boolean anyId, JsonView view, JsonOut out) {
         ByteBuffer data = part == RecordPart.KEY ? record.key() : record.value();
         if (data == null || !wire.read(data, part.idIn(record.headers()))) {
-            return NO_SCHEMA;
+            return data != null && part == RecordPart.VALUE && view.reader().isKnown()
+                    ? decodePlain(topic, data, view, out)
+                    : NO_SCHEMA;
         }
         int length = out.length();
         boolean mayBeNumber = part == RecordPart.KEY && data.remaining() == Long.BYTES;
@@ -78,6 +83,42 @@ final class PlainJsonDecoder implements RecordDecoder {
             throw invalid;
         } finally {
             wire.release();
+        }
+    }
+
+    /** For a class, JSON from before the topic became typed counts as a record of the oldest version that it fits. */
+    private int decodePlain(String topic, ByteBuffer data, JsonView view, JsonOut out) {
+        TopicRule rule = subjects(topic, RecordPart.VALUE).rule;
+        byte[] json = new byte[data.remaining()];
+        data.get(data.position(), json);
+        if (!rule.isTyped()
+                || !rule.hasOneSubject()
+                || !JsonText.isJson(json, 0, json.length, ParsedSchema.MAX_DEPTH)) {
+            return NO_SCHEMA;
+        }
+        for (Version version : lookup.catalog.versions(rule.subject())) {
+            Optional<byte[]> encoded = lookup.catalog
+                    .parsed(version.id())
+                    .flatMap(schema -> encode(schema, json, view.reader().className()));
+            if (encoded.isPresent()) {
+                ByteBuffer value = WireFormat.withId(version.id(), encoded.get(), encoded.get().length);
+                return decode(topic, RecordPart.VALUE, new LogRecord(0, -1, null, value, List.of()), false, view, out);
+            }
+        }
+        throw new InvalidValue(
+                "The record is from before the topic became typed. It lacks a field of the class, and fits no version of the schema.");
+    }
+
+    private static Optional<byte[]> encode(ParsedSchema schema, byte[] json, String className) {
+        String message = schema.recordNames().stream()
+                .skip(1)
+                .filter(name -> ("." + name).endsWith("." + className))
+                .findFirst()
+                .orElse(null);
+        try {
+            return Optional.of(schema.fromJson(json, 0, json.length, message, false));
+        } catch (InvalidValue doesNotFit) {
+            return Optional.empty();
         }
     }
 

@@ -3,6 +3,7 @@ package io.jofka.node.registry.typed;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.registry.catalog.SchemaCatalog.Version;
 import io.jofka.node.registry.format.ParsedSchema;
+import io.jofka.node.registry.format.SchemaFields;
 import io.jofka.node.registry.format.SchemaType;
 import io.jofka.node.rest.Parameters;
 import io.jofka.node.rest.ProblemException;
@@ -101,15 +102,24 @@ final class PlainJsonEncoder implements RecordEncoder {
                         : new InvalidValue("All versions that have the fields of the class are deleted."));
     }
 
-    /** A class cannot leave a field out, and a JSON Schema may allow that rather than null. */
-    private FieldRules withoutForbiddenNulls(int id, ClassFields fields) {
+    /**
+     * An absent property reads as its default, so a null is written even if the mapper leaves it out.
+     *
+     * @param omitsForbidden a class cannot leave a field out, and a JSON Schema may allow that rather than null
+     */
+    private FieldRules nullRules(int id, ClassFields fields, boolean omitsForbidden) {
         ParsedSchema schema = permitted.computeIfAbsent(id, this::readable).parsed();
         Map<String, Integer> mapDepths = new HashMap<>();
-        fields.types().keySet().forEach(path -> schema.property(path, mapDepths));
+        Map<String, String> nulls = new HashMap<>();
+        fields.types()
+                .forEach((path, type) -> schema.property(path, mapDepths)
+                        .flatMap(ParsedSchema.Property::defaultJson)
+                        .filter(json -> !json.equals("null") && type.endsWith(SchemaFields.NULLABLE))
+                        .ifPresent(_ -> nulls.put(path, "null")));
         Predicate<String> omitsNull = path -> schema.property(path, new HashMap<>())
-                .map(property -> !property.isRequired() && !property.isNullable())
+                .map(property -> !property.isRequired() && !property.isNullable() && !nulls.containsKey(path))
                 .orElse(fields.types().containsKey(path));
-        return new FieldRules(Map.of(), Map.of(), omitsNull, mapDepths);
+        return new FieldRules(nulls, Map.of(), omitsForbidden ? omitsNull : FieldRules.KEEPS_NULLS, mapDepths);
     }
 
     private record Target(int id, @Nullable String message, FieldRules rules) {
@@ -141,7 +151,9 @@ final class PlainJsonEncoder implements RecordEncoder {
         }
         return ids.stream()
                 .flatMap(id -> hasProperties
-                        ? Stream.of(new Target(id, null), new Target(id, null, withoutForbiddenNulls(id, fields)))
+                        ? Stream.of(
+                                new Target(id, null, nullRules(id, fields, false)),
+                                new Target(id, null, nullRules(id, fields, true)))
                         : Stream.of(new Target(id, null)))
                 .toList();
     }

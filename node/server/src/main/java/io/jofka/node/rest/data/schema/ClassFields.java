@@ -7,25 +7,34 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The fields of the class that a client maps to JSON. They select the version of the schema as which it reads and writes.
  *
  * @param types by paths such as {@code address.city}, in which arrays, maps and unions add no name. The OpenAPI document lists the types
  * @param className the simple name; empty if unknown
+ * @param aliases the field that another path also fills
  * @param version of the subject, if the client names it; otherwise 0
  * @param names all names in the paths
  */
-public record ClassFields(Map<String, String> types, Set<String> names, String className, int version) {
+public record ClassFields(
+        Map<String, String> types, Set<String> names, String className, int version, Map<String, String> aliases) {
     public static final ClassFields UNKNOWN = of(List.of());
 
     /** @param fields each a path, a colon and a type */
     public static ClassFields of(List<String> fields) {
         Map<String, String> types = new LinkedHashMap<>();
+        Map<String, String> aliases = new TreeMap<>();
         for (String field : fields) {
             String[] parts = field.split(":", 2);
-            types.put(parts[0], parts.length == 2 ? parts[1] : "any");
+            if (parts.length == 2 && parts[1].startsWith("=")) {
+                aliases.put(parts[0], parts[1].substring(1));
+            } else {
+                types.put(parts[0], parts.length == 2 ? parts[1] : "any");
+            }
         }
         String className = Objects.requireNonNullElse(types.remove("@"), "");
         String version = Objects.requireNonNullElse(types.remove("#"), "0");
@@ -33,10 +42,10 @@ public record ClassFields(Map<String, String> types, Set<String> names, String c
             throw new ProblemException(
                     Fault.INVALID_BODY, "In the fields of a class, '#:' must be followed by a version.");
         }
-        Set<String> names = types.keySet().stream()
+        Set<String> names = Stream.concat(types.keySet().stream(), aliases.keySet().stream())
                 .flatMap(path -> List.of(path.split("\\.", -1)).stream())
                 .collect(Collectors.toUnmodifiableSet());
-        return new ClassFields(types, names, className, Integer.parseInt(version));
+        return new ClassFields(types, names, className, Integer.parseInt(version), aliases);
     }
 
     public boolean isKnown() {
@@ -45,5 +54,17 @@ public record ClassFields(Map<String, String> types, Set<String> names, String c
 
     public boolean allowsVersion(int number) {
         return version == 0 || version == number;
+    }
+
+    /** With the alias of each field that a record has only under that alias. */
+    public ClassFields namedAsIn(Set<String> written) {
+        Map<String, String> renamed = new LinkedHashMap<>(types);
+        aliases.forEach((alias, field) -> types.forEach((path, type) -> {
+            if (written.contains(alias) && !written.contains(field) && (path + ".").startsWith(field + ".")) {
+                renamed.remove(path);
+                renamed.put(alias + path.substring(field.length()), type);
+            }
+        }));
+        return new ClassFields(renamed, names, className, version, aliases);
     }
 }
