@@ -1003,6 +1003,18 @@ paths:
       responses:
         '200': {description: "The queue", content: {application/json: {schema: {$ref: '#/components/schemas/QueueInfo'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/queues/{queue}/open-records:
+    parameters: [{$ref: '#/components/parameters/Queue'}]
+    post:
+      operationId: restoreOpenRecords
+      x-right: read group, inside
+      tags: [Queues]
+      summary: Restore the delayed, retried and dead records of a backup
+      description: "The queue must be paused, and reset to the offsets of the cut."
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/OpenRecordsPage'}}}}
+      responses:
+        '204': {description: Restored}
+        default: {$ref: '#/components/responses/Problem'}
   /api/v1/queues/{queue}/push:
     parameters: [{$ref: '#/components/parameters/Queue'}]
     put:
@@ -1165,7 +1177,7 @@ paths:
       operationId: listGenerations
       x-right: describe cluster
       tags: [Tiering]
-      summary: List the clusters that have snapshots in the object store
+      summary: List the clusters that have backups in the object store
       responses:
         '200': {description: "The generations, newest first", content: {application/json: {schema: {$ref: '#/components/schemas/TierGenerations'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -1176,8 +1188,7 @@ paths:
       tags: [Tiering]
       summary: Restore a lost cluster from the object store
       description: |
-        Needs a super user, and a cluster that no client has used. Copies no records, and changes nothing in the folder of
-        the lost cluster. If the request fails, repeat it: it continues where it stopped.
+        Like `restoreBackup` for the whole cluster and its newest backup.
       parameters: [{$ref: '#/components/parameters/DryRun'}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RestoreSpec'}}}}
       responses:
@@ -1188,12 +1199,84 @@ paths:
       operationId: adoptGenerations
       x-right: alter cluster
       tags: [Tiering]
-      summary: Take over the objects of the restored cluster
-      description: Needs a super user. From then on, this cluster deletes those objects when it does not need them.
+      summary: Check that a restored cluster no longer needs its source
+      description: Needs a super user, and changes nothing. Waits up to 20 seconds for tiered records to be copied.
       parameters:
-        - {name: force, in: query, description: Even if another cluster seems to use the objects, schema: {type: boolean, default: false}}
+        - {name: force, in: query, description: Has no effect, schema: {type: boolean, default: false}}
       responses:
-        '204': {description: Adopted}
+        '204': {description: The source is not needed}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/backups:
+    get:
+      operationId: listBackups
+      x-right: describe cluster
+      tags: [Tiering]
+      summary: List the backups in a store
+      parameters: [{name: url, in: query, description: "jofka.tier.url, which is the default, or jofka.restore.url", schema: {type: string}}]
+      responses:
+        '200': {description: The backups of all clusters, content: {application/json: {schema: {$ref: '#/components/schemas/BackupList'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: createBackup
+      x-right: alter cluster
+      tags: [Tiering]
+      summary: Back up the cluster to its store
+      description: "Responds when the backup is complete."
+      responses:
+        '200': {description: The backup, content: {application/json: {schema: {$ref: '#/components/schemas/BackupInfo'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/backups/status:
+    get:
+      operationId: getBackupStatus
+      x-right: describe cluster
+      tags: [Tiering]
+      summary: Get the time of the last backup and the progress of a restore
+      responses:
+        '200': {description: The state, content: {application/json: {schema: {$ref: '#/components/schemas/BackupStatus'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/backups/verify:
+    post:
+      operationId: verifyBackup
+      x-right: alter cluster
+      tags: [Tiering]
+      summary: Read everything that a restore would need
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BackupChoice'}}}}
+      responses:
+        '200': {description: The backup with its damage, content: {application/json: {schema: {$ref: '#/components/schemas/BackupInfo'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/backups/restore:
+    post:
+      operationId: restoreBackup
+      x-right: alter cluster
+      tags: [Tiering]
+      summary: Restore a cluster or topics from a backup in a store
+      description: "Needs a super user, and only reads its source. If the request fails, repeat it: it continues where it stopped."
+      parameters: [{$ref: '#/components/parameters/DryRun'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BackupRestoreSpec'}}}}
+      responses:
+        '200': {description: What is restored, content: {application/json: {schema: {$ref: '#/components/schemas/RestoreReport'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/backups/pins:
+    post:
+      operationId: pinTopics
+      x-right: inside
+      tags: [Tiering]
+      summary: Pause compaction while a client copies topics
+      description: "Needs the right to read them."
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BackupPin'}}}}
+      responses:
+        '204': {description: Done}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/backups/cuts:
+    post:
+      operationId: createCut
+      x-right: inside
+      tags: [Tiering]
+      summary: Get a consistent state for a backup by a client
+      description: "Needs the right to read the topics; pin compacted ones first. Has the groups and queues that the caller may describe."
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BackupCutSpec'}}}}
+      responses:
+        '200': {description: The cut, content: {application/json: {schema: {$ref: '#/components/schemas/BackupCut'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/raft:
     get:
@@ -3032,7 +3115,7 @@ components:
       description: |
         The fields of the client's class, such as `address.city:text?`. Arrays, maps and unions add no name to a path. The types are
         boolean, int, long, float, double, decimal, text, bytes, time, object, any, `enum=A,B` with sorted symbols, and optional for
-        a field of some subclasses; `[]` marks a list, and `?` allows null. `@:Name` is the name of the class, and `#:3` its version. Without one, Avro and Protobuf records are
+        a field of some subclasses; `[]` marks a list, and `?` allows null. `qty:=quantity` is an alias, `@:Name` the name of the class, and `#:3` its version. Without one, Avro and Protobuf records are
         written as the oldest version that has all these fields, the fewest with another type, and the fewest others, and are read as that version
         if the class cannot hold their own. If there is none, the request is rejected.
     EncodedRecord:
@@ -3612,6 +3695,110 @@ components:
         nodes: {type: array, items: {$ref: '#/components/schemas/TierNode'}}
         waitingTopics: {type: array, items: {type: string}, description: Topics that got remote.storage.enable=true before the cluster had a store. They are tiered once it is set again}
         unknownPrefixes: {type: array, items: {type: string}, description: "Up to 1,000 folders in the store that this cluster neither uses nor deletes; absent if the store could not be listed"}
+    BackupInfo:
+      type: object
+      description: One backup in an object store
+      required: [generation, createdAt, scheduled, state, topics, bytes, addedBytes, damage, notes]
+      properties:
+        generation: {type: string, description: "The folder of its cluster"}
+        createdAt: {type: string, format: date-time, description: "It has everything that was acknowledged before this time"}
+        scheduled: {type: boolean, description: "False if somebody has asked for it"}
+        state: {type: string, description: "complete, verified or damaged"}
+        topics: {type: integer, format: int32}
+        bytes: {type: integer, format: int64, description: "Size of its records"}
+        addedBytes: {type: integer, format: int64, description: "Size of the records that it had to upload"}
+        damage: {type: array, items: {type: string}, description: "What is missing or damaged"}
+        notes: {type: array, items: {type: string}, description: "What it leaves out"}
+    BackupList:
+      type: object
+      description: The backups in a store, newest first
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/BackupInfo'}}
+    BackupStatus:
+      type: object
+      description: The state of backups and restores
+      required: [intervalMs, restoringTopics, restorePercent, copyingPartitions]
+      properties:
+        lastBackupAt: {type: string, format: date-time, description: "Of the last backup to the store"}
+        intervalMs: {type: integer, format: int64, description: "0 without scheduled backups"}
+        problem: {type: string, description: "Why the last scheduled backup has failed"}
+        restoringTopics: {type: integer, format: int32, description: "Topics that take no records, since their restore is unfinished"}
+        restorePercent: {type: integer, format: int32, description: "How much of their records is restored"}
+        copyingPartitions: {type: integer, format: int32, description: "Restored partitions whose tiered records are still read from the source"}
+    BackupChoice:
+      type: object
+      description: Selects a backup
+      properties:
+        url: {type: string, description: "jofka.tier.url, which is the default, or jofka.restore.url"}
+        generation: {type: string, description: "The cluster, if the store has several"}
+        at: {type: string, description: "The newest backup up to this time in RFC 3339"}
+      example: {at: "2026-03-01T12:00:00Z"}
+    BackupRestoreSpec:
+      type: object
+      description: What to restore from a store. The retention settings in `configs` replace those of the topics
+      properties:
+        backup: {$ref: '#/components/schemas/BackupChoice'}
+        topics: {type: array, items: {type: string}, description: "Only these, into a cluster that may be in use; * stands for any text"}
+        newName: {type: string, description: "For a single topic, which then gets no groups and queues"}
+        configs: {$ref: '#/components/schemas/StringValues'}
+        withoutGroups: {type: boolean, description: "Leave out queues and the offsets of groups"}
+        offsetGap: {type: integer, format: int64, description: "Offsets to leave unused after the restored records"}
+        acceptLoss: {type: boolean, description: "Restore although objects are missing or damaged"}
+      example: {topics: [orders], newName: orders-old}
+    BackupPin:
+      type: object
+      description: Pauses the compaction of topics for two minutes
+      required: [id, topics]
+      properties:
+        id: {type: string, description: "Chosen by the caller, who renews the pin by sending it again"}
+        topics: {type: array, items: {type: string}, description: "None to release the pin"}
+      example: {id: nightly, topics: [orders]}
+    BackupCutSpec:
+      type: object
+      description: The topics of a cut
+      required: [topics]
+      properties:
+        topics: {type: array, items: {type: string}}
+      example: {topics: [orders]}
+    BackupCut:
+      type: object
+      description: A consistent state of topics, groups and queues
+      required: [createdAt, partitions, groups, queues]
+      properties:
+        createdAt: {type: string, format: date-time}
+        partitions: {type: array, items: {$ref: '#/components/schemas/CutPartition'}}
+        groups: {type: array, items: {$ref: '#/components/schemas/CutPosition'}}
+        queues: {type: array, items: {$ref: '#/components/schemas/CutPosition'}}
+    CutPartition:
+      type: object
+      description: A partition at a cut
+      required: [topic, partition, startOffset, stableOffset, endOffset]
+      properties:
+        topic: {type: string}
+        partition: {type: integer, format: int32}
+        startOffset: {type: integer, format: int64}
+        stableOffset: {type: integer, format: int64, description: "From here on, a transaction counts only if its commit marker is before the end"}
+        endOffset: {type: integer, format: int64}
+    CutPosition:
+      type: object
+      description: How far a group or queue has come in a partition
+      required: [name, topic, partition, offset, open]
+      properties:
+        name: {type: string}
+        topic: {type: string}
+        partition: {type: integer, format: int32}
+        offset: {type: integer, format: int64, description: "The committed offset, or the first that a queue has not taken"}
+        open: {type: array, items: {type: string}, description: "Opaque pages with the earlier records of a queue that are not done"}
+    OpenRecordsPage:
+      type: object
+      description: Records of a queue that are not done
+      required: [topic, partition, open]
+      properties:
+        topic: {type: string}
+        partition: {type: integer, format: int32}
+        open: {type: string, description: "A page from a cut"}
+      example: {topic: orders, partition: 0, open: CgYKBBgBIAQ=}
     TierGenerations:
       type: object
       required: [items]
@@ -3624,7 +3811,7 @@ components:
       properties:
         id: {type: string}
         role: {type: string, description: "For this cluster: own, restoring, restored, adopted or other"}
-        savedAt: {type: string, format: date-time, description: Time of its last snapshot}
+        savedAt: {type: string, format: date-time, description: Time of its last backup}
         cluster: {type: string, description: The name of the cluster; absent without an intact snapshot}
         topics: {type: integer, format: int32, description: Absent without an intact snapshot}
         ancestors: {type: array, items: {type: string}, description: "The generations from which it was restored, directly or not"}
@@ -3632,7 +3819,7 @@ components:
       type: object
       required: [url]
       properties:
-        url: {type: string, description: Must be the jofka.tier.url of the node}
+        url: {type: string, description: Must be the jofka.tier.url or jofka.restore.url of the node}
         generation: {type: string, description: Required if several generations have topics}
         acceptLoss: {type: boolean, description: Restore although objects are missing or damaged}
       example: {url: "s3://bucket/prefix"}

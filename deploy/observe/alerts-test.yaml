@@ -195,6 +195,16 @@ tests:
     promql_expr_test:
       - {expr: 'count by (alertname, instance) (ALERTS{alertstate="firing"})', eval_time: 7m, exp_samples: [{labels: '{alertname="JofkaStoreUnavailable", instance="a"}', value: 1}]}
 
+  - name: a scheduled backup is overdue
+    interval: 30s
+    input_series:
+      - {series: 'jofka_backup_age_seconds{job="jofka", instance="a"}', values: '5000x20'}
+      - {series: 'jofka_backup_interval_seconds{job="jofka", instance="a"}', values: '300x20'}
+      - {series: 'jofka_backup_age_seconds{job="jofka-2", instance="b"}', values: '5000x20'}
+      - {series: 'jofka_backup_interval_seconds{job="jofka-2", instance="b"}', values: '0x20'}
+    promql_expr_test:
+      - {expr: 'count by (alertname, job) (ALERTS{alertstate="firing"})', eval_time: 7m, exp_samples: [{labels: '{alertname="JofkaBackupOverdue", job="jofka"}', value: 1}]}
+
   - name: uploads are long overdue
     interval: 30s
     input_series:

@@ -132,6 +132,14 @@ groups:
           summary: "{{ $labels.instance }} cannot use the object store"
           description: Older records cannot be read, and the disks fill. The command "jofka tier status" says why.
 
+      - alert: JofkaBackupOverdue
+        expr: max by (job) (jofka_backup_age_seconds > 2 * (jofka_backup_interval_seconds > 0) + 3600)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The last complete backup of {{ $labels.job }} is {{ $value | humanizeDuration }} old"
+          description: A restore would lose everything since. The command "jofka backup status" says why.
+
       - alert: JofkaUploadsOverdue
         expr: jofka_tier_overdue_seconds > 900
         for: 5m

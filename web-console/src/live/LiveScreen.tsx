@@ -7,6 +7,7 @@ import { DemoPanel } from '../demo/DemoPanel';
 import { Incidents } from '../lab/Incidents';
 import { LabPanel } from '../lab/LabPanel';
 import { ShowRequest } from '../ui/Curl';
+import { BackupLine } from './BackupLine';
 import { EventLog } from './EventLog';
 import { useFeed } from './feed';
 import { FeedLoading } from './FeedLoading';
@@ -49,6 +50,7 @@ export function LiveScreen() {
     <div className="page">
       <h1 className="hidden-text">Live</h1>
       <Tiles sample={sample} />
+      <BackupLine />
       <div className="live-grid">
         <div className="column">
           <section className="panel" aria-label="Cluster topology">

@@ -126,6 +126,11 @@ final class OptionSamples {
             Map.entry("consume --raw", "TypedCommandsIT"),
             Map.entry("queue work --raw", "TypedCommandsIT"),
             Map.entry("tier adopt", "LostClusterIT"),
+            Map.entry("backup verify", "StoreBackupIT"),
+            Map.entry("backup list", "StoreBackupIT"),
+            Map.entry("restore --at", "StoreBackupIT"),
+            Map.entry("restore --as", "StoreBackupIT"),
+            Map.entry("restore --offset-gap", "StoreBackupIT"),
             Map.entry("restore --no-schemas", "MovingSchemasIT"),
             Map.entry("import registry", "MovingSchemasIT"));
 

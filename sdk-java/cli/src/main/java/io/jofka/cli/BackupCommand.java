@@ -1,5 +1,10 @@
 package io.jofka.cli;
 
+import static io.jofka.cli.Column.number;
+import static io.jofka.cli.Column.text;
+
+import io.jofka.api.model.BackupChoice;
+import io.jofka.api.model.BackupInfo;
 import io.jofka.cli.backup.BackupResult;
 import io.jofka.cli.backup.ClusterBackup;
 import io.jofka.cli.backup.Manifest;
@@ -9,6 +14,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -16,15 +23,23 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "backup",
+        addMethodSubcommands = false,
         description =
                 "Save topics with their records, schemas, the offsets of groups and queues, and users, ACLs and quotas.")
 final class BackupCommand implements Callable<Integer> {
+    static final String AT = "The newest backup up to this time, such as 2026-03-01T12:00:00Z.";
+    static final String GENERATION = "The cluster, if the store has several; see 'jofka backup list'.";
+    private static final String STORE = "The jofka.restore.url of the nodes. Default: the cluster's own store.";
+
     @SuppressWarnings("NullAway.Init")
     @ParentCommand
     private Main main;
 
-    @Parameters(paramLabel = "FOLDER", description = "A new or empty folder.")
-    private Path folder = Path.of("");
+    @Parameters(
+            paramLabel = "FOLDER",
+            arity = "0..1",
+            description = "A new or empty folder. Without it, the backup goes to the cluster's object store.")
+    private @Nullable Path folder;
 
     @Option(
             names = {"-t", "--topic"},
@@ -36,7 +51,12 @@ final class BackupCommand implements Callable<Integer> {
     private boolean withoutAccess;
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    public Integer call() throws IOException {
+        Path target = folder;
+        if (target == null) {
+            rejectFolderOptions();
+            return print("Saved", main.admin().backups().create());
+        }
         BackupResult saved;
         try (Nodes nodes = main.nodes();
                 Progress progress = main.progress()) {
@@ -45,9 +65,58 @@ final class BackupCommand implements Callable<Integer> {
                     nodes,
                     main.timeout(),
                     (topic, records) -> progress.show(NumberFormat.of(records, "record") + ", now " + topic));
-            saved = backup.write(folder, new TopicSelection(topics), !withoutAccess);
+            saved = backup.write(target, new TopicSelection(topics), !withoutAccess);
         }
         return print(main, "Saved", saved);
+    }
+
+    private void rejectFolderOptions() {
+        Usage.reject(
+                folder != null || !topics.isEmpty() || withoutAccess,
+                "a FOLDER, --topic and --no-access are only for a backup into a folder");
+    }
+
+    @Command(description = "List the backups in an object store.")
+    void list(@Parameters(paramLabel = "URL", arity = "0..1", description = STORE) @Nullable String url) {
+        rejectFolderOptions();
+        main.out()
+                .list(
+                        main.admin().backups().list(url),
+                        text("TIME", backup -> backup.createdAt().toString()),
+                        text("GENERATION", BackupInfo::generation),
+                        text("KIND", backup -> backup.scheduled() ? "scheduled" : "requested"),
+                        number("TOPICS", BackupInfo::topics),
+                        number("BYTES", BackupInfo::bytes),
+                        number("ADDED", BackupInfo::addedBytes),
+                        text("STATE", BackupInfo::state));
+    }
+
+    @Command(description = "Show the time of the last backup to the store, and the progress of a restore.")
+    void status() {
+        rejectFolderOptions();
+        main.out().details(main.admin().backups().status());
+    }
+
+    @Command(description = "Read everything that the restore of a backup in a store would need.")
+    int verify(
+            @Parameters(paramLabel = "URL", arity = "0..1", description = STORE) @Nullable String url,
+            @Option(names = "--generation", paramLabel = "ID", description = GENERATION) @Nullable String generation,
+            @Option(names = "--at", paramLabel = "TIME", description = AT) @Nullable String at) {
+        rejectFolderOptions();
+        return print("Read", main.admin().backups().verify(new BackupChoice(url, generation, at)));
+    }
+
+    private int print(String verb, BackupInfo backup) {
+        if (main.out().json()) {
+            main.out().json(backup);
+        } else {
+            main.out()
+                    .say(verb + " the backup of " + backup.createdAt() + " with "
+                            + NumberFormat.of(backup.topics(), "topic") + " and "
+                            + NumberFormat.of(backup.bytes(), "byte") + ". It is " + backup.state() + ".");
+            Stream.concat(backup.damage().stream(), backup.notes().stream()).forEach(main.out()::say);
+        }
+        return (backup.damage().isEmpty() ? ExitCode.DONE : ExitCode.PARTLY).number();
     }
 
     /** Returns the exit code. */

@@ -1,14 +1,15 @@
 package io.jofka.cli;
 
+import io.jofka.api.model.BackupChoice;
+import io.jofka.api.model.BackupRestoreSpec;
 import io.jofka.api.model.RestoreReport;
-import io.jofka.api.model.RestoreSpec;
 import io.jofka.cli.backup.BackupFolder;
 import io.jofka.cli.backup.BackupResult;
 import io.jofka.cli.backup.ClusterRestore;
 import io.jofka.cli.backup.Obstacles;
 import io.jofka.cli.backup.RestoreOptions;
 import io.jofka.cli.backup.TopicSelection;
-import io.jofka.sdk.admin.TierAdmin;
+import io.jofka.sdk.admin.BackupAdmin;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.http.Nodes;
 import java.io.IOException;
@@ -16,6 +17,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -27,7 +32,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "restore",
         description =
-                "Restore a backup into this cluster, or a lost cluster from its object store. Repeat the command to continue after an interruption.")
+                "Restore a backup from a folder or an object store. Repeat the command to continue after an interruption.")
 final class RestoreCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init")
     @ParentCommand
@@ -35,18 +40,32 @@ final class RestoreCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "FOLDER|URL",
-            description = "The folder of a backup, or the store of this cluster: s3://bucket/prefix or file:/path.")
+            description =
+                    "The folder of a backup, or the jofka.tier.url or jofka.restore.url of the nodes: s3://bucket/prefix or file:/path.")
     private String source = "";
 
     @SuppressWarnings("NullAway.Init")
     @Spec
     private CommandSpec command;
 
-    @Option(
-            names = "--generation",
-            paramLabel = "ID",
-            description = "The cluster to restore, if the store has several; see 'jofka tier status'.")
+    @Option(names = "--generation", paramLabel = "ID", description = BackupCommand.GENERATION)
     private @Nullable String generation;
+
+    @Option(names = "--at", paramLabel = "TIME", description = BackupCommand.AT)
+    private @Nullable String at;
+
+    @Option(
+            names = "--as",
+            paramLabel = "NAME",
+            description = "Another name for the one topic that is restored from a store.")
+    private @Nullable String newName;
+
+    @Option(
+            names = "--offset-gap",
+            paramLabel = "N",
+            description =
+                    "Leave N offsets unused after the records from a store, for programs that keep offsets themselves.")
+    private long offsetGap;
 
     @Option(names = "--accept-loss", description = "Restore from a store although objects are missing or damaged.")
     private boolean acceptsLoss;
@@ -93,7 +112,7 @@ final class RestoreCommand implements Callable<Integer> {
         if (source.startsWith("s3://") || source.startsWith("file:/")) {
             return restoreFromStore();
         }
-        Usage.reject(generation != null || acceptsLoss, "--generation and --accept-loss need the URL of a store");
+        reject("a store", "--generation", "--accept-loss", "--at", "--as", "--offset-gap");
         BackupResult restored;
         try (Nodes nodes = main.nodes();
                 Progress progress = main.progress()) {
@@ -106,18 +125,47 @@ final class RestoreCommand implements Callable<Integer> {
         return BackupCommand.print(main, isDryRun ? "Would restore" : "Restored", restored);
     }
 
-    private int restoreFromStore() {
-        for (String option :
-                List.of("--prefix", "--replicas", "--config", "--topic", "--no-groups", "--no-schemas", "--access")) {
-            Usage.reject(
-                    Usage.isGiven(command.commandLine().getParseResult(), option),
-                    option + " is only for backups: a store restores the whole cluster");
-        }
-        RestoreSpec spec = new RestoreSpec(source, generation, acceptsLoss);
-        TierAdmin tier = main.admin().tier();
-        RestoreReport report = isDryRun ? tier.planRestore(spec) : tier.restore(spec);
+    private int restoreFromStore() throws InterruptedException {
+        reject("a folder", "--prefix", "--replicas", "--no-schemas", "--access");
+        var spec = new BackupRestoreSpec(
+                new BackupChoice(source, generation, at),
+                topics,
+                newName,
+                configs,
+                withoutGroups,
+                offsetGap,
+                acceptsLoss);
+        BackupAdmin backups = main.admin().backups();
+        RestoreReport report = isDryRun ? backups.planRestore(spec) : restoreWithProgress(backups, spec);
         TierCommands.print(main.out(), isDryRun ? "Would restore" : "Restored", report);
         return (acceptsLoss || report.damage().isEmpty() ? ExitCode.DONE : ExitCode.PARTLY).number();
+    }
+
+    private RestoreReport restoreWithProgress(BackupAdmin backups, BackupRestoreSpec spec) throws InterruptedException {
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+        try (Progress progress = main.progress()) {
+            progress.show("Checking the backup and the cluster");
+            Future<?> polling = timer.scheduleWithFixedDelay(
+                    () -> progress.show(backups.status().restorePercent() + " % of the records"),
+                    2,
+                    2,
+                    TimeUnit.SECONDS);
+            try {
+                return backups.restore(spec);
+            } finally {
+                polling.cancel(true);
+                timer.shutdown();
+                timer.awaitTermination(1, TimeUnit.SECONDS);
+            }
+        }
+    }
+
+    private void reject(String otherSource, String... options) {
+        for (String option : options) {
+            Usage.reject(
+                    Usage.isGiven(command.commandLine().getParseResult(), option),
+                    option + " is only for a backup in " + otherSource);
+        }
     }
 
     private BackupResult restore(BackupFolder files, ClusterRestore restore, Progress progress)

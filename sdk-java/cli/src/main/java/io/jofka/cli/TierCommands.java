@@ -8,7 +8,6 @@ import io.jofka.api.model.RestoredPartition;
 import io.jofka.api.model.TierGeneration;
 import io.jofka.api.model.TierNode;
 import io.jofka.api.model.TierStatus;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -55,14 +54,10 @@ final class TierCommands {
         }
     }
 
-    @Command(
-            description =
-                    "Take over the objects of the cluster that was restored, and delete those that are not needed. Never do this in a rehearsal.")
-    void adopt(
-            @Option(names = "--force", description = "Even if another cluster seems to use the objects.")
-                    boolean force) {
+    @Command(description = "Check that a restored cluster no longer needs its source. Changes nothing.")
+    void adopt(@Option(names = "--force", description = "Has no effect.") boolean force) {
         main.admin().tier().adopt(force);
-        main.out().say("This cluster now owns the restored objects, and deletes those that it does not need.");
+        main.out().say("This cluster no longer needs the source of its restore.");
     }
 
     /** Prints the result of a restore from the store. */
@@ -72,7 +67,7 @@ final class TierCommands {
             return;
         }
         List<RestoredPartition> all = report.partitions();
-        out.say(verb + " generation " + report.generation() + ": "
+        out.say(verb + " the backup of " + report.metadataSavedAt() + " from generation " + report.generation() + ": "
                 + NumberFormat.of(
                         all.stream().map(RestoredPartition::topic).distinct().count(), "topic") + ", "
                 + NumberFormat.of(report.users(), "user") + ", and the offsets of "
@@ -82,26 +77,8 @@ final class TierCommands {
                 text("TOPIC", RestoredPartition::topic),
                 number("PARTITION", RestoredPartition::partition),
                 number("START", RestoredPartition::startOffset),
-                number("END", RestoredPartition::endOffset),
-                text("LOST", TierCommands::lost));
-        Instant offsetsAt = report.offsetsSavedAt();
-        out.say("Also lost: changes of metadata after " + report.metadataSavedAt() + ", "
-                + (offsetsAt == null ? "all committed offsets" : "offsets committed after " + offsetsAt)
-                + ", transactional ids, idempotency keys, and the dead records of queues.");
+                number("END", RestoredPartition::endOffset));
         report.damage().forEach(sentence -> out.say("Damage: " + sentence));
         report.notes().forEach(out::say);
-    }
-
-    private static String lost(RestoredPartition one) {
-        if (!one.tiered()) {
-            return "all records: not tiered";
-        }
-        String records = one.knownEndOffset() > one.endOffset()
-                ? "offsets " + one.endOffset() + " to " + (one.knownEndOffset() - 1) + ", and any later ones"
-                : "any offsets from " + one.endOffset() + " on";
-        return one.cutTransactions() == 0
-                ? records
-                : records + "; " + NumberFormat.of(one.cutTransactions(), "committed transaction")
-                        + " may be incomplete";
     }
 }

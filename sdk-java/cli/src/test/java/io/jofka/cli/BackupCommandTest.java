@@ -57,9 +57,10 @@ class BackupCommandTest {
     }
 
     private static String json(String target) {
-        if (target.contains("/offsets")) {
-            return "{\"topic\":\"t\",\"at\":\"\",\"offsets\":[{\"partition\":0,\"offset\":"
-                    + (target.endsWith("latest") ? 3 : 0) + "}]}";
+        if (target.contains("/cuts")) {
+            return """
+                    {"createdAt":"2026-03-01T12:00:00Z","groups":[],"queues":[],
+                    "partitions":[{"topic":"t","partition":0,"startOffset":0,"stableOffset":3,"endOffset":3}]}""";
         }
         return target.contains("/topics") ? TOPICS : "{\"items\":[]}";
     }

@@ -16,6 +16,7 @@ public final class Admin {
     private final GroupAdmin groups;
     private final QueueAdmin queues;
     private final TierAdmin tier;
+    private final BackupAdmin backups;
     private final NodeAdmin nodes;
     private final QuorumAdmin quorum;
     private final ReassignmentAdmin reassignments;
@@ -35,6 +36,7 @@ public final class Admin {
         this.groups = new GroupAdmin(calls);
         this.queues = new QueueAdmin(calls);
         this.tier = new TierAdmin(calls);
+        this.backups = new BackupAdmin(calls);
         this.nodes = new NodeAdmin(calls);
         this.quorum = new QuorumAdmin(calls);
         this.reassignments = new ReassignmentAdmin(calls);
@@ -62,6 +64,10 @@ public final class Admin {
 
     public NodeAdmin nodes() {
         return nodes;
+    }
+
+    public BackupAdmin backups() {
+        return backups;
     }
 
     public TierAdmin tier() {

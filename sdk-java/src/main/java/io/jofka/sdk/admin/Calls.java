@@ -61,12 +61,13 @@ record Calls(Nodes nodes) {
     }
 
     /** Posts a change that may take up to an hour. */
-    <T extends Record> T lengthy(Class<T> type, String path, Object body) {
+    <T extends Record> T lengthy(Class<T> type, String path, @Nullable Object body) {
         // without a reachable node, fail within the usual timeout
         nodes.call(HttpRequest.get(ROOT + "/whoami"));
         long lastRetryNanos = System.nanoTime() + Duration.ofSeconds(10).toNanos();
-        HttpRequest request = HttpRequest.of("POST", ROOT + path).json(body).timeout(Duration.ofHours(1));
-        HttpResponse answer = nodes.call(request, problem -> System.nanoTime() - lastRetryNanos > 0);
+        HttpRequest request = HttpRequest.of("POST", ROOT + path).timeout(Duration.ofDays(1));
+        HttpResponse answer = nodes.call(
+                body == null ? request : request.json(body), problem -> System.nanoTime() - lastRetryNanos > 0);
         if (!answer.isOk()) {
             throw new ProblemException(answer.problem(), false);
         }

@@ -19,12 +19,12 @@ public final class TierAdmin {
         return calls.get(TierStatus.class, "/tier");
     }
 
-    /** Returns the clusters that have snapshots in the store, newest first. */
+    /** Returns the clusters that have backups in the store, newest first. */
     public List<TierGeneration> generations() {
         return calls.get(TierGenerations.class, "/tier/generations").items();
     }
 
-    /** Restores a lost cluster into this new one, and waits up to an hour. Repeat the call if it fails. */
+    /** Restores a lost cluster into this new one, and waits up to a day. Repeat the call if it fails. */
     public RestoreReport restore(RestoreSpec spec) {
         return calls.lengthy(RestoreReport.class, "/tier/restore", spec);
     }
@@ -35,9 +35,9 @@ public final class TierAdmin {
     }
 
     /**
-     * Lets this cluster delete the objects of the restored one when it does not need them.
+     * Throws a problem while this cluster needs the source of its restore. Changes nothing.
      *
-     * @param force even if another cluster seems to use them
+     * @param force has no effect
      */
     public void adopt(boolean force) {
         calls.change("POST", "/tier/adopt?force=" + force, null);

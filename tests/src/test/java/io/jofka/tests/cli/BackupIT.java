@@ -345,9 +345,7 @@ class BackupIT {
                             new byte[2_000_000],
                             Map.of("Content-Type", "application/octet-stream"))
                     .orFail();
-            Commands.Result blocked = shell.run("jofka backup blocked --timeout 2");
-            assertThat(blocked.err(), containsString("behind the open transaction of 'slow'"));
-            assertThat(Files.exists(folder.resolve("blocked/SHA256SUMS")), is(false));
+            assertThat(shell.run("jofka backup beside-open").orFail(), containsString("1 topic with 1 record,"));
             shell.run("jofka transaction abort slow  && jofka backup saved").orFail();
 
             shell = new Shell(fresh, folder);
@@ -394,8 +392,7 @@ class BackupIT {
                             "JOFKA_PASSWORD=admin-secret jofka topic create app.state -c cleanup.policy=compact -u admin && JOFKA_PASSWORD=admin-secret jofka acl allow saver all topic app.state -u admin")
                     .orFail();
             assertThat(
-                    shell.run(saver + "backup state --topic app.state -u saver").err(),
-                    containsString("'app.state-0'"));
+                    shell.run(saver + "backup state --topic app.state -u saver").orFail(), startsWith("Saved 1 topic"));
         }
     }
 

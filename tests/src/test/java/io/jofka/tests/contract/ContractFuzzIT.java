@@ -26,7 +26,7 @@ class ContractFuzzIT {
     private static final int REQUESTS = Integer.getInteger("fuzz.requests", 2_000);
 
     /** These need the objects of a lost cluster, as in {@code LostClusterIT}. Planned operations need not succeed either. */
-    private static final Set<String> NEVER_SUCCEED = Set.of("restoreCluster", "adoptGenerations");
+    private static final Set<String> NEVER_SUCCEED = Set.of("restoreCluster");
 
     @Test
     void oneNodeAnswersAsTheDocumentSays(@TempDir Path store) throws IOException {

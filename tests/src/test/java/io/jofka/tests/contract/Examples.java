@@ -90,9 +90,8 @@ final class Examples {
         send("finishUpgrade", "", "");
         send("createRaftSnapshot", "", "");
         send("setBalanceMode", "", "{'mode':'propose'}");
-        // these cannot succeed here, but have wrong variants
+        // this cannot succeed here, but has wrong variants
         fuzz.attempt(call("restoreCluster", "", "{'url':'none'}"));
-        fuzz.attempt(call("adoptGenerations", "", ""));
     }
 
     private void records() {
@@ -172,7 +171,15 @@ final class Examples {
         send("setQueue", "queue=pushed", "{'topics':['box']}");
         send("setQueuePush", "queue=pushed", "{'url':'" + webhook + "'}");
         send("deleteQueuePush", "queue=pushed", "");
+        send("setQueue", "queue=pushed", "{'configs':{'queue.paused':true}}");
+        send("restoreOpenRecords", "queue=pushed", "{'topic':'box','partition':0,'open':''}");
         send("deleteQueue", "queue=pushed", "");
+        send("pinTopics", "", "{'id':'nightly','topics':['box']}");
+        send("createCut", "", "{'topics':['box']}");
+        send("createBackup", "", "");
+        send("verifyBackup", "", "{}");
+        send("restoreBackup", "", "{'topics':['box'],'newName':'restored-box'}");
+        send("adoptGenerations", "", "");
     }
 
     private void transactions() {

@@ -6,7 +6,6 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.greaterThanOrEqualTo;
-import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 
@@ -15,6 +14,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.jofka.tests.cli.Shell;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
+import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.Rest;
 import io.jofka.tests.harness.TestCluster;
@@ -41,13 +41,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One history: a rehearsal, the loss of all data folders, a restore, a second loss, and the adoption. */
+/** One history: a drill, the loss of all data folders, a restore, the loss of its source, and a second restore. */
 @Tag("cluster")
 class LostClusterIT {
     private static final Duration DEADLINE = Duration.ofSeconds(90);
     private static final TopicPartition PLAIN = new TopicPartition("orders", 0);
     private static final TopicPartition IN_TRANSACTIONS = new TopicPartition("orders", 1);
-    private static final List<String> UPLOADED = List.of("1=b", "2=c", "3=d");
+    private static final List<String> ORDERS = List.of("1=b", "2=c", "3=d", "4=local");
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -85,15 +85,15 @@ class LostClusterIT {
             cluster.awaitInSync("orders", 3);
             assertRecords(cluster.node(3));
             String second = generation(cluster.node(1));
-
+            run(cluster.node(1), "jofka tier adopt && jofka backup").orFail();
             cluster.killAll();
+            assertThat(files(first), is(objects));
+            Folders.delete(folder.resolve("store").resolve(first));
             try (TestNode node = TestNode.start(withStore(NodeOptions.fresh("lost-again")))) {
                 restore(node, "--generation " + second).orFail();
                 assertThat(metadata(node.api()), is(metadata));
                 assertRecords(node);
                 goOn(node);
-                assertThat(files(first), is(objects));
-                adopt(node, first, second);
             }
         } finally {
             webhook.stop(0);
@@ -104,6 +104,7 @@ class LostClusterIT {
         return options.withProperty("jofka.tier.url", url())
                 .withProperty("jofka.tier.interval", "100ms")
                 .withProperty("jofka.tier.delete-delay", "200ms")
+                .withProperty("jofka.backup.interval", "0s")
                 .withProperty("jofka.groups.partitions", "2")
                 .withProperty("jofka.queues.partitions", "1")
                 .withProperty("jofka.push.allow", "http://127.0.0.1:*/")
@@ -129,8 +130,8 @@ class LostClusterIT {
             cluster.awaitSameMetadata();
             late.commitTransaction();
         }
-        produce(node, "orders", "lost");
-        produce(node, "mails", "lost");
+        produce(node, "orders", "local");
+        produce(node, "mails", "local");
     }
 
     private void writeTheRest(TestNode node, int webhookPort) throws IOException {
@@ -152,7 +153,7 @@ class LostClusterIT {
         post(
                 node,
                 "/queues/jobs/reset",
-                "{'offsets':[{'topic':'orders','partition':0,'offset':3},{'topic':'orders','partition':1,'offset':2}]}");
+                "{'offsets':[{'topic':'orders','partition':0,'offset':3},{'topic':'orders','partition':1,'offset':6}]}");
         put(node, "/queues/mailer", "{'topics':['mails']}");
         put(node, "/queues/mailer/push", "{'url':'http://127.0.0.1:" + webhookPort + "/'}");
         Await.until(DEADLINE, "the push", () -> pushes.get() > 0);
@@ -168,9 +169,7 @@ class LostClusterIT {
                 .withProperty("jofka.security.bootstrap-file", users.toString()))) {
             String admin = "JOFKA_USER=admin JOFKA_PASSWORD=admin-secret jofka ";
             String ann = admin.replace("admin", "ann");
-            // the second snapshot from now on was begun after everything was written
-            awaitSnapshots(running, 2);
-            awaitSnapshots(running, 3);
+            run(running, "jofka backup").orFail();
             assertThat(
                     run(node, admin + "restore " + url()).orFail(),
                     allOf(
@@ -185,14 +184,8 @@ class LostClusterIT {
             assertThat(run(node, ann + "tier adopt --force").err(), containsString("Only a super user"));
             assertThat(run(node, admin + "user list").orFail(), not(containsString("gone")));
             node.awaitLog("restoreCluster");
-            awaitSnapshots(running, 4);
-            assertThat(run(node, admin + "tier adopt").err(), containsString("has written to the store since"));
-            Await.until(
-                    DEADLINE,
-                    "the lease",
-                    () -> run(node, admin + "tier adopt").err().contains("has been running"));
-            assertThat(run(node, admin + "restore " + url()).err(), containsString("needs a new cluster"));
-            run(node, admin + "topic delete orders").orFail();
+            run(node, admin + "topic delete orders && " + admin + "backup").orFail();
+            assertThat(run(node, admin + "restore " + url()).err(), containsString("was restored before"));
             return get(running, "/tier/generations").findValuesAsText("id").stream()
                     .filter(id -> !id.equals(generation(running)))
                     .findFirst()
@@ -200,56 +193,40 @@ class LostClusterIT {
         }
     }
 
-    /** Changes metadata and offsets, and waits for new snapshots of both. */
-    private void awaitSnapshots(TestNode node, int change) {
-        String snapshots = generation(node) + "/cluster";
-        List<Path> before = files(snapshots);
-        put(node, "/queues/q" + change, "{'topics':['mails']}");
-        Await.until(
-                DEADLINE,
-                "new snapshots",
-                () -> Stream.of(".metadata", ".offsets")
-                        .allMatch(kind -> files(snapshots).stream()
-                                .anyMatch(file -> !before.contains(file)
-                                        && file.toString().endsWith(kind))));
-    }
-
     private void restoreWithAnInterruption(TestNode node, String generation) throws IOException {
         String chosen = "--generation " + generation;
         assertThat(restore(node, "").err(), allOf(containsString("Choose one"), containsString(generation)));
-        assertThat(
-                restore(node, chosen + " --dry-run").orFail(),
-                allOf(
-                        containsString("offsets 4 to 4, and any later ones"),
-                        containsString("1 committed transaction may be incomplete"),
-                        containsString("was restored from this one"),
-                        containsString("all records: not tiered")));
+        assertThat(restore(node, chosen + " --dry-run").orFail(), containsString("was restored from this one"));
         assertThat(node.api().get("/topics/orders").status(), is(404));
 
         put(node, "/groups/billing/members/early", "{'topics':['orders']}");
+        assertThat(restore(node, chosen).err(), containsString("Group billing has members"));
+        node.api().delete("/groups/billing/members/early").orFail();
         put(node, "/users/setup", "{'password':'setup-secret'}");
+        Path chunk = files(generation + "/chunks").getFirst();
+        byte[] intact = Files.readAllBytes(chunk);
+        Files.write(chunk, new byte[intact.length]);
         assertThat(
                 restore(node, chosen).err(),
                 allOf(containsString("The restore is unfinished"), containsString("User setup is deleted")));
-        assertThat(get(node, "/tier").toString(), containsString("no snapshots are uploaded"));
+        assertThat(get(node, "/tier").toString(), containsString("no backups are made"));
         assertThat(node.api().post("/tier/adopt?force=true", "").status(), is(412));
-        node.api().delete("/groups/billing/members/early").orFail();
-        Path snapshot = files(generation + "/cluster").stream()
-                .filter(file -> file.toString().endsWith(".metadata"))
-                .toList()
-                .getLast();
-        Path newer = Files.copy(snapshot, snapshot.resolveSibling("009999999999999-0.metadata"));
-        assertThat(restore(node, "").err(), containsString("has changed in the store"));
-        Files.delete(newer);
+        assertThat(
+                node.api()
+                        .post("/topics/mails/records?timeoutMs=2000", json("{'records':[{'value':'early'}]}"))
+                        .text(),
+                containsString("is being restored"));
+        Files.write(chunk, intact);
         restore(node, "").orFail();
+        assertThat(get(node, "/topics/mails/records?from=earliest").findValuesAsText("value"), contains("local"));
         assertThat(restore(node, chosen).orFail(), containsString("nothing has changed"));
     }
 
     private static void assertRecords(TestNode node) {
-        assertThat(read(node, "", PLAIN, "read_committed"), is(UPLOADED));
-        assertThat(read(node, "", IN_TRANSACTIONS, "read_uncommitted"), contains("0=aborted", "1=committed"));
-        assertThat(read(node, "", IN_TRANSACTIONS, "read_committed"), contains("1=committed"));
-        assertThat(read(node, "billing", PLAIN, "read_committed"), contains("2=c", "3=d"));
+        assertThat(read(node, "", PLAIN, "read_committed"), is(ORDERS));
+        assertThat(read(node, "", IN_TRANSACTIONS, "read_uncommitted"), contains("0=aborted", "1=committed", "2=late"));
+        assertThat(read(node, "", IN_TRANSACTIONS, "read_committed"), contains("1=committed", "2=late"));
+        assertThat(read(node, "billing", PLAIN, "read_committed"), contains("2=c", "3=d", "4=local"));
     }
 
     private void goOn(TestNode node) throws Exception {
@@ -261,9 +238,9 @@ class LostClusterIT {
         try (var producer = begin(node, "late")) {
             producer.commitTransaction();
         }
-        Await.until(DEADLINE, "new uploads", () -> remoteEnd(node, 0) == 5 && remoteEnd(node, 1) == 6);
-        assertThat(read(node, "ahead", PLAIN, "read_committed"), contains("4=new"));
-        assertThat(read(node, "", IN_TRANSACTIONS, "read_committed"), contains("1=committed", "4=late"));
+        Await.until(DEADLINE, "new uploads", () -> remoteEnd(node, 0) == 6 && remoteEnd(node, 1) == 8);
+        assertThat(read(node, "ahead", PLAIN, "read_committed"), contains("5=new"));
+        assertThat(read(node, "", IN_TRANSACTIONS, "read_committed"), contains("1=committed", "2=late", "6=late"));
         assertThat(get(node, "/topics/orders/partitions/1").get("leaderEpoch").asInt(), greaterThanOrEqualTo(20_000));
         assertThat(
                 get(node, "/topics/orders/partitions/1/producers")
@@ -279,28 +256,6 @@ class LostClusterIT {
         Await.until(DEADLINE, "the push", () -> pushes.get() > 0);
     }
 
-    private void adopt(TestNode node, String first, String second) {
-        assertThat(run(node, "jofka tier status").orFail(), containsString(second + "  restored"));
-        assertThat(run(node, "jofka tier adopt").err(), containsString("was restored from the same objects"));
-        run(node, "jofka tier adopt --force").orFail();
-        Await.until(
-                DEADLINE,
-                "only records are left",
-                () -> files(first).stream().allMatch(file -> file.toString().endsWith(".data")));
-        assertThat(files(first).stream().map(Path::getParent).distinct().count(), is(2L));
-        post(node, "/topics/orders/partitions/0/truncate", "{'beforeOffset':4}");
-        Await.until(
-                DEADLINE,
-                "deleted records are gone",
-                () -> files(first).stream().noneMatch(file -> file.toString().contains("/0/")));
-        assertThat(files(second), hasSize(1));
-        node.api().delete("/topics/orders").orFail();
-        Await.until(
-                DEADLINE,
-                "the topic is gone",
-                () -> files(first).isEmpty() && files(second).isEmpty());
-    }
-
     private static List<String> metadata(Rest api) {
         List<String> all = new ArrayList<>();
         for (String path : List.of(
@@ -312,7 +267,6 @@ class LostClusterIT {
                 "/topics/mails/configs")) {
             all.add(api.get(path).orFail().text());
         }
-        all.add(api.get("/topics/orders").json().get("id").asText());
         all.add(api.get("/queues/jobs").json().get("configs").toString());
         all.add(api.post("/topics?dryRun=true", json("{'name':'other'}"))
                 .orFail()

@@ -7,10 +7,10 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.matchesPattern;
 import static org.hamcrest.Matchers.not;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.jofka.tests.cli.Shell;
 import io.jofka.tests.harness.Await;
 import io.jofka.tests.harness.Commands;
+import io.jofka.tests.harness.Folders;
 import io.jofka.tests.harness.NodeOptions;
 import io.jofka.tests.harness.NodeProcess;
 import io.jofka.tests.harness.Rest;
@@ -54,7 +54,7 @@ class RestoreChecksIT {
                 .withProperty("log.retention.ms", "-1")
                 .withProperty("message.max.bytes", "5000000"))) {
             Rest api = node.api();
-            assertThat(restore(node, "").err(), containsString("no snapshot of another cluster"));
+            assertThat(restore(node, "").err(), containsString("no such backup of another cluster"));
             api.createTopic(
                     "frozen",
                     1,
@@ -70,7 +70,7 @@ class RestoreChecksIT {
             new Shell(node, store)
                     .run("jofka quota set --for-user ann producer_byte_rate=111 consumer_byte_rate=222")
                     .orFail();
-            fill(api, 2);
+            fill(api);
             new Shell(node, store).run("jofka backup .backup").orFail();
             node.kill();
         }
@@ -95,9 +95,9 @@ class RestoreChecksIT {
             assertThat(restore(node, "").err(), containsString("Clients have used this cluster"));
         }
         try (TestNode node = TestNode.start(options("checks-new").withProperty("log.cleanup.policy", "compact"))) {
-            assertThat(restore(node, "/other").err(), containsString("only from its own store"));
+            assertThat(restore(node, "/other").err(), containsString("with jofka.restore.url"));
             assertThat(restore(node, " --generation ../x").err(), containsString("Choose one"));
-            assertThat(restore(node, " --topic t").err(), containsString("only for backups"));
+            assertThat(restore(node, " --prefix t").err(), containsString("only for a backup in a folder"));
             node.api().createTopic("t", 1, Map.of());
             assertThat(restore(node, "").err(), containsString("has the topic t"));
             node.api().delete("/topics/t").orFail();
@@ -122,7 +122,7 @@ class RestoreChecksIT {
                             not(containsString("are not restored"))));
             assertThat(node.api().get("/quotas").text(), allOf(containsString("222"), containsString("333")));
             Files.move(moved, Path.of(moved.toString().replace("moved-", "")));
-            assertThat(restore(node, "").err(), containsString("has changed in the store"));
+            assertThat(restore(node, "").orFail(), containsString("nothing has changed now"));
             assertThat(shell.run("jofka consume t --end --format value").orFail(), is("2\n"));
             assertThat(
                     shell.run("jofka config list --topic t").orFail(),
@@ -133,7 +133,7 @@ class RestoreChecksIT {
                     is("1\n2\n"));
             Await.until(
                     DEADLINE,
-                    "the end of the lease",
+                    "the objects are copied",
                     () -> node.api().post("/tier/adopt", "").status() == 204);
             assertThat(
                     shell.run("jofka tier adopt && jofka tier status -o json").orFail(),
@@ -151,7 +151,7 @@ class RestoreChecksIT {
                 .withProperty("jofka.security.bootstrap-file", users.toString())
                 .withProperty("jofka.security.super-users", "User:ANONYMOUS;User:admin");
         try (NodeProcess node = NodeProcess.start(secured.apply(NodeOptions.fresh("secured-lost")))) {
-            fill(node.api(), 1);
+            fill(node.api());
             node.kill();
         }
         try (TestCluster cluster = TestCluster.embedded("secured-new", 3, secured)) {
@@ -180,40 +180,21 @@ class RestoreChecksIT {
     }
 
     @Test
-    void aRepeatIsRejectedAfterOtherDefaultsOrTheDeletionOfATopic(@TempDir Path other) {
+    void aConsumerWaitsForARestoredObjectThatIsMissing(@TempDir Path other) {
         String url = "file:" + other;
-        try (NodeProcess node = NodeProcess.start(options("repeat-lost").withProperty("jofka.tier.url", url))) {
-            node.api().createTopic("read", 1, Map.of());
-            new Shell(node, other)
-                    .run("jofka group reset g --topic read --to 0")
-                    .orFail();
-            fill(node.api(), 2);
-            node.kill();
+        String lost;
+        try (TestNode node = TestNode.start(options("repeat-lost").withProperty("jofka.tier.url", url))) {
+            fill(node.api());
+            lost = node.api().get("/tier").json().get("generation").asText();
         }
         try (TestNode node = TestNode.start(NodeOptions.fresh("repeat-new").withProperty("jofka.tier.url", url))) {
             Shell shell = new Shell(node, other);
-            String restore = "jofka restore " + url;
-            node.api().put("/groups/g/members/early", "{\"topics\":[\"read\"]}").orFail();
-            assertThat(shell.run(restore).err(), containsString("The restore is unfinished"));
-            node.api().delete("/groups/g/members/early").orFail();
-            node.api()
-                    .post("/topics/t/partitions/0/truncate", "{\"beforeOffset\":1}")
-                    .orFail();
-            assertThat(
-                    shell.run(restore + " --dry-run -o json").orFail(),
-                    matchesPattern("(?s).*\"startOffset\": ?1\\b.*"));
+            shell.run("jofka restore " + url + " && jofka tier adopt").orFail();
+            Folders.delete(other.resolve(lost));
+
             assertThat(
                     consumeWhileAnObjectIsMissing(shell),
                     allOf(containsString("Retrying t-1 at offset 0"), containsString("\n2\n")));
-            shell.run("jofka config set --all-nodes log.retention.bytes=1000000")
-                    .orFail();
-            assertThat(shell.run(restore).err(), containsString("topic defaults"));
-            shell.run(
-                            "jofka config set --topic t remote.storage.enable=false remote.log.delete.on.disable=true local.retention.ms=0")
-                    .orFail();
-            assertThat(shell.run(restore).err(), containsString("Tiering of topic t was turned off"));
-            node.api().delete("/topics/t").orFail();
-            assertThat(shell.run(restore).err(), containsString("records of topic t were deleted"));
         }
     }
 
@@ -244,7 +225,7 @@ class RestoreChecksIT {
                             .orFail();
                 }
                 schemas = api.get("//schemas").orFail().text();
-                fill(api, 1);
+                fill(api);
                 node.kill();
             }
             try (NodeProcess node = NodeProcess.start(minio.configure(options("minio-new")))) {
@@ -261,7 +242,7 @@ class RestoreChecksIT {
         }
     }
 
-    private static void fill(Rest api, int topics) {
+    private static void fill(Rest api) {
         api.createTopic("t", 2, Map.of("remote.storage.enable", "true"));
         api.post("/topics/t/records", "{\"records\":[{\"partition\":0,\"value\":1},{\"partition\":1,\"value\":2}]}")
                 .orFail();
@@ -272,12 +253,6 @@ class RestoreChecksIT {
                         .json()
                         .findValuesAsText("remoteEndOffset")
                         .equals(List.of("1", "1")));
-        Await.until(DEADLINE, "an idle cluster uploads no snapshots for ten periods", () -> {
-            JsonNode before = api.get("/tier/generations").json();
-            return before.findPath("topics").asInt() == topics
-                    && !Await.within(
-                            Duration.ofSeconds(1),
-                            () -> !api.get("/tier/generations").json().equals(before));
-        });
+        api.post("/backups", "").orFail();
     }
 }

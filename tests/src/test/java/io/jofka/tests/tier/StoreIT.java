@@ -109,18 +109,18 @@ class StoreIT {
     }
 
     @Test
-    void aStoreThatTakesNoSnapshotsIsFailing(@TempDir Path store) throws IOException {
-        NodeOptions options = NodeOptions.fresh("no-snapshots")
+    void aStoreThatTakesNoBackupsIsFailing(@TempDir Path store) throws IOException {
+        NodeOptions options = NodeOptions.fresh("no-backups")
                 .withProperty("jofka.tier.url", store.toUri().toString())
                 .withProperty("jofka.tier.delete-delay", "1s");
         try (TestNode node = TestNode.start(options)) {
-            Path snapshots = store.resolve(await(node, "/nodes/0/state", "ready")
+            Path backups = store.resolve(await(node, "/nodes/0/state", "ready")
                             .path("generation")
                             .asText())
-                    .resolve("cluster");
-            Await.until(DEADLINE, "a file is in the place of the folder", () -> replaceWithFile(snapshots));
+                    .resolve("backups");
+            Await.until(DEADLINE, "a file is in the place of the folder", () -> replaceWithFile(backups));
             await(node, "/nodes/0/problem", ".*a restore may be outdated.*");
-            Files.delete(snapshots);
+            Files.delete(backups);
             await(node, "/nodes/0/state", "ready");
         }
     }

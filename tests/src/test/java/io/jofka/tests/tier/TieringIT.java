@@ -112,6 +112,8 @@ class TieringIT {
         return DISKS.map(disks -> options.withData(disks.resolve(nodes.incrementAndGet() + "/data")))
                 .orElseGet(() -> options.withProperty("jofka.log.journal-size", Long.toString(DISK_BYTES / 16)))
                 .withProperty("jofka.tier.interval", "3s")
+                // backups would keep the objects that this test expects to be deleted
+                .withProperty("jofka.backup.interval", "0s")
                 .withProperty("jofka.tier.delete-delay", "1s");
     }
 

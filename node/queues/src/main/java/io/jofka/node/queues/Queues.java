@@ -3,6 +3,7 @@ package io.jofka.node.queues;
 import io.helidon.http.Method;
 import io.jofka.node.groups.Groups;
 import io.jofka.node.queues.coordinator.QueueAdmin;
+import io.jofka.node.queues.coordinator.QueueBackups;
 import io.jofka.node.queues.coordinator.QueueCoordination;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.kafka.ShareApis;
@@ -51,6 +52,7 @@ public final class Queues implements NodeFeature {
 
     private final QueueCoordination coordination;
     private final PushWorkers pushes;
+    private final QueueAdmin admin;
 
     private Queues(FeatureContext node) {
         Platform platform = node.platform();
@@ -63,10 +65,14 @@ public final class Queues implements NodeFeature {
                 node.broker().fetch(),
                 kind -> node.shardedTopic(kind, settings.integer(PARTITIONS)),
                 settings.integer(MAX_OPEN));
-        QueueAdmin admin = new QueueAdmin(platform, coordination, groups.coordinators());
+        this.admin = new QueueAdmin(platform, coordination, groups.coordinators());
         this.pushes = new PushWorkers(platform, admin, destinations);
         groups.shareNamesWith(admin);
         serve(platform, node.extensions(), admin, destinations);
+    }
+
+    public QueueBackups backups() {
+        return new QueueBackups(admin);
     }
 
     /** Registers the operations on queues. */

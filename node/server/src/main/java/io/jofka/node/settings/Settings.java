@@ -1,6 +1,7 @@
 package io.jofka.node.settings;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -61,6 +62,15 @@ public final class Settings {
                 givenAs,
                 Stream.concat(more.stream(), warnings.stream()).distinct().toList(),
                 valueFiles);
+    }
+
+    /** These settings with other values for some keys. */
+    public Settings replacing(Map<String, String> others) {
+        Map<String, String> merged = new HashMap<>(values);
+        merged.putAll(others);
+        Map<String, Supplier<String>> files = new HashMap<>(valueFiles);
+        files.keySet().removeAll(others.keySet());
+        return new Settings(table, merged, brokerConfigs, givenAs, warnings, files);
     }
 
     /** @param files by key, what reads a value from its file */

@@ -4,43 +4,69 @@ import io.jofka.node.broker.replica.BrokerConfig;
 import io.jofka.node.common.NodeContext;
 import io.jofka.node.common.PeriodicThread;
 import io.jofka.node.groups.Groups;
+import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.TierTables;
+import io.jofka.node.queues.Queues;
 import io.jofka.node.server.Extensions;
 import io.jofka.node.server.FeatureContext;
 import io.jofka.node.server.FeatureType;
 import io.jofka.node.server.NodeFeature;
 import io.jofka.node.server.Platform;
+import io.jofka.node.settings.Settings;
+import io.jofka.node.tier.backup.Backups;
+import io.jofka.node.tier.backup.ClientCuts;
+import io.jofka.node.tier.backup.Cuts;
+import io.jofka.node.tier.backup.OwnCluster;
+import io.jofka.node.tier.backup.RetainingStore;
+import io.jofka.node.tier.read.RebuiltManifests;
 import io.jofka.node.tier.read.StoreReads;
-import io.jofka.node.tier.restore.Recovery;
-import io.jofka.node.tier.restore.RecoveryResource;
+import io.jofka.node.tier.restore.Restores;
+import io.jofka.node.tier.restore.SnapshotFolder;
+import io.jofka.node.tier.restore.SourceCopies;
+import io.jofka.node.tier.restore.Sources;
 import io.jofka.node.tier.store.CheckedStore;
+import io.jofka.node.tier.store.LeasedStore;
+import io.jofka.node.tier.store.ObjectStore;
 import io.jofka.node.tier.store.PooledStore;
 import io.jofka.node.tier.upload.UploadSettings;
 import io.jofka.node.tier.upload.Uploader;
+import io.jofka.node.transactions.Transactions;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** Tiered storage. Its threads start once the cluster has a store. */
+/** Tiered storage and backups. Its threads start once the cluster has a store. */
 public final class Tier implements NodeFeature {
     public static final FeatureType TYPE = new FeatureType(TierSettings.ALL, Tier::new);
 
     private static final System.Logger LOGGER = System.getLogger(Tier.class.getName());
     private static final Duration CALL_LIMIT = Duration.ofMinutes(1);
     private static final int TICK_MS = 500;
+    private static final long MIN_LEASE_PERIOD_MS = 1_000;
+    private static final long MAX_LEASE_PERIOD_MS = 10_000;
 
     private final Platform platform;
     private final TierSettings settings;
     private final CheckedStore store;
-    private final Recovery recovery;
+    private final LeasedStore leased;
+    private final SourceCopies copies;
+    private final StoreReads reads;
+    private final Backups backups;
+    private final StoreJobs jobs;
     private final List<PeriodicThread> threads = new ArrayList<>();
     private final ExecutorService uploads = new ThreadPoolExecutor(
             1,
@@ -52,31 +78,72 @@ public final class Tier implements NodeFeature {
             new ThreadPoolExecutor.DiscardPolicy());
     private final AtomicBoolean running = new AtomicBoolean();
 
+    private final AtomicLong savedRevision = new AtomicLong();
+
     private Tier(FeatureContext context) {
         platform = context.platform();
         settings = TierSettings.of(context.settings());
         NodeContext node = platform.node();
+        ObjectStore unchecked = new PooledStore(settings.store(), CALL_LIMIT, node.metrics());
         store = new CheckedStore(
-                new PooledStore(settings.store(), CALL_LIMIT, node.metrics()),
+                unchecked,
                 settings.isFolder(),
                 node,
                 platform.images(),
                 platform.metadata().tables(),
-                Recovery::storedRevision);
-        recovery =
-                new Recovery(platform, context.feature(Groups.class).coordinators(), store, settings.deleteDelayMs());
-        context.extensions().resources(() -> List.of(new RecoveryResource(platform, settings.url(), recovery)));
-        repeat("jofka-tier-check", store::check);
-        StoreReads reads = new StoreReads(
-                store, node, work -> Thread.ofVirtual().name("jofka-tier-read").start(work), settings.cacheBytes());
+                (same, generation) -> new SnapshotFolder(same, generation).revision());
+        leased = new LeasedStore(
+                store,
+                node,
+                platform.images(),
+                Math.clamp(settings.deleteDelayMs() / 4, MIN_LEASE_PERIOD_MS, MAX_LEASE_PERIOD_MS));
+        repeat("jofka-tier-check", () -> {
+            store.check();
+            leased.check();
+        });
+        OwnCluster cluster = new OwnCluster(
+                platform,
+                context.feature(Groups.class).coordinators(),
+                context.feature(Queues.class).backups());
+        Sources sources = sources(context.settings(), unchecked);
+        copies = new SourceCopies(leased, cluster, sources);
+        Executor readers = work -> Thread.ofVirtual().name("jofka-tier-read").start(work);
+        reads = new StoreReads(copies, node, readers, settings.cacheBytes());
+        reads.rebuildWith(new RebuiltManifests(unchecked, readers));
         context.broker().tiering(reads, platform.metadata().remoteCommits());
-        Uploader uploader = uploader(context, reads);
+        Uploader uploader = uploader(context, new RetainingStore(copies, cluster, readers));
         repeat("jofka-tier-tick", uploader::tick);
-        TierMetrics.register(platform, store, recovery, uploader, settings.intervalMs());
-        serve(context.extensions(), new TierReport(platform, settings.url(), store, recovery, uploader));
+        Cuts cuts = new Cuts(cluster, context.feature(Transactions.class).holds());
+        backups = new Backups(cuts, leased, reads::manifest, settings.schedule(context.settings()));
+        Restores restores = new Restores(cluster, leased, sources);
+        context.broker().checkAppends(restores::refusal);
+        jobs = new StoreJobs(platform, leased);
+        TierMetrics.register(platform, leased, jobs, uploader, settings.intervalMs());
+        TierMetrics.register(node.metrics(), backups);
+        serve(context.extensions(), new TierReport(platform, settings.url(), leased, jobs, uploader), cuts, restores);
     }
 
-    private Uploader uploader(FeatureContext context, StoreReads reads) {
+    private Sources sources(Settings all, ObjectStore own) {
+        SequencedMap<String, ObjectStore> stores = new LinkedHashMap<>(Map.of(settings.url(), own));
+        if (!all.text(TierSettings.RESTORE_URL).isEmpty()) {
+            stores.put(
+                    all.text(TierSettings.RESTORE_URL),
+                    new PooledStore(TierSettings.restoreSource(all), CALL_LIMIT, new SimpleMeterRegistry()));
+        }
+        stores.remove("");
+        return new Sources(stores);
+    }
+
+    private void saveRevision() {
+        ClusterImage image = platform.images().current();
+        long revision = image.table(TierTables.POINTERS).revision();
+        if (revision != savedRevision.get()) {
+            new SnapshotFolder(leased, TierTables.generation(image).orElseThrow()).saveRevision(revision);
+            savedRevision.set(revision);
+        }
+    }
+
+    private Uploader uploader(FeatureContext context, ObjectStore retaining) {
         return new Uploader(
                 UploadSettings.of(
                         settings.intervalMs(),
@@ -89,7 +156,7 @@ public final class Tier implements NodeFeature {
                         context.broker()::tieredLeaders,
                         platform.metadata().remoteCommits(),
                         platform.metadata().tables()),
-                store,
+                retaining,
                 reads::manifest,
                 platform.node(),
                 uploads,
@@ -103,13 +170,16 @@ public final class Tier implements NodeFeature {
         }));
     }
 
-    private void serve(Extensions extensions, TierReport report) {
+    private void serve(Extensions extensions, TierReport report, Cuts cuts, Restores restores) {
         platform.net()
                 .serve(
                         TierReport.CALL,
                         (_, _) -> CompletableFuture.completedFuture(report.own().toByteArray()));
         extensions.storeReadiness(report::isReady);
-        extensions.resources(() -> List.of(new TierResource(report)));
+        extensions.resources(() -> {
+            BackupsResource resource = new BackupsResource(platform, new ClientCuts(cuts), backups, restores);
+            return List.of(resource, new TierResource(report, restores, resource));
+        });
     }
 
     @Override
@@ -125,7 +195,9 @@ public final class Tier implements NodeFeature {
         // a node without the setting must report that, and still apply retention
         platform.images().onChange((_, image) -> {
             if ((configured || TierTables.generation(image).isPresent()) && !running.getAndSet(true)) {
-                recovery.start();
+                jobs.repeat("revision", this::saveRevision);
+                jobs.repeat("backup", backups::createIfDue);
+                jobs.repeat("copy", () -> copies.copyAll(reads::manifest));
                 threads.forEach(PeriodicThread::start);
             }
         });
@@ -140,8 +212,10 @@ public final class Tier implements NodeFeature {
 
     @Override
     public void close() {
-        recovery.close();
+        jobs.close();
+        backups.stop();
         threads.forEach(PeriodicThread::close);
         uploads.shutdown();
+        leased.release();
     }
 }

@@ -9,9 +9,9 @@ import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.server.Platform;
+import io.jofka.node.tier.backup.SavedImages;
 import io.jofka.node.tier.proto.StoreReport;
-import io.jofka.node.tier.restore.Recovery;
-import io.jofka.node.tier.store.CheckedStore;
+import io.jofka.node.tier.store.LeasedStore;
 import io.jofka.node.tier.upload.Uploader;
 import java.util.HashSet;
 import java.util.List;
@@ -22,13 +22,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Collects the state of tiered storage from the metadata, the store and all nodes. */
-record TierReport(Platform platform, String url, CheckedStore store, Recovery recovery, Uploader uploader) {
+record TierReport(Platform platform, String url, LeasedStore store, StoreJobs jobs, Uploader uploader) {
     static final Network.Call CALL = new Network.Call("TIER_STATUS", Network.Lane.CONTROL);
     private static final int WAIT_MS = 3_000;
     private static final int MAX_PREFIXES = 1_000;
 
     StoreReport own() {
-        Optional<String> problem = store.problem().or(recovery::problem).or(uploader.status()::problem);
+        Optional<String> problem = store.problem().or(jobs::problem).or(uploader.status()::problem);
         String state = problem.isPresent() ? "failing" : store.isReady() ? "ready" : "checking";
         StoreReport.Builder report = StoreReport.newBuilder()
                 .setState(url.isEmpty() ? "unconfigured" : state)
@@ -75,9 +75,16 @@ record TierReport(Platform platform, String url, CheckedStore store, Recovery re
     private Optional<List<String>> unknownPrefixes(ClusterImage before, String generation) {
         return store.folders("")
                 .thenCombine(store.folders(generation + "/"), (top, own) -> {
-                    Set<String> known = new HashSet<>(List.of(generation + "/", generation + "/cluster/"));
+                    Set<String> known = new HashSet<>(List.of(
+                            generation + "/",
+                            generation + "/cluster/",
+                            generation + "/backups/",
+                            generation + "/chunks/"));
                     for (ClusterImage image : List.of(before, platform.images().current())) {
-                        Recovery.ancestors(image).forEach(ancestor -> known.add(ancestor + "/"));
+                        SavedImages.lineage(image)
+                                .getAncestorsMap()
+                                .keySet()
+                                .forEach(ancestor -> known.add(ancestor + "/"));
                         known.addAll(TierTables.keys(image, TierTables.RETIRED));
                         image.topics()
                                 .forEach(topic ->

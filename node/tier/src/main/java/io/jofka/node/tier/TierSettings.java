@@ -3,6 +3,7 @@ package io.jofka.node.tier;
 import io.jofka.api.TextFiles;
 import io.jofka.node.settings.Setting;
 import io.jofka.node.settings.Settings;
+import io.jofka.node.tier.backup.Backups;
 import io.jofka.node.tier.store.BlockingStore;
 import io.jofka.node.tier.store.Bucket;
 import io.jofka.node.tier.store.FolderStore;
@@ -16,6 +17,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,6 +60,11 @@ public record TierSettings(
     private static final String CACHE = "jofka.tier.cache";
     private static final String UPLOAD_RATE = "jofka.tier.upload-rate";
     private static final String DELETE_DELAY = "jofka.tier.delete-delay";
+    private static final String BACKUP_INTERVAL = "jofka.backup.interval";
+    private static final String BACKUP_KEEP = "jofka.backup.keep";
+    private static final String BACKUP_EXCLUDE = "jofka.backup.exclude";
+    static final String RESTORE_URL = "jofka.restore.url";
+    private static final long MIN_BACKUP_INTERVAL_MS = 1_000;
     private static final Duration SILENCE = Duration.ofSeconds(15);
 
     static final List<Setting> ALL = List.of(
@@ -113,7 +120,31 @@ public record TierSettings(
                     "5m",
                     1,
                     30 * Setting.DAY_MS,
-                    "How long an object stays in the store after it is no longer needed, so that running reads can finish."));
+                    "How long an object stays in the store after it is no longer needed, so that running reads can finish."),
+            Setting.duration(
+                    BACKUP_INTERVAL,
+                    "5m",
+                    0,
+                    365 * Setting.DAY_MS,
+                    "Pause between backups to the store; 0 turns them off. Unless it is set, it is at most `jofka.tier.delete-delay`."),
+            Setting.duration(
+                    BACKUP_KEEP,
+                    "7d",
+                    1,
+                    3650 * Setting.DAY_MS,
+                    "How long backups stay in the store, with the tiered objects that they name."),
+            Setting.text(
+                    BACKUP_EXCLUDE,
+                    "",
+                    "Topics whose records are left out of backups to the store, separated by commas; `*` stands for any text."),
+            Setting.text(
+                    RESTORE_URL,
+                    "",
+                    "A further store from which to restore; it is only read. Its other settings default to those of `jofka.tier`."),
+            Setting.text(ofSource(ENDPOINT), "", "URL of the server of that store."),
+            Setting.text(ofSource(REGION), "", "Region of that store."),
+            Setting.secret(ofSource(ACCESS_KEY), "Access key for that store."),
+            Setting.secret(ofSource(SECRET_KEY), "Secret key for that store."));
 
     /** @throws Settings.BadSettings if they do not describe a store */
     public static TierSettings of(Settings settings) {
@@ -126,9 +157,47 @@ public record TierSettings(
                 settings.number(DELETE_DELAY));
     }
 
+    Backups.Schedule schedule(Settings settings) {
+        long given = settings.number(BACKUP_INTERVAL);
+        boolean isSet = settings.isSet(BACKUP_INTERVAL);
+        return new Backups.Schedule(
+                url.isEmpty() ? 0 : isSet ? given : Math.clamp(deleteDelayMs, MIN_BACKUP_INTERVAL_MS, given),
+                isSet,
+                settings.number(BACKUP_KEEP),
+                Stream.of(settings.text(BACKUP_EXCLUDE).split(",", -1))
+                        .map(String::strip)
+                        .toList());
+    }
+
+    private static String ofSource(String key) {
+        return key.replace("jofka.tier.", "jofka.restore.");
+    }
+
+    static Supplier<BlockingStore> restoreSource(Settings settings) {
+        Map<String, String> replaced = new HashMap<>();
+        Stream.of(URL, ENDPOINT, REGION, ACCESS_KEY, SECRET_KEY)
+                .filter(key -> settings.isSet(ofSource(key)))
+                .forEach(key -> replaced.put(key, settings.text(ofSource(key))));
+        if (replaced.containsKey(ACCESS_KEY)) {
+            replaced.putAll(Map.of(CREDENTIALS, "keys", SESSION_TOKEN, ""));
+        }
+        try {
+            return store(settings.replacing(replaced));
+        } catch (Settings.BadSettings e) {
+            throw new Settings.BadSettings(e.faults().stream()
+                    .map(fault -> fault.replaceAll(
+                            "jofka\\.tier\\.(url|endpoint|region|access-key|secret-key)", "jofka.restore.$1"))
+                    .toList());
+        }
+    }
+
     /** Validates the settings, and names those without effect. */
     public static List<String> warnings(Settings settings) {
         TierSettings tier = of(settings);
+        if (!settings.text(RESTORE_URL).isEmpty()) {
+            var _ = restoreSource(settings);
+            return List.of();
+        }
         if (tier.isFolder()) {
             return Stream.of(
                             ENDPOINT,
@@ -157,7 +226,8 @@ public record TierSettings(
     /** The system properties that the store needs before the node is assembled. */
     public static Map<String, String> systemProperties(Settings settings, Properties current) {
         return settings.text(URL).startsWith("s3:")
-                ? S3Store.systemProperties(!settings.text(ACCESS_KEY).isBlank(), current)
+                        || settings.text(RESTORE_URL).startsWith("s3:")
+                ? S3Store.systemProperties(!settings.text(CREDENTIALS).equals("aws"), current)
                 : Map.of();
     }
 

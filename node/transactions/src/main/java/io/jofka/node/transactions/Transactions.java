@@ -22,6 +22,7 @@ import io.jofka.node.transactions.coordinator.AuditedMarkers;
 import io.jofka.node.transactions.coordinator.AuditedTransactions;
 import io.jofka.node.transactions.coordinator.ClusterCoordinators;
 import io.jofka.node.transactions.coordinator.ClusterTransactions;
+import io.jofka.node.transactions.coordinator.MarkerHolds;
 import io.jofka.node.transactions.coordinator.TransactionCoordination;
 import io.jofka.node.transactions.coordinator.TransactionalProducers;
 import io.jofka.node.transactions.kafka.TransactionApis;
@@ -61,6 +62,10 @@ public final class Transactions implements NodeFeature {
                 node.extensions(),
                 new ClusterCoordinators(groups.coordinators(), coordination.ofCluster()),
                 node.feature(Records.class));
+    }
+
+    public MarkerHolds holds() {
+        return coordination.holds();
     }
 
     /** Kafka's clients connect to the coordinator. */

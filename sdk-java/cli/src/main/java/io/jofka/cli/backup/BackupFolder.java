@@ -28,8 +28,10 @@ import java.util.stream.Stream;
  * thread-safe.
  */
 public final class BackupFolder {
-    /** Format 3 adds queues, and 4 schemas. A backup has the lowest format that holds its content, so that earlier versions can restore it. */
-    static final int FORMAT = 4;
+    /** Format 3 adds queues, 4 schemas, and 5 the open records of queues. A backup has the lowest format that holds its content, so that earlier versions can restore it. */
+    static final int FORMAT = 5;
+
+    static final int WITH_SCHEMAS = 4;
 
     static final int WITHOUT_SCHEMAS = 3;
     private static final String MANIFEST = "backup.json";

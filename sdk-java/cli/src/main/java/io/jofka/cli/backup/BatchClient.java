@@ -1,5 +1,7 @@
 package io.jofka.cli.backup;
 
+import io.jofka.api.batch.BatchSequence;
+import io.jofka.api.batch.CutReader;
 import io.jofka.api.fault.Problem;
 import io.jofka.api.model.FetchPosition;
 import io.jofka.api.model.PartitionOffset;
@@ -11,6 +13,7 @@ import io.jofka.sdk.http.HttpRequest;
 import io.jofka.sdk.http.Nodes;
 import io.jofka.sdk.json.Json;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -35,8 +38,27 @@ final class BatchClient {
         this.timeout = timeout;
     }
 
-    Duration timeout() {
-        return timeout;
+    /** Reads from an offset at which the partition has had records. */
+    CutReader.Page page(String topic, int partition, long offset, boolean committed) throws IOException {
+        long end = System.nanoTime() + timeout.toNanos();
+        try {
+            do {
+                FetchedPartition part = read(topic, partition, offset, committed);
+                if (part.logStart() > offset && part.problem().isPresent()) {
+                    return new CutReader.Page(List.of(), part.logStart(), true);
+                }
+                check(topic, partition, part);
+                if (part.nextOffset() > offset) {
+                    return new CutReader.Page(
+                            BatchSequence.of(part.bytes(), CutReader.ANY_SIZE), part.nextOffset(), false);
+                }
+            } while (System.nanoTime() - end < 0);
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("The backup was interrupted.");
+        }
+        throw new IOException(
+                "Partition " + topic + "-" + partition + " no longer has records at offset " + offset + ".");
     }
 
     /**
@@ -81,8 +103,8 @@ final class BatchClient {
         }
     }
 
-    /** Reads committed batches from this offset on, and waits briefly if there are none. The problem, if there is one, is not temporary. */
-    FetchedPartition read(String topic, int partition, long offset) throws InterruptedException {
+    /** Reads batches from this offset on, and waits briefly if there are none. The problem, if there is one, is not temporary. */
+    FetchedPartition read(String topic, int partition, long offset, boolean committed) throws InterruptedException {
         HttpRequest request = HttpRequest.of("POST", "/api/v1/records/fetch")
                 .json(Map.of(
                         "positions",
@@ -92,7 +114,7 @@ final class BatchClient {
                         "waitMs",
                         PAUSE_MS,
                         "isolation",
-                        "readCommitted"))
+                        committed ? "readCommitted" : "readUncommitted"))
                 .header("Accept", "application/vnd.jofka.partition-batches")
                 .asRepeatable();
         long end = System.nanoTime() + timeout.toNanos();

@@ -1,8 +1,10 @@
 package io.jofka.cli.backup;
 
+import io.jofka.api.batch.CutReader;
 import io.jofka.api.fault.Fault;
+import io.jofka.api.model.BackupCut;
+import io.jofka.api.model.CutPartition;
 import io.jofka.api.model.FetchPosition;
-import io.jofka.api.model.Group;
 import io.jofka.api.model.Topic;
 import io.jofka.cli.backup.Manifest.SavedGroup;
 import io.jofka.sdk.admin.Admin;
@@ -12,15 +14,15 @@ import io.jofka.sdk.http.Nodes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** Saves topics with their records and configurations, the committed offsets of groups, schemas, and users, ACLs and quotas. Use it once. */
 public final class ClusterBackup {
@@ -31,7 +33,6 @@ public final class ClusterBackup {
     private final RegistryReader registry;
     private final ProgressListener progress;
     private final List<String> notes = new ArrayList<>();
-    private long records;
 
     /** @param timeout how long to wait for a partition that cannot be read now */
     public ClusterBackup(Admin admin, Nodes nodes, Duration timeout, ProgressListener progress) {
@@ -42,13 +43,14 @@ public final class ClusterBackup {
     }
 
     /** Writes the backup to a new or empty folder. Throws if it cannot be complete. */
-    public BackupResult write(Path folder, TopicSelection selection, boolean withAccess)
-            throws IOException, InterruptedException {
+    public BackupResult write(Path folder, TopicSelection selection, boolean withAccess) throws IOException {
+        if (batches.probe(HttpRequest.get("/api/v1/backups/status"))
+                .filter(refusal -> refusal.is(Fault.NOT_FOUND))
+                .isPresent()) {
+            throw new IOException("The cluster runs an earlier version. Back it up with the jofka of that version.");
+        }
         checkVisibility(selection);
         Optional<SavedAccess> access = withAccess && selection.isAll() ? Optional.of(access()) : Optional.empty();
-        // first, so that every record that a group has processed is in the backup
-        List<SavedGroup> groups = groups();
-        List<Manifest.SavedQueue> queues = QueueRestore.save(admin, selection, notes);
         List<Topic> all = admin.topics().list().stream()
                 .filter(topic -> !topic.internal())
                 .toList();
@@ -56,22 +58,29 @@ public final class ClusterBackup {
         BackupFolder files = BackupFolder.create(folder);
         List<TopicBackup> topics = all.stream()
                 .filter(topic -> selection.test(topic.name()))
-                .map(topic -> new TopicBackup(admin, batches, topic, files))
+                .map(topic -> new TopicBackup(admin, topic, files))
                 .toList();
-        copy(topics);
+        BackupCut cut = copy(topics);
+        List<Manifest.SavedQueue> queues = QueueRestore.save(admin, cut.queues(), notes);
+        boolean hasOpenRecords = queues.stream().anyMatch(queue -> queue.open() != null);
         List<Manifest.SavedTopic> copied =
                 topics.stream().map(TopicBackup::saved).toList();
         // last, so that it has the schema of every saved record
         boolean hasSchemas = saveSchemas(files, selection, copied);
+        if (hasOpenRecords && !hasSchemas) {
+            files.writeSchemas(SavedRegistry.EMPTY);
+        }
         if (access.isPresent()) {
             files.writeAccess(access.get());
             access.filter(saved -> !saved.isEmpty()).ifPresent(saved -> notes.add("Saved " + saved.summary() + "."));
         }
         Manifest manifest = new Manifest(
-                        hasSchemas ? BackupFolder.FORMAT : BackupFolder.WITHOUT_SCHEMAS,
-                        Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
+                        hasOpenRecords
+                                ? BackupFolder.FORMAT
+                                : hasSchemas ? BackupFolder.WITH_SCHEMAS : BackupFolder.WITHOUT_SCHEMAS,
+                        cut.createdAt().truncatedTo(ChronoUnit.SECONDS).toString(),
                         copied,
-                        groups,
+                        groups(cut),
                         queues)
                 .select(selection);
         files.finish(manifest);
@@ -117,12 +126,7 @@ public final class ClusterBackup {
         for (String list : selection.isAll() ? List.of("topics", "groups", "queues") : List.of("groups")) {
             ProblemException refusal = batches.probe(HttpRequest.get("/api/v1/" + list + "?limit=1&complete=true"))
                     .orElse(null);
-            if (refusal == null
-                    || (list.equals("queues") && refusal.is(Fault.NOT_FOUND))
-                    || (refusal.is(Fault.INVALID_PARAMETER)
-                            && selection.isAll()
-                            && admin.acls().list().isEmpty())) {
-                // a node of an earlier version cannot tell, but without ACLs it shows everything or nothing
+            if (refusal == null) {
                 continue;
             }
             if (selection.isAll()) {
@@ -146,102 +150,51 @@ public final class ClusterBackup {
         }
     }
 
-    private List<SavedGroup> groups() {
-        List<SavedGroup> groups = new ArrayList<>();
-        for (Group group : admin.groups().list()) {
-            try {
-                groups.add(new SavedGroup(
-                        group.name(),
-                        admin.groups().offsets(group.name()).stream()
-                                .map(one -> new FetchPosition(one.topic(), one.partition(), one.offset()))
-                                .toList()));
-            } catch (ProblemException e) {
-                if (!e.is(Fault.GROUP_ID_NOT_FOUND)) {
-                    throw e;
-                }
-                // deleted since it was listed
-            }
-        }
-        return groups;
-    }
-
-    /**
-     * The tasks of stream processing must be saved as of one instant. A first pass copies nearly everything, so that the
-     * second one, which leaves out later commits, is over before compaction or deletion gets in its way.
-     */
-    private void copy(List<TopicBackup> topics) throws IOException, InterruptedException {
-        Set<String> states = topics.stream()
-                .filter(TopicBackup::isState)
-                .map(topic -> topic.topic().name())
-                .collect(Collectors.toSet());
-        // without transactions, a state must be older than what it has read and written; repartition topics are newer
-        // than their inputs
-        List<TopicBackup> order = topics.stream()
-                .sorted(Comparator.comparing((TopicBackup topic) -> !topic.isState())
-                        .thenComparingLong(topic -> -topic.topic().createdIndex()))
+    private static List<SavedGroup> groups(BackupCut cut) {
+        Map<String, List<FetchPosition>> offsets = new TreeMap<>();
+        cut.groups()
+                .forEach(one -> offsets.computeIfAbsent(one.name(), first -> new ArrayList<>())
+                        .add(new FetchPosition(one.topic(), one.partition(), one.offset())));
+        return offsets.entrySet().stream()
+                .map(group -> new SavedGroup(group.getKey(), group.getValue()))
                 .toList();
-        topics.stream().filter(TopicBackup::isState).forEach(state -> checkTasks(state.topic()));
-        for (int attempt = 1; ; attempt++) {
-            pass(order, TaskCommits.NONE);
-            if (states.isEmpty() || lastPass(order, states)) {
-                break;
-            }
-            if (attempt == ATTEMPTS) {
-                throw new IOException("The stream-processing applications with the states " + new TreeSet<>(states)
-                        + " change too fast to be saved as of one instant. Stop them, or repeat the backup.");
-            }
-            order.forEach(topic -> topic.partitions().forEach(PartitionBackup::reset));
-        }
-        for (TopicBackup topic : topics) {
-            long missed = topic.partitions().stream()
-                    .mapToLong(PartitionBackup::missed)
-                    .sum();
-            if (missed > 0 && !isOfApplication(topic, states)) {
-                notes.add(missed + " offsets of " + topic.topic().name()
-                        + " were deleted before the backup had read them.");
-            }
-        }
     }
 
-    /** The list of transactions would leave out the tasks that the user may not describe. */
-    private void checkTasks(Topic state) {
-        for (int task = 0; task < state.partitions(); task++) {
-            try {
-                admin.transactions().get(state.name() + "-" + task);
-            } catch (ProblemException e) {
-                if (!e.is(Fault.TRANSACTIONAL_ID_NOT_FOUND)) {
-                    throw e;
+    /** If records of a cut are deleted before they are read, it continues up to a later one, which takes far less time. */
+    private BackupCut copy(List<TopicBackup> topics) throws IOException {
+        Map<String, TopicBackup> byName = new TreeMap<>();
+        topics.forEach(topic -> byName.put(topic.topic().name(), topic));
+        List<String> compacted = topics.stream()
+                .filter(TopicBackup::isCompacted)
+                .map(topic -> topic.topic().name())
+                .toList();
+        Set<String> overtaken = new TreeSet<>();
+        try (CompactionPin pin = new CompactionPin(admin.backups(), compacted)) {
+            for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+                BackupCut cut = admin.backups().cut(List.copyOf(byName.keySet()));
+                overtaken.clear();
+                long records = 0;
+                for (CutPartition one : cut.partitions()) {
+                    PartitionBackup partition =
+                            Objects.requireNonNull(byName.get(one.topic())).partition(one.partition());
+                    long earlier = records;
+                    CutReader.Source source = (offset, committed) -> {
+                        progress.copied(one.topic(), earlier + partition.saved().records());
+                        CutReader.Page page = batches.page(one.topic(), one.partition(), offset, committed);
+                        pin.renew();
+                        return page;
+                    };
+                    if (!partition.copy(one, source)) {
+                        overtaken.add(one.topic());
+                    }
+                    records += partition.saved().records();
+                }
+                if (overtaken.isEmpty()) {
+                    return cut;
                 }
             }
         }
-    }
-
-    /** Returns whether the result is consistent. */
-    private boolean lastPass(List<TopicBackup> topics, Set<String> states) throws IOException, InterruptedException {
-        topics.forEach(topic -> topic.partitions().forEach(PartitionBackup::mark));
-        TaskCommits commits = TaskCommits.now(admin, states);
-        pass(topics, commits);
-        return commits.epochs()
-                        .keySet()
-                        .containsAll(TaskCommits.list(admin, states).epochs().keySet())
-                && topics.stream()
-                        .filter(topic -> isOfApplication(topic, states))
-                        .noneMatch(topic -> topic.partitions().stream()
-                                .anyMatch(partition -> partition.hasMissedRecords()
-                                        || (topic.isState() && partition.mayLackCompactedRecords())));
-    }
-
-    private static boolean isOfApplication(TopicBackup topic, Set<String> states) {
-        return states.stream()
-                .anyMatch(state -> topic.topic().name().startsWith(state.substring(0, state.lastIndexOf('.') + 1)));
-    }
-
-    private void pass(List<TopicBackup> topics, TaskCommits commits) throws IOException, InterruptedException {
-        for (TopicBackup topic : topics) {
-            topic.copy(commits, count -> {
-                records += count;
-                progress.copied(topic.topic().name(), records);
-            });
-        }
+        throw new IOException("The records of " + overtaken
+                + " are deleted faster than they can be saved. Raise their retention, or leave them out with --topic.");
     }
 }

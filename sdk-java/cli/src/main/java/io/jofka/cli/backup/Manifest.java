@@ -1,6 +1,7 @@
 package io.jofka.cli.backup;
 
 import io.jofka.api.model.FetchPosition;
+import io.jofka.api.model.OpenRecordsPage;
 import io.jofka.api.model.RecordAddress;
 import java.util.List;
 import java.util.Map;
@@ -45,8 +46,12 @@ public record Manifest(
     /** The committed offsets of a group. */
     public record SavedGroup(String name, List<FetchPosition> offsets) {}
 
-    /** A queue with the lowest offset of each partition that is neither done nor dead. */
-    public record SavedQueue(String name, Map<String, String> configs, List<RecordAddress> offsets) {}
+    /** A queue whose records before the offsets are done, except for the open ones, which are null before format 5. */
+    public record SavedQueue(
+            String name,
+            Map<String, String> configs,
+            List<RecordAddress> offsets,
+            @Nullable List<OpenRecordsPage> open) {}
 
     /** Number of records in all topics. */
     public long records() {
@@ -67,7 +72,8 @@ public record Manifest(
                         queue.configs(),
                         queue.offsets().stream()
                                 .filter(offset -> names.contains(offset.topic()))
-                                .toList()))
+                                .toList(),
+                        queue.open()))
                 .filter(queue -> !queue.offsets().isEmpty())
                 .toList();
         // earlier versions can restore a backup without queues

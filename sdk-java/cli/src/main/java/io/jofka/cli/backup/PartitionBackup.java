@@ -2,177 +2,100 @@ package io.jofka.cli.backup;
 
 import io.jofka.api.batch.BatchHeader;
 import io.jofka.api.batch.BatchReader;
-import io.jofka.api.batch.BatchSequence;
-import io.jofka.api.fault.Fault;
-import io.jofka.api.model.PartitionProducer;
+import io.jofka.api.batch.CutReader;
+import io.jofka.api.model.CutPartition;
 import io.jofka.cli.backup.Manifest.SavedPartition;
-import io.jofka.sdk.admin.Admin;
-import io.jofka.sdk.consume.FetchedPartition;
-import io.jofka.sdk.error.ProblemException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Objects;
-import java.util.Set;
-import java.util.function.LongConsumer;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
+import java.util.List;
 
-/** Copies the committed batches of one partition, in one pass or several. Not thread-safe. */
+/** Copies the committed batches of one partition up to a cut, and can continue up to a later one. Not thread-safe. */
 final class PartitionBackup {
-    private final Admin admin;
-    private final BatchClient batches;
-    private final String topic;
-    private final int partition;
-    private final boolean isCompacted;
+    private static final int BUFFER_BYTES = 1 << 20;
+
     private final BatchFile file;
+    private final BatchFile.Mark empty;
+    private final List<ByteBuffer> unwritten = new ArrayList<>();
+    private int unwrittenBytes;
     private long start;
-    private long next;
+    private long end;
     private long records;
     private int largestBatch;
-    /** Offsets that were deleted between those that are saved. */
-    private long missed;
-    /** The first offset that was left out because its commit is too late. */
-    private long firstExcluded = Long.MAX_VALUE;
+    /** What later cuts have too. */
+    private Stable stable;
 
-    private @Nullable Mark mark;
+    private record Stable(BatchFile.Mark file, long offset, long records) {}
 
-    private record Mark(BatchFile.Mark file, long start, long next, long records, long missed) {}
-
-    PartitionBackup(
-            Admin admin, BatchClient batches, String topic, int partition, boolean isCompacted, BatchFile file) {
-        this.admin = admin;
-        this.batches = batches;
-        this.topic = topic;
-        this.partition = partition;
-        this.isCompacted = isCompacted;
+    PartitionBackup(BatchFile file) {
         this.file = file;
+        this.empty = file.mark();
+        this.stable = new Stable(empty, 0, 0);
     }
 
     SavedPartition saved() {
-        return new SavedPartition(start, next, records);
+        return new SavedPartition(start, end, records);
     }
 
     int largestBatch() {
         return largestBatch;
     }
 
-    long missed() {
-        return missed;
-    }
-
-    /** Remembers what is saved now, for {@link #reset}. */
-    void mark() {
-        mark = new Mark(file.mark(), start, next, records, missed);
-    }
-
-    void reset() {
-        Mark to = Objects.requireNonNull(mark);
-        file.reset(to.file());
-        start = to.start();
-        next = to.next();
-        records = to.records();
-        missed = to.missed();
-        firstExcluded = Long.MAX_VALUE;
-    }
-
-    /** Whether records were deleted before they were read, since the mark. */
-    boolean hasMissedRecords() {
-        return mark != null && (missed > mark.missed() || start > mark.start());
-    }
-
-    /** Whether a record that was left out may have replaced one that belongs in the backup. */
-    boolean mayLackCompactedRecords() {
-        return firstExcluded != Long.MAX_VALUE
-                && admin.topics().segments(topic, partition).stream()
-                        .anyMatch(segment -> segment.baseOffset() > firstExcluded);
-    }
-
-    /**
-     * Continues up to {@code end} at least, and waits for the transactions before it. A compacted partition is read up to
-     * the end of the last response, since later records may have replaced earlier ones meanwhile.
-     *
-     * @param copied called with the number of records of each response
-     */
-    void copy(long end, TaskCommits commits, LongConsumer copied) throws IOException, InterruptedException {
-        long movedNanos = System.nanoTime();
-        for (long until = end; next < until; ) {
-            FetchedPartition part = batches.read(topic, partition, next);
-            if (part.logStart() > next
-                    && part.problem()
-                            .filter(why -> why.code().equals(Fault.OFFSET_OUT_OF_RANGE.name()))
-                            .isPresent()) {
-                skipTo(part.logStart());
-                continue;
+    /** Returns false if records of the cut were deleted before they were read. */
+    boolean copy(CutPartition cut, CutReader.Source source) throws IOException {
+        if (cut.startOffset() > stable.offset() || cut.stableOffset() < stable.offset()) {
+            startAt(cut.startOffset());
+        }
+        file.reset(stable.file());
+        records = stable.records();
+        CutReader reader = new CutReader((offset, committed) -> {
+            CutReader.Page page = source.read(offset, committed);
+            if (page.isDeleted()) {
+                startAt(page.nextOffset());
             }
-            BatchClient.check(topic, partition, part);
-            if (part.nextOffset() > next) {
-                copied.accept(write(part.bytes(), commits));
-                next = part.nextOffset();
-                movedNanos = System.nanoTime();
-            } else if (System.nanoTime() - movedNanos > batches.timeout().toNanos()) {
-                throw new IOException(stalled(part, until));
-            }
-            until = isCompacted ? Math.max(until, part.lastStable()) : until;
+            return page;
+        });
+        reader.readStable(stable.offset(), cut.stableOffset(), this::add);
+        write();
+        stable = new Stable(file.mark(), Math.max(start, cut.stableOffset()), records);
+        reader.readUnstable(cut.stableOffset(), cut.endOffset(), this::add);
+        write();
+        end = cut.endOffset();
+        return !reader.hasMissedRecords();
+    }
+
+    private void startAt(long offset) throws IOException {
+        write();
+        file.reset(empty);
+        start = offset;
+        records = 0;
+        stable = new Stable(empty, offset, 0);
+    }
+
+    private void add(BatchReader batch) throws IOException {
+        BatchHeader header = batch.header();
+        largestBatch = Math.max(largestBatch, header.sizeBytes());
+        // the first batch may begin before the first offset
+        records += header.baseOffset() >= start
+                ? header.recordCount()
+                : batch.toList().stream()
+                        .filter(record -> record.offset() >= start)
+                        .count();
+        // a copy, since the batch would keep its whole response in memory
+        unwritten.add(ByteBuffer.allocate(header.sizeBytes()).put(batch.bytes()).flip());
+        unwrittenBytes += header.sizeBytes();
+        if (unwrittenBytes >= BUFFER_BYTES) {
+            write();
         }
     }
 
-    private void skipTo(long logStart) {
-        if (records == 0) {
-            start = logStart;
-        } else {
-            missed += logStart - next;
+    private void write() throws IOException {
+        if (unwrittenBytes > 0) {
+            ByteBuffer all = ByteBuffer.allocate(unwrittenBytes);
+            unwritten.forEach(all::put);
+            file.append(all.flip());
         }
-        next = logStart;
-    }
-
-    private long write(ByteBuffer bytes, TaskCommits commits) throws IOException {
-        long before = records;
-        int from = bytes.position();
-        int at = from;
-        for (BatchReader batch : BatchSequence.of(bytes, SavedLog.ANY_SIZE)) {
-            BatchHeader header = batch.header();
-            if (commits.excludes(header) && !header.isControl()) {
-                file.append(bytes.slice(from, at - from));
-                from = at + header.sizeBytes();
-                firstExcluded = Math.min(firstExcluded, header.baseOffset());
-            } else if (!header.isControl()) {
-                largestBatch = Math.max(largestBatch, header.sizeBytes());
-                // the first batch may begin before the first offset
-                records += header.baseOffset() >= start
-                        ? header.recordCount()
-                        : batch.toList().stream()
-                                .filter(record -> record.offset() >= start)
-                                .count();
-            }
-            at += header.sizeBytes();
-        }
-        file.append(bytes.slice(from, at - from));
-        return records - before;
-    }
-
-    private String stalled(FetchedPartition part, long end) {
-        String name = topic + "-" + partition;
-        if (part.lastStable() >= part.highWatermark()) {
-            return "Partition " + name + " has no records at offset " + next + ", although it ends at " + end + ".";
-        }
-        return "The records of " + name + " from offset " + next + " on are behind " + openTransaction()
-                + ", which has not ended within " + batches.timeout().toSeconds()
-                + " s. Raise --timeout, or end it with 'jofka transaction abort'.";
-    }
-
-    private String openTransaction() {
-        try {
-            Set<Long> producers = admin.topics().producers(topic, partition).stream()
-                    .filter(one -> Objects.requireNonNullElse(one.openTransactionStartOffset(), Long.MAX_VALUE) <= next)
-                    .map(PartitionProducer::producerId)
-                    .collect(Collectors.toSet());
-            return admin.transactions().list().stream()
-                    .filter(one -> producers.contains(one.producerId()))
-                    .findFirst()
-                    .map(one -> "the open transaction of '" + one.transaction() + "'")
-                    .orElse("an open transaction of the producer " + producers);
-        } catch (ProblemException notAllowed) {
-            return "an open transaction";
-        }
+        unwritten.clear();
+        unwrittenBytes = 0;
     }
 }

@@ -1,8 +1,9 @@
 package io.jofka.cli.backup;
 
-import io.jofka.api.batch.BatchHeader;
+import io.jofka.api.batch.BatchAppender;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.BatchSequence;
+import io.jofka.api.batch.CutReader;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.cli.backup.Manifest.SavedPartition;
 import io.jofka.cli.backup.Manifest.SavedTopic;
@@ -16,8 +17,6 @@ import java.util.function.LongConsumer;
 
 /** Restores one partition with its offsets, and continues where an earlier attempt stopped. Not thread-safe. */
 final class PartitionRestore {
-    /** Smaller batches are combined. */
-    private static final int LARGE = 64 << 10;
 
     private final BatchClient client;
     private final BackupFolder files;
@@ -53,9 +52,9 @@ final class PartitionRestore {
                 return false;
             }
             for (long next = start; next < end; ) {
-                FetchedPartition part = client.read(topic, partition, next);
+                FetchedPartition part = client.read(topic, partition, next, true);
                 BatchClient.check(topic, partition, part);
-                for (BatchReader batch : BatchSequence.of(part.bytes(), SavedLog.ANY_SIZE)) {
+                for (BatchReader batch : BatchSequence.of(part.bytes(), CutReader.ANY_SIZE)) {
                     for (LogRecord record : batch.header().isControl() ? List.<LogRecord>of() : batch) {
                         if (record.offset() < next) {
                             continue;
@@ -118,34 +117,12 @@ final class PartitionRestore {
         try (SavedLog log = files.readLog(savedTopic, partition)) {
             for (BatchReader batch = log.next(); batch != null; batch = log.next()) {
                 if (!batch.header().isControl()) {
-                    append(batch, appender);
+                    appender.append(batch);
                     copied.accept(batch.header().recordCount());
                 }
             }
         }
         appender.skipTo(saved.endOffset());
         appender.flush();
-    }
-
-    private static void append(BatchReader batch, BatchAppender appender) throws IOException {
-        BatchHeader header = batch.header();
-        if (header.baseOffset() >= appender.next() && canBeSentAsItIs(header)) {
-            appender.append(batch);
-        } else if (header.nextOffset() > appender.next()) {
-            for (LogRecord record : batch) {
-                if (record.offset() >= appender.next()) {
-                    appender.append(record, header.compression());
-                }
-            }
-        }
-    }
-
-    /** Whether the cluster accepts the batch as it is, and it is worth a request of its own. */
-    private static boolean canBeSentAsItIs(BatchHeader header) {
-        return header.sizeBytes() >= LARGE
-                && header.recordCount() == header.lastOffsetDelta() + 1
-                && !header.isLogAppendTime()
-                && !header.isTransactional()
-                && !header.hasDeleteHorizon();
     }
 }

@@ -1,8 +1,9 @@
 package io.jofka.cli.backup;
 
 import io.jofka.api.fault.Fault;
+import io.jofka.api.model.CutPosition;
+import io.jofka.api.model.OpenRecordsPage;
 import io.jofka.api.model.QueueInfo;
-import io.jofka.api.model.QueuePartition;
 import io.jofka.api.model.QueueReset;
 import io.jofka.api.model.QueueSpec;
 import io.jofka.api.model.RecordAddress;
@@ -12,15 +13,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Saves a queue, and creates it again where its first unfinished records are. Later records are delivered again. */
+/** Saves a queue, and creates it again with its positions and open records. */
 record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> existing) {
     /** No worker gets records before the offsets are set. The odd time tells this pause from that of an operator. */
     private static final Map<String, String> UNFINISHED =
@@ -29,47 +28,29 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
     private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
     private static final int MAX_OFFSETS = 1_000;
 
-    /** Returns the queues that the user may describe, and notes what of them is left out. */
-    static List<Manifest.SavedQueue> save(Admin admin, Predicate<String> isSaved, List<String> notes) {
+    /** Adds their configurations to the queues of a cut, and notes what of them is left out. */
+    static List<Manifest.SavedQueue> save(Admin admin, List<CutPosition> cut, List<String> notes) {
         List<Manifest.SavedQueue> saved = new ArrayList<>();
-        for (QueueInfo listed : orElse(admin.queues()::list, Fault.NOT_FOUND, List.<QueueInfo>of())) {
-            orElse(
-                            () -> Optional.of(admin.queues().get(listed.name())),
-                            Fault.UNKNOWN_QUEUE,
-                            Optional.<QueueInfo>empty())
-                    .filter(queue -> queue.topics().stream().anyMatch(isSaved))
-                    .ifPresent(queue -> {
-                        List<QueuePartition> partitions = Objects.requireNonNullElse(queue.partitions(), List.of());
-                        saved.add(new Manifest.SavedQueue(
-                                queue.name(),
-                                queue.configs(),
-                                partitions.stream()
-                                        .map(one -> new RecordAddress(one.topic(), one.partition(), one.startOffset()))
-                                        .toList()));
-                        if (queue.dead() + queue.dying() > 0) {
-                            notes.add(
-                                    "Queue " + queue.name()
-                                            + " has dead records. They are saved with their topics, but cannot be redriven after a restore.");
-                        }
-                        if (queue.push() != null) {
-                            notes.add("The push of queue " + queue.name()
-                                    + " is not saved: set it again after a restore.");
-                        }
-                    });
+        Map<String, List<CutPosition>> byName = cut.stream().collect(Collectors.groupingBy(CutPosition::name));
+        for (QueueInfo queue :
+                byName.isEmpty() ? List.<QueueInfo>of() : admin.queues().list()) {
+            List<CutPosition> positions = byName.getOrDefault(queue.name(), List.of());
+            List<OpenRecordsPage> open = positions.stream()
+                    .flatMap(one ->
+                            one.open().stream().map(page -> new OpenRecordsPage(one.topic(), one.partition(), page)))
+                    .toList();
+            saved.add(new Manifest.SavedQueue(
+                    queue.name(),
+                    queue.configs(),
+                    positions.stream()
+                            .map(one -> new RecordAddress(one.topic(), one.partition(), one.offset()))
+                            .toList(),
+                    open.isEmpty() ? null : open));
+            if (!positions.isEmpty() && queue.push() != null) {
+                notes.add("The push of queue " + queue.name() + " is not saved: set it again after a restore.");
+            }
         }
         return saved;
-    }
-
-    /** @param absent what an earlier version responds, or what follows a deletion */
-    private static <T> T orElse(Supplier<T> call, Fault absent, T otherwise) {
-        try {
-            return call.get();
-        } catch (ProblemException e) {
-            if (!e.is(absent)) {
-                throw e;
-            }
-            return otherwise;
-        }
     }
 
     /**
@@ -100,7 +81,12 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
         if (existing.isEmpty() && isConsumerGroup(admin, name)) {
             obstacles.add("Queue " + name + " has the name of a consumer group. Delete that, or add --no-groups.");
         }
-        return new QueueRestore(admin, new Manifest.SavedQueue(name, configs, offsets), existing);
+        List<OpenRecordsPage> open = Stream.ofNullable(saved.open())
+                .flatMap(List::stream)
+                .map(page -> new OpenRecordsPage(prefix + page.topic(), page.partition(), page.open()))
+                .filter(page -> offsets.stream().anyMatch(one -> one.topic().equals(page.topic())))
+                .toList();
+        return new QueueRestore(admin, new Manifest.SavedQueue(name, configs, offsets, open), existing);
     }
 
     /** Sends invalid requests, whose rights are checked first. */
@@ -149,6 +135,8 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
         configs.remove(DEAD_LETTER_TOPIC);
         Map<String, @Nullable Object> paused = new HashMap<>(configs);
         paused.putAll(UNFINISHED);
+        // records that wait for their dead-letter topic would be dropped without one
+        paused.put("queue.keep.dead", "true");
         setOffsets(List.of(), paused);
         try {
             admin.queues().set(queue.name(), new QueueSpec(null, new HashMap<>(queue.configs())));
@@ -177,5 +165,8 @@ record QueueRestore(Admin admin, Manifest.SavedQueue queue, Optional<QueueInfo> 
                             queue.name(),
                             new QueueReset(null, offsets.subList(from, Math.min(offsets.size(), from + MAX_OFFSETS))));
         }
+        Stream.ofNullable(queue.open())
+                .flatMap(List::stream)
+                .forEach(page -> admin.backups().restoreOpenRecords(queue.name(), page));
     }
 }

@@ -2,7 +2,7 @@ package io.jofka.cli.backup;
 
 import io.jofka.api.batch.BatchFields;
 import io.jofka.api.batch.BatchReader;
-import io.jofka.api.batch.InflationLimits;
+import io.jofka.api.batch.CutReader;
 import io.jofka.api.batch.LogRecord;
 import java.io.EOFException;
 import java.io.IOException;
@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
 final class SavedLog implements AutoCloseable {
     /** Bytes that contain the size of a batch. */
     private static final int HEAD = BatchFields.LENGTH + Integer.BYTES;
-
-    /** The node has checked these batches when they were produced. */
-    static final InflationLimits ANY_SIZE = new InflationLimits(Integer.MAX_VALUE - 8, Integer.MAX_VALUE);
 
     private final InputStream in;
     private Iterator<LogRecord> records = Collections.emptyIterator();
@@ -43,7 +40,7 @@ final class SavedLog implements AutoCloseable {
         if (in.readNBytes(batch, HEAD, size - HEAD) < size - HEAD) {
             throw new EOFException("A file of the backup ends within a record batch.");
         }
-        return BatchReader.of(ByteBuffer.wrap(batch), 0, ANY_SIZE);
+        return BatchReader.of(ByteBuffer.wrap(batch), 0, CutReader.ANY_SIZE);
     }
 
     /** Returns the next record that has at least this offset; null after the last one. Do not mix with {@link #next}. */

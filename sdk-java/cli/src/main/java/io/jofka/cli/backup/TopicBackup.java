@@ -4,12 +4,10 @@ import io.jofka.api.model.Topic;
 import io.jofka.cli.backup.Manifest.SavedTopic;
 import io.jofka.sdk.admin.Admin;
 import io.jofka.sdk.admin.TopicAdmin;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.LongConsumer;
 
 /** Copies one topic. Not thread-safe. */
 final class TopicBackup {
@@ -24,18 +22,14 @@ final class TopicBackup {
             "message.timestamp.type");
 
     private final Topic topic;
-    private final BatchClient batches;
+    private final BackupFolder files;
     private final Map<String, String> effective;
     private final List<PartitionBackup> partitions = new ArrayList<>();
 
-    TopicBackup(Admin admin, BatchClient batches, Topic topic, BackupFolder files) {
+    TopicBackup(Admin admin, Topic topic, BackupFolder files) {
         this.topic = topic;
-        this.batches = batches;
+        this.files = files;
         this.effective = effectiveConfigs(admin.topics(), topic.name());
-        for (int i = 0; i < topic.partitions(); i++) {
-            partitions.add(
-                    new PartitionBackup(admin, batches, topic.name(), i, isCompacted(), files.newLog(topic.name(), i)));
-        }
         effective.keySet().retainAll(RETAINING);
     }
 
@@ -49,25 +43,15 @@ final class TopicBackup {
         return topic;
     }
 
-    List<PartitionBackup> partitions() {
-        return partitions;
-    }
-
-    private boolean isCompacted() {
-        return effective.getOrDefault("cleanup.policy", "").contains("compact");
-    }
-
-    /** Whether it is the state topic of a stream-processing application. */
-    boolean isState() {
-        return topic.name().endsWith(".state") && isCompacted();
-    }
-
-    /** Continues up to the high watermarks that the partitions have now. */
-    void copy(TaskCommits commits, LongConsumer copied) throws IOException, InterruptedException {
-        Map<Integer, Long> ends = batches.offsets(topic.name(), "latest");
-        for (int i = 0; i < partitions.size(); i++) {
-            partitions.get(i).copy(ends.getOrDefault(i, 0L), commits, copied);
+    PartitionBackup partition(int number) {
+        while (partitions.size() <= number) {
+            partitions.add(new PartitionBackup(files.newLog(topic.name(), partitions.size())));
         }
+        return partitions.get(number);
+    }
+
+    boolean isCompacted() {
+        return effective.getOrDefault("cleanup.policy", "").contains("compact");
     }
 
     SavedTopic saved() {

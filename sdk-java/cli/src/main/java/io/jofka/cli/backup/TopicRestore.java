@@ -1,5 +1,6 @@
 package io.jofka.cli.backup;
 
+import io.jofka.api.batch.BatchAppender;
 import io.jofka.api.batch.BatchReader;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.fault.Fault;
@@ -267,7 +268,10 @@ final class TopicRestore {
                 BATCH_BYTES, limit(isOurs() ? saved.configs() : TopicBackup.effectiveConfigs(topics, name), MAX_BYTES));
         for (int i = 0; i < partitions.size(); i++) {
             PartitionRestore partition = partitions.get(i);
-            partition.run(topics, new BatchAppender(client, name, i, producer, batchBytes, partition.end()), copied);
+            int number = i;
+            BatchAppender.Target target = (batch, hasGaps) -> client.append(name, number, batch, hasGaps);
+            partition.run(
+                    topics, new BatchAppender(target, name + "-" + i, producer, batchBytes, partition.end()), copied);
         }
     }
 

@@ -11,6 +11,7 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.RemoteCommits;
+import io.jofka.node.metadata.BackupPins;
 import io.jofka.node.metadata.EffectiveConfigs;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
@@ -165,6 +166,10 @@ final class BrokerContext implements LeaderReplica.Context {
 
     boolean clusterHasStore() {
         return TierTables.generation(images.current()).isPresent();
+    }
+
+    boolean isCompactionPaused(TopicPartition partition) {
+        return BackupPins.pausesCompaction(images.current(), partition.topicId(), clock().wallMs());
     }
 
     void admitting(TransactionAdmission coordinators) {

@@ -206,7 +206,11 @@ final class Housekeeper implements AutoCloseable {
                 maintain(
                         leader,
                         (log, highWatermark) -> freed[0] = compact(
-                                log, nowMs, Math.min(stable, highWatermark), context.followersCompactedTo(leader)));
+                                leader.partition(),
+                                log,
+                                nowMs,
+                                Math.min(stable, highWatermark),
+                                context.followersCompactedTo(leader)));
                 rest(freed[0], began);
             }
         }
@@ -219,6 +223,7 @@ final class Housekeeper implements AutoCloseable {
                 maintain(
                         replica,
                         (log, highWatermark) -> compact(
+                                replica.partition(),
                                 log,
                                 nowMs,
                                 replica.stored().compactableTo(highWatermark),
@@ -228,7 +233,11 @@ final class Housekeeper implements AutoCloseable {
     }
 
     /** Tombstones and markers stay until the other replicas have applied them: one that is away would miss them. */
-    private long compact(Log log, long nowMs, long endOffset, long othersCompactedTo) {
+    private long compact(TopicPartition partition, Log log, long nowMs, long endOffset, long othersCompactedTo) {
+        // the end offset was read before, so it is within the cut of any later pin
+        if (context.isCompactionPaused(partition)) {
+            return 0;
+        }
         log.integrity().purgeOnlyBelow(othersCompactedTo);
         return log.compact(nowMs, endOffset, this::isEnding);
     }

@@ -11,8 +11,6 @@ import io.jofka.node.groups.coordinator.ConsumerGroups;
 import io.jofka.node.groups.coordinator.OtherGroups;
 import io.jofka.node.groups.message.GroupRequest;
 import io.jofka.node.groups.message.GroupState;
-import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.QueueConfigs;
@@ -40,7 +38,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.function.ToLongBiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -308,27 +305,5 @@ public record QueueAdmin(Platform platform, QueueCoordination queues, ConsumerGr
                                             : GroupState.STABLE))
                             .toList();
                 }));
-    }
-
-    @Override
-    public Map<Long, Map<TopicPartition, Long>> positions() {
-        Map<Long, Map<TopicPartition, Long>> positions = new TreeMap<>();
-        for (QueueRef queue : queues.catalog().all()) {
-            queues.prepare(queue.name());
-            positions.put(
-                    queue.definition().getId(),
-                    QueueCoordination.value(queues.describe(queue).join()).getPartitionsList().stream()
-                            .collect(Collectors.toMap(one -> Ids.of(one.getPartition()), one -> one.getStart())));
-        }
-        return positions;
-    }
-
-    @Override
-    public List<List<MetadataRecord>> restored(
-            ClusterImage lost,
-            Map<Long, Map<TopicPartition, Long>> positions,
-            ToLongBiFunction<TopicPartition, Long> clamp,
-            Consumer<String> notes) {
-        return new LostQueues(lost, positions, clamp).records(platform.images().current(), notes);
     }
 }

@@ -63,6 +63,8 @@ final class QueueDecisions<T> {
             case PEEK -> new Outcome.Ok<>(reply.addAllRanges(admin.peek(request.getPeek())));
             case REDRIVE -> admin.redrive(request.getRedrive());
             case SEEK -> admin.seek(request.getSeek()).map(reply::setRecords);
+            case SAVE_OPEN -> new OpenPages(queue).save(request.getSaveOpen());
+            case RESTORE_OPEN -> new OpenPages(queue).restore(request.getRestoreOpen());
             case HEARTBEAT ->
                 queue.members
                         .heartbeat(request.getHeartbeat(), now.ms(), topics)

@@ -1,5 +1,7 @@
 package io.jofka.node.queues.push;
 
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
 import io.jofka.api.batch.LogRecord;
 import io.jofka.api.batch.RecordHeader;
 import io.jofka.node.common.TopicPartition;
@@ -22,11 +24,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The headers and body with which a record is posted. */
 record WebhookMessage(Map<String, String> headers, ByteBuffer body) {
     private static final Pattern MEDIA_TYPE = Pattern.compile("[\\w.+-]+/[\\w.+-]+( ?;[ -~]*)?");
     private static final int MAX_MEDIA_TYPE = 200;
+    private static final int ID_DIGITS = 32;
     private static final int MAX_DEPTH = 64;
     private static final RecordFormat FORMAT =
             new RecordFormat(RecordFormat.Style.AUTO, RecordFormat.Style.AUTO, JsonView.PLAIN, -1, false);
@@ -51,12 +56,35 @@ record WebhookMessage(Map<String, String> headers, ByteBuffer body) {
         if (isJson) {
             body = ByteBuffer.wrap(out.array(), 0, out.length());
         }
-        String id = "msg_" + queue.definition().getId() + "_"
-                + partition.topicId().toString().replace("-", "") + "_" + partition.partition() + "_" + record.offset();
+        String id = id(queue.name(), delivery.topic(), partition.partition(), record);
         Map<String, String> headers = new TreeMap<>(Signatures.headers(target, id, nowMs, body));
         headers.put("Content-Type", isJson ? MediaTypes.JSON : mediaType(record, body));
         headers.put("Jofka-Delivery-Count", Integer.toString(delivery.range().getDeliveries()));
         return new WebhookMessage(headers, body);
+    }
+
+    /** Made of what a restore keeps. It includes the content, since another record may then get the offset. */
+    static String id(String queue, String topic, int partition, LogRecord record) {
+        Hasher hash = Hashing.sha256()
+                .newHasher()
+                .putInt(partition)
+                .putLong(record.offset())
+                .putLong(record.timestampMs());
+        Stream.of(queue, topic).forEach(name -> put(hash, StandardCharsets.UTF_8.encode(name)));
+        put(hash, record.key());
+        put(hash, record.value());
+        for (RecordHeader header : record.headers()) {
+            put(hash, StandardCharsets.UTF_8.encode(header.name()));
+            put(hash, header.value());
+        }
+        return "msg_" + hash.hash().toString().substring(0, ID_DIGITS);
+    }
+
+    private static void put(Hasher hash, @Nullable ByteBuffer bytes) {
+        hash.putInt(bytes == null ? -1 : bytes.remaining());
+        if (bytes != null) {
+            hash.putBytes(bytes.duplicate());
+        }
     }
 
     /** That of the record's header {@code content-type}, or else what the value looks like. */

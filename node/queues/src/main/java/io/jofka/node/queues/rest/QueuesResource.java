@@ -1,7 +1,9 @@
 package io.jofka.node.queues.rest;
 
+import com.google.protobuf.ByteString;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.DeadRecords;
+import io.jofka.api.model.OpenRecordsPage;
 import io.jofka.api.model.Push;
 import io.jofka.api.model.PushSpec;
 import io.jofka.api.model.QueueInfo;
@@ -16,6 +18,7 @@ import io.jofka.node.common.Outcome;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.queues.coordinator.QueueAdmin;
+import io.jofka.node.queues.coordinator.QueueBackups;
 import io.jofka.node.queues.coordinator.QueueCoordination;
 import io.jofka.node.queues.coordinator.QueueRef;
 import io.jofka.node.queues.machine.Ids;
@@ -44,6 +47,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -221,6 +225,29 @@ public final class QueuesResource {
                         () -> queues.ask(queue.request().setSeek(seek)))
                 .join());
         return views.describe(queue);
+    }
+
+    @POST
+    @Path("/{queue}/open-records")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public Response restoreOpenRecords(@PathParam("queue") String name, OpenRecordsPage page, @Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        QueueRef queue = QueueAccess.readable(queues.catalog(), name);
+        Offset first = offsets(queue, "topic", List.of(new RecordAddress(page.topic(), page.partition(), 0)))
+                .getFirst();
+        ByteString open;
+        try {
+            open = ByteString.copyFrom(Base64.getDecoder().decode(page.open()));
+        } catch (IllegalArgumentException e) {
+            throw BodyFields.invalid("/open", "'open' must be a page from a cut.");
+        }
+        var _ = QueueCoordination.value(admin.audited(
+                        "restoreOpenRecords",
+                        name,
+                        "",
+                        () -> new QueueBackups(admin).restoreOpen(queue, Ids.of(first.getPartition()), open))
+                .join());
+        return Response.noContent().build();
     }
 
     @PUT

@@ -17,6 +17,23 @@ public record Frame<M extends MessageLite>(int type, Parser<M> parser) {
     private static final int HEAD = 8;
     private static final int OVERHEAD = HEAD + Integer.BYTES;
 
+    /** The store has answered, but with other bytes. */
+    public static final class Damaged extends IOException {
+        private static final long serialVersionUID = 1;
+
+        Damaged(String message) {
+            super(message);
+        }
+    }
+
+    /** For bytes without a frame, whose checksum is stored elsewhere. */
+    public static ByteBuffer verified(String key, byte[] bytes, int expectedCrc) throws IOException {
+        if (crc(bytes, 0, bytes.length) != expectedCrc) {
+            throw new Damaged("Object " + key + " is damaged");
+        }
+        return ByteBuffer.wrap(bytes);
+    }
+
     public byte[] encode(M message) {
         ByteBuffer out = ByteBuffer.allocate(OVERHEAD + message.getSerializedSize());
         out.putInt(type).putInt(VERSION).put(message.toByteArray());
@@ -29,7 +46,7 @@ public record Frame<M extends MessageLite>(int type, Parser<M> parser) {
         if (framed.length < OVERHEAD
                 || storedCrc(framed) != crc(framed, 0, framed.length - Integer.BYTES)
                 || in.getInt() != type) {
-            throw new IOException("Object " + key + " is damaged");
+            throw new Damaged("Object " + key + " is damaged");
         }
         int version = in.getInt();
         if (version != VERSION) {
@@ -43,7 +60,7 @@ public record Frame<M extends MessageLite>(int type, Parser<M> parser) {
     public M decode(String key, byte[] framed, int expectedCrc) throws IOException {
         M message = decode(key, framed);
         if (storedCrc(framed) != expectedCrc) {
-            throw new IOException("Object " + key + " has the content of another object");
+            throw new Damaged("Object " + key + " has the content of another object");
         }
         return message;
     }

@@ -37,6 +37,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiFunction;
 import java.util.function.ToLongFunction;
 
 /**
@@ -63,6 +64,8 @@ public final class StoreReads implements RemoteReads {
     private final LongAdder loadedBytes;
     private final LongAdder failures;
     private final AtomicLong nextEventNanos;
+    private BiFunction<RemoteLog, Throwable, CompletableFuture<Manifest>> fallback =
+            (_, failure) -> CompletableFuture.failedFuture(failure);
 
     /**
      * @param executor verifies what was loaded
@@ -95,7 +98,13 @@ public final class StoreReads implements RemoteReads {
         }
         int expected = (int) Math.min(MAX_REQUEST_BYTES, ref.version() * MANIFEST_BYTES_PER_VERSION);
         return index(new Range(ref.key(), 0, Manifests.MAX_BYTES), expected, Frame.MANIFEST, ref.crc())
-                .thenApply(Manifest.class::cast);
+                .thenApply(Manifest.class::cast)
+                .exceptionallyCompose(failure -> fallback.apply(log, failure));
+    }
+
+    /** Call it before the first read. */
+    public void rebuildWith(RebuiltManifests rebuilt) {
+        fallback = rebuilt::after;
     }
 
     public CompletableFuture<Trailer> trailer(Manifest manifest, DataObject object) {

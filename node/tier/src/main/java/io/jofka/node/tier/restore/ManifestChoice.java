@@ -9,6 +9,7 @@ import io.jofka.node.tier.proto.EpochStart;
 import io.jofka.node.tier.proto.Manifest;
 import io.jofka.node.tier.proto.Trailer;
 import io.jofka.node.tier.store.ObjectStore;
+import io.jofka.node.tier.store.VerifiedReads;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -3,6 +3,7 @@ package io.jofka.node.tier.restore;
 import io.jofka.node.common.Network;
 import io.jofka.node.common.PeerRequests;
 import io.jofka.node.security.AccessPolicy;
+import io.jofka.node.tier.backup.OwnCluster;
 import io.jofka.node.tier.proto.SettingsReport;
 import java.util.List;
 import java.util.Map;

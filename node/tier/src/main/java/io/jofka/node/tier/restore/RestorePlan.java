@@ -1,11 +1,10 @@
 package io.jofka.node.tier.restore;
 
-import com.google.protobuf.ByteString;
-import io.jofka.api.model.RestoredPartition;
+import io.jofka.api.model.BackupRestoreSpec;
 import io.jofka.node.access.AclRule;
 import io.jofka.node.access.Permission;
-import io.jofka.node.common.NodeContext;
-import io.jofka.node.common.TopicPartition;
+import io.jofka.node.controller.TopicAdmin;
+import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.metadata.BalanceState;
 import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.metadata.ImageRecords;
@@ -13,23 +12,19 @@ import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.NamedConfigs;
 import io.jofka.node.metadata.NodeImage;
-import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.RecoveryMargins;
-import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.ConfigKey;
-import io.jofka.node.tier.format.ObjectKey;
-import io.jofka.node.tier.proto.SavedMetadata;
-import io.jofka.node.tier.proto.SavedOffsets;
-import io.jofka.node.tier.store.ObjectStore;
-import java.nio.charset.StandardCharsets;
+import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.tier.backup.OwnCluster;
+import io.jofka.node.tier.backup.SavedImages;
+import io.jofka.node.tier.proto.SavedLog;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,165 +33,143 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Gatherers;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 
-/** What the store has of a lost cluster, as records for this one. Blocks. */
+/** What a restore would do with a backup. Changes nothing; blocks, and throws problems. */
 final class RestorePlan {
-    private static final int PARTITIONS_AT_ONCE = 8;
+    /** Prefix of the rows, by the id of a restored topic, with the key of its backup and its name there. */
+    static final String ORIGIN = "topic/";
 
-    /** @param log empty without tiering */
-    record Part(
-            TopicPartition id, int leaderEpoch, Optional<RemoteLog> log, long maxProducerId, RestoredPartition view) {}
+    private static final Set<String> CHANGEABLE =
+            new TreeSet<>(Set.of("retention.ms", "retention.bytes", "local.retention.ms", "local.retention.bytes"));
+    private static final long MAX_GAP = 1L << 40;
 
-    final String source;
+    final SourceBackup source;
     final MetadataImage lost;
-    final SnapshotFolder.Saved<SavedMetadata> metadata;
-    final Optional<SnapshotFolder.Saved<SavedOffsets>> offsets;
-    final Map<TopicPartition, Part> parts = new LinkedHashMap<>();
+    final MetadataImage own;
+    final BackupRestoreSpec spec;
+    final List<String> patterns;
+    final long gap;
+    /** By their names in the backup. */
+    final Map<String, TopicPlan> topics = new TreeMap<>();
+
     final List<String> damage = Collections.synchronizedList(new ArrayList<>());
     final List<String> notes = new ArrayList<>();
+    final Set<String> missingKeys = new HashSet<>();
     private final OwnCluster cluster;
-    private final MetadataImage own;
-    private final Map<TopicPartition, Long> highWatermarks;
-    private final Map<TopicPartition, List<String>> partitionDamage = new ConcurrentHashMap<>();
     private final Map<String, String> oldDefaults = new TreeMap<>();
 
-    RestorePlan(OwnCluster cluster, MetadataImage own, String source, List<PeerSettings> nodes) {
+    RestorePlan(OwnCluster cluster, MetadataImage own, SourceBackup source, BackupRestoreSpec spec) {
         this.cluster = cluster;
         this.own = own;
         this.source = source;
-        this.metadata = cluster.snapshots(source)
-                .read(SnapshotFolder.METADATA, damage::add)
-                .orElseThrow(() -> OwnCluster.refusal(
-                        "Generation " + source + " has no intact snapshot. " + String.join(" ", damage)));
-        this.lost = SnapshotFolder.unpack(metadata.content().getRecords());
-        this.offsets = cluster.snapshots(source).read(SnapshotFolder.OFFSETS, damage::add);
-        if (offsets.isEmpty()) {
-            damage.add("The offsets of groups and queues are missing.");
+        this.spec = spec;
+        this.patterns = Objects.requireNonNullElse(spec.topics(), List.of());
+        this.gap = Objects.requireNonNullElse(spec.offsetGap(), 0L);
+        this.lost = SavedImages.unpack(source.backup().getMetadata().getRecords());
+        if (gap < 0 || gap > MAX_GAP) {
+            throw BodyFields.invalid("/offsetGap", "The gap must be between 0 and " + MAX_GAP + " offsets.");
         }
-        this.highWatermarks = SnapshotUploads.offsets(savedOffsets().getHighWatermarks());
+        notes.addAll(source.backup().getNotesList());
+        damage.addAll(source.backup().getDamageList());
+    }
+
+    boolean isWhole() {
+        return patterns.isEmpty();
+    }
+
+    boolean hasGroups() {
+        return spec.newName() == null && !Boolean.TRUE.equals(spec.withoutGroups());
+    }
+
+    void findTopics(List<PeerSettings> nodes) {
         nodes.forEach(this::findOldDefaults);
-    }
-
-    SavedOffsets savedOffsets() {
-        return offsets.map(SnapshotFolder.Saved::content).orElse(SavedOffsets.getDefaultInstance());
-    }
-
-    void findPartitions() {
-        Set<String> known = new HashSet<>(TierTables.keys(lost, TierTables.RETIRED));
-        lost.topics().forEach(topic -> TierTables.folder(lost, topic.id()).ifPresent(known::add));
-        cluster.store().folders(source + "/").join().stream()
-                .filter(name -> name.contains(".") && !known.contains(source + "/" + name + "/"))
-                .forEach(name -> damage.add("The snapshot has no topic for the folder " + source + "/" + name + "."));
-        readPartitions(false);
-    }
-
-    /**
-     * Reads the manifests again, since they are too large to keep for all partitions, and stores the new ones. Call it
-     * only after the fingerprint is committed: a later restore of this cluster trusts every manifest that it finds.
-     */
-    void storeManifests() {
-        readPartitions(true);
-    }
-
-    private void readPartitions(boolean writes) {
-        OwnCluster.topics(lost).stream()
-                .flatMap(
-                        topic -> IntStream.range(0, partitionCount(topic)).mapToObj(number -> Map.entry(topic, number)))
-                .gather(Gatherers.mapConcurrent(PARTITIONS_AT_ONCE, one -> part(one.getKey(), one.getValue(), writes)))
-                .forEach(part -> parts.put(part.id(), part));
-    }
-
-    /** Changes with the snapshots, the damage and the defaults to keep. Valid after {@link #findPartitions}. */
-    String fingerprint() {
-        String found =
-                metadata.time() + " " + offsets.map(SnapshotFolder.Saved::time).orElse(null) + " "
-                        + String.join(" ", new TreeSet<>(damage)) + " " + oldDefaults;
-        return UUID.nameUUIDFromBytes(found.getBytes(StandardCharsets.UTF_8)).toString();
-    }
-
-    /** Partitions may have been added after the snapshot. */
-    private int partitionCount(TopicImage topic) {
-        return TierTables.folder(lost, topic.id()).stream()
-                .flatMap(folder -> cluster.store().folders(folder).join().stream())
-                .filter(name -> name.matches("\\d{1,4}"))
-                .mapToInt(name -> Integer.parseInt(name) + 1)
-                .reduce(topic.partitions().size(), Math::max);
-    }
-
-    private Part part(TopicImage topic, int number, boolean writes) {
-        TopicPartition id = new TopicPartition(topic.id(), number);
-        int epoch = topic.partition(number).map(PartitionImage::leaderEpoch).orElse(0) + RecoveryMargins.EPOCHS;
-        long knownEnd = Math.max(0, highWatermarks.getOrDefault(id, 0L));
-        Optional<RemoteLog> pointer = TierTables.log(lost, id);
-        if (pointer.isEmpty()) {
-            return new Part(
-                    id, epoch, pointer, -1, new RestoredPartition(topic.name(), number, false, 0, 0, knownEnd, 0));
+        List<SavedLog> logs = source.backup().getLogsList().stream()
+                .filter(log -> isWhole() || OwnCluster.matches(patterns, log.getTopic()))
+                .toList();
+        Map<String, List<SavedLog>> byTopic =
+                logs.stream().collect(Collectors.groupingBy(SavedLog::getTopic, TreeMap::new, Collectors.toList()));
+        if (spec.newName() != null && (isWhole() || byTopic.size() != 1)) {
+            throw BodyFields.invalid("/newName", "Another name needs exactly one topic.");
         }
-        ManifestChoice.Choice choice =
-                ManifestChoice.of(cluster.store(), pointer.get()).join();
-        if (!writes) {
-            partitionDamage.put(id, choice.damage());
-            choice.damage().forEach(sentence -> damage.add(topic.name() + "-" + number + ": " + sentence));
-        } else if (!choice.damage().equals(partitionDamage.getOrDefault(id, List.of()))) {
+        byTopic.forEach(
+                (name, ofTopic) -> topics.put(name, plan(lost.topic(name).orElseThrow(), ofTopic)));
+        for (SourceBackup.Piece piece : source.missing(logs)) {
+            missingKeys.add(piece.key());
+            damage.add(piece.damage());
+        }
+    }
+
+    private TopicPlan plan(TopicImage saved, List<SavedLog> logs) {
+        String name = Objects.requireNonNullElse(spec.newName(), saved.name());
+        String origin = source.listed().key() + " " + saved.name();
+        Optional<TopicImage> existing = own.topic(name);
+        if (existing.isEmpty()) {
+            var probe = new TopicAdmin.TopicSpec(name, logs.size(), 1, Map.of(), Map.of());
+            var _ = GroupCalls.value(cluster.platform()
+                    .metadata()
+                    .topics()
+                    .createTopics(List.of(probe), true, OwnCluster.TIMEOUT_MS)
+                    .join()
+                    .outcomes()
+                    .getFirst());
+        } else if (!OwnCluster.text(
+                        own, TierTables.RESTORE, ORIGIN + existing.get().id())
+                .equals(Optional.of(origin))) {
             throw OwnCluster.refusal(
-                    "The objects of " + topic.name() + "-" + number + " have changed during the restore.");
+                    "Topic " + name + " exists. Delete it, or restore it alone under another name with --as.");
         }
-        epoch = Math.max(epoch, choice.leaderEpoch() + RecoveryMargins.EPOCHS);
-        NodeContext node = cluster.platform().node();
-        String folder = cluster.generation() + "/" + topic.id() + "." + activation(topic) + "/" + number + "/";
-        ObjectKey key = new ObjectKey(
-                folder,
-                choice.log().manifest().version() + 1,
-                epoch - 1,
-                node.random().nextLong(),
-                true);
-        RestoredLog restored = RestoredLog.of(choice, key, node.clock().wallMs());
-        if (writes && own.topic(topic.id()).isEmpty()) {
-            restored.objects()
-                    .forEach((name, bytes) -> cluster.store()
-                            .put(name, ObjectStore.Content.of(bytes))
-                            .join());
+        if (name.startsWith("__") && !name.equals(saved.name())) {
+            throw BodyFields.invalid("/newName", "The name must not begin with two underscores.");
         }
-        // an earlier attempt may have found less
-        long end = Math.min(
-                choice.log().remoteEnd(),
-                TierTables.log(own, id).orElse(choice.log()).remoteEnd());
-        knownEnd = Math.max(
-                knownEnd, Math.max(choice.log().remoteEnd(), pointer.get().remoteEnd()));
-        // retention may have run since an earlier attempt
-        long start = Math.min(end, TierTables.log(own, id).orElse(choice.log()).logStart());
-        var view = new RestoredPartition(topic.name(), number, true, start, end, knownEnd, restored.cutTransactions());
-        return new Part(
-                id, epoch, Optional.of(restored.log()), choice.manifest().getMaxProducerId(), view);
+        int replicas = saved.partitions().getFirst().target().size();
+        long brokers = own.nodes().stream().filter(NodeImage::takesReplicas).count();
+        if (replicas > brokers) {
+            notes.add("Topic " + name + " had " + replicas + " replicas; the brokers suffice for " + brokers + ".");
+        }
+        boolean isTiered = TierTables.activation(lost, saved.id()).isPresent()
+                && TierTables.generation(own).isPresent();
+        // a new id makes the cursors and receipts of the lost future fail
+        UUID id =
+                existing.map(TopicImage::id).orElseGet(cluster.platform().node().random()::nextUuid);
+        return new TopicPlan(saved, name, id, origin, configs(saved, isTiered), logs, isTiered);
     }
 
-    /** Differs from all that this cluster assigns, which never begin with a zero. */
-    private String activation(TopicImage topic) {
-        return "0" + TierTables.activation(lost, topic.id()).orElseThrow();
+    private Map<String, String> configs(TopicImage saved, boolean isTiered) {
+        Map<String, String> configs = new HashMap<>(oldDefaults);
+        configs.putAll(saved.configs());
+        Objects.requireNonNullElse(spec.configs(), Map.<String, String>of()).forEach((key, value) -> {
+            if (!CHANGEABLE.contains(key) || !String.valueOf(value).matches("-1|\\d{1,18}")) {
+                throw BodyFields.invalid(
+                        "/configs", "A restore from a store can set only " + CHANGEABLE + ", each to a number or -1.");
+            }
+            configs.put(key, value);
+        });
+        if (!isTiered && TierTables.activation(lost, saved.id()).isPresent()) {
+            configs.keySet().removeIf(key -> key.startsWith("remote."));
+            notes.add("All records of topic " + saved.name()
+                    + " go to the disks, because this cluster has no jofka.tier.url.");
+        }
+        if (spec.newName() != null && configs.keySet().removeIf(key -> key.startsWith("schema."))) {
+            notes.add("Topic " + spec.newName()
+                    + " is not typed, since its subjects have the old name. Read it with format=schema.");
+        }
+        return configs;
     }
 
-    /** Whether an earlier attempt has restored the topic's remote records, and its tiering was turned off since. */
-    boolean wasUntiered(TopicImage topic) {
-        return own.topic(topic.id()).isPresent()
-                && TierTables.activation(lost, topic.id()).isPresent()
-                && !TierTables.activation(own, topic.id()).equals(Optional.of(activation(topic)));
-    }
-
-    long clamp(TopicPartition partition, long offset) {
-        Part part = parts.get(partition);
-        return part == null
-                ? 0
-                : Math.min(
-                        Math.max(offset, part.view().startOffset()), part.view().endOffset());
+    /** The topics that no earlier attempt has finished. */
+    List<TopicPlan> unfinished() {
+        return topics.values().stream()
+                .filter(topic -> own.topic(topic.id()).isEmpty()
+                        || own.table(OwnCluster.RESTORING)
+                                .rows()
+                                .containsKey(topic.id().toString()))
+                .toList();
     }
 
     /** Starts at zero, so the controller rejects it once this cluster has assigned an id. */
     MetadataRecord producerIds() {
-        long used = parts.values().stream().mapToLong(Part::maxProducerId).reduce(lost.nextProducerId(), Math::max);
-        return new MetadataRecord.ProducerIdBlock(-1, 0, used + RecoveryMargins.PRODUCER_IDS);
+        return new MetadataRecord.ProducerIdBlock(-1, 0, lost.nextProducerId() + RecoveryMargins.PRODUCER_IDS);
     }
 
     /** Settings, schemas, ACLs and quotas. Denials come first, so that no step grants too much. */
@@ -239,48 +212,14 @@ final class RestorePlan {
                 && NamedConfigs.of(configKey).isEmpty();
     }
 
-    /** To be committed together, so that no leader ever sees a partition without its pointer. */
-    List<MetadataRecord> records(TopicImage topic) {
-        PartitionImage first = topic.partitions().getFirst();
-        List<Integer> replicas = first.replicas().stream()
-                .filter(node -> !first.removing().contains(node))
-                .toList();
-        long brokers = own.nodes().stream().filter(NodeImage::takesReplicas).count();
-        if (replicas.size() > brokers) {
-            notes.add("Topic " + topic.name() + " had " + replicas.size() + " replicas; the brokers suffice for "
-                    + brokers + ".");
-        }
-        List<MetadataRecord> records = new ArrayList<>();
-        records.add(new MetadataRecord.Topic(topic.name(), topic.id(), false, -1, -1));
-        Map<String, Optional<String>> configs = new HashMap<>();
-        topic.configs().forEach((key, value) -> configs.put(key, Optional.of(value)));
-        if (TierTables.activation(lost, topic.id()).isPresent()) {
-            records.add(OwnCluster.row(
-                    TierTables.STATE, TierTables.TOPIC + topic.id(), ByteString.copyFromUtf8(activation(topic))));
-        }
-        oldDefaults.forEach((key, value) -> configs.putIfAbsent(key, Optional.of(value)));
-        records.add(new MetadataRecord.TopicConfig(topic.id(), configs));
-        for (int number = 0; parts.containsKey(new TopicPartition(topic.id(), number)); number++) {
-            Part part = Objects.requireNonNull(parts.get(new TopicPartition(topic.id(), number)));
-            if (part.log().isPresent()) {
-                records.add(OwnCluster.row(
-                        TierTables.POINTERS,
-                        activation(topic) + "/" + number,
-                        part.log().get().encode()));
-            }
-            records.add(new MetadataRecord.Partition(
-                    topic.id(), new PartitionImage(number, replicas, List.of(), List.of(), -1, part.leaderEpoch(), 0)));
-        }
-        return records;
-    }
-
     /** Other defaults in the settings of the new nodes must not expire or reject records, or fill the disks. */
     private void findOldDefaults(PeerSettings node) {
-        for (ConfigKey key : SnapshotUploads.KEPT_DEFAULTS) {
+        for (ConfigKey key : OwnCluster.KEPT_DEFAULTS) {
             String now = node.topicDefaults().getOrDefault(key.name(), key.defaultValue());
-            boolean staysSet = own.allNodeConfigs().values().stream().anyMatch(set -> set.containsKey(key.nodeKey()));
+            boolean staysSet = !isWhole()
+                    || own.allNodeConfigs().values().stream().anyMatch(set -> set.containsKey(key.nodeKey()));
             String after = staysSet ? now : lost.nodeConfigs("").getOrDefault(key.nodeKey(), now);
-            String before = metadata.content().getTopicDefaultsOrDefault(key.name(), after);
+            String before = source.backup().getMetadata().getTopicDefaultsOrDefault(key.name(), after);
             if (!before.equals(after) && oldDefaults.put(key.name(), before) == null) {
                 notes.add("Topics keep the old default " + key.name() + "=" + before + "; that of node " + node.node()
                         + " is " + after + ".");

@@ -1,304 +1,204 @@
 package io.jofka.node.tier.restore;
 
-import com.google.protobuf.ByteString;
+import com.google.common.base.Throwables;
 import io.jofka.api.fault.Fault;
 import io.jofka.api.model.RestoreReport;
-import io.jofka.api.model.TierGeneration;
-import io.jofka.node.common.Outcome;
-import io.jofka.node.common.TopicPartition;
-import io.jofka.node.groups.message.GroupAnswer;
-import io.jofka.node.groups.message.GroupRequest;
-import io.jofka.node.metadata.FeatureTable;
-import io.jofka.node.metadata.MetadataImage;
+import io.jofka.api.model.RestoredPartition;
+import io.jofka.node.groups.rest.GroupCalls;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.TierTables;
-import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.codec.RecordCodec;
-import io.jofka.node.metadata.config.NodeConfigKeys;
-import io.jofka.node.metadata.config.StartKeys;
 import io.jofka.node.rest.CallerAccess;
 import io.jofka.node.rest.ProblemException;
-import io.jofka.node.security.AccessPolicy;
-import io.jofka.node.security.AccessPolicy.Enforcement;
-import io.jofka.node.security.ModeChange;
+import io.jofka.node.tier.backup.BackupStore;
+import io.jofka.node.tier.backup.Backups;
+import io.jofka.node.tier.backup.OwnCluster;
+import io.jofka.node.tier.backup.SavedImages;
 import io.jofka.node.tier.proto.Lineage;
 import io.jofka.node.tier.proto.Lineage.Stage;
-import io.jofka.node.tier.proto.SavedMetadata;
-import io.jofka.node.tier.proto.SavedOffsets;
-import io.jofka.node.tier.proto.SavedPosition;
-import io.jofka.node.tier.proto.SavedPositions;
+import io.jofka.node.tier.store.ObjectStore;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 
-/** One attempt to restore a generation. It continues where an earlier one has stopped. Blocks, and throws problems. */
+/** One attempt to carry out a plan. It continues where an earlier one has stopped. Blocks, and throws problems. */
 final class RestoreRun {
+    /** The row with the restored share of the records. */
+    static final String PERCENT = "percent";
+
     private static final int STEP_BYTES = 1 << 20;
-    private static final int OFFSETS_AT_ONCE = 200;
+    private static final int THREADS = 4;
     private static final int SHOWN = 5;
 
     private final OwnCluster cluster;
-    private final MetadataImage own;
-    private final Stage stage;
-    private final Lineage lineage;
+    private final ObjectStore store;
     private final RestorePlan plan;
-    private final RestoredAccess access;
-    private final List<PeerSettings> nodes;
+    private final Stage stage;
     private long revision;
+    private long restoredBytes;
+    private long percent;
 
-    /** @param descendants the other generations that were restored from the source */
-    RestoreRun(OwnCluster cluster, MetadataImage own, String source, List<TierGeneration> descendants) {
+    /** @param store of this cluster */
+    RestoreRun(OwnCluster cluster, ObjectStore store, RestorePlan plan) {
         this.cluster = cluster;
-        this.own = own;
-        this.stage = OwnCluster.lineage(own).getStage();
-        this.revision = own.table(TierTables.RESTORE).revision();
-        long lastTimeMs = cluster.snapshots(source).lastTimeMs();
-        this.nodes = PeerSettings.collect(cluster);
-        this.plan = new RestorePlan(cluster, own, source, nodes);
-        descendants.forEach(
-                other -> plan.notes.add("Generation " + other.id() + " was restored from this one, and last saved at "
-                        + other.savedAt() + ". Its records and changes are not included."));
-        this.access = new RestoredAccess(
-                plan.lost.access(),
-                own.access(),
-                wasEnforced(plan.metadata.content(), plan.lost.nodeConfigs("")),
-                CallerAccess.current().caller().login().principal().toString());
-        this.lineage = stage != Stage.NONE
-                ? OwnCluster.lineage(own)
-                : OwnCluster.lineage(plan.lost).toBuilder()
-                        .setSource(source)
-                        .putAncestors(source, lastTimeMs)
-                        .build();
+        this.store = store;
+        this.plan = plan;
+        this.stage = SavedImages.lineage(plan.own).getStage();
+        this.revision = plan.own.table(TierTables.RESTORE).revision();
     }
 
-    RestoreReport run(boolean dryRun, boolean acceptLoss) {
-        requireProtection();
-        boolean changes = !dryRun && stage != Stage.RESTORED;
-        if (stage == Stage.RESTORED) {
-            plan.notes.add("This generation was restored before; nothing has changed now.");
-        } else {
-            requireUnused();
-            requireNoDeletedTopic();
-            requireRoomForMetadata(
-                    plan.savedOffsets(),
-                    cluster.platform().metadata().configs().startNumber(StartKeys.OFFSET_METADATA));
+    RestoreReport run(boolean isDryRun) {
+        RestoreChecks checks = new RestoreChecks(plan, PeerSettings.collect(cluster));
+        checks.requireProtection();
+        boolean wasRestored = plan.isWhole() && stage == Stage.RESTORED;
+        if (plan.isWhole() && !wasRestored) {
+            checks.requireUnused(stage);
         }
-        plan.findPartitions();
-        requireSameStore();
+        plan.findTopics(checks.nodes());
+        ProgressRestore progress = new ProgressRestore(cluster, plan);
+        if (wasRestored && !plan.unfinished().isEmpty()) {
+            throw OwnCluster.refusal("This cluster was restored before. To restore a topic again, add --topic.");
+        } else if (wasRestored || (!plan.isWhole() && plan.unfinished().isEmpty())) {
+            plan.notes.add("This backup was restored before; nothing has changed now.");
+            return report(progress);
+        }
+        progress.check();
+        List<List<MetadataRecord>> settings = plan.isWhole()
+                ? settings(checks)
+                : checks.schemas().stream().map(List::of).toList();
+        if (plan.unfinished().stream().anyMatch(TopicPlan::isTiered)) {
+            plan.notes.add(
+                    "Tiered records are copied in the background. Keep the source until 'jofka tier adopt' says that it is not needed.");
+        }
+        if (!isDryRun && !plan.damage.isEmpty() && !Boolean.TRUE.equals(plan.spec.acceptLoss())) {
+            throw OwnCluster.refusal("The backup is damaged. "
+                    + plan.damage.stream().limit(SHOWN).collect(Collectors.joining(" "))
+                    + " A dry run lists everything. Choose another with --at, or restore the rest with --accept-loss.");
+        }
+        if (!isDryRun) {
+            apply(settings, progress);
+        }
+        return report(progress);
+    }
+
+    private List<List<MetadataRecord>> settings(RestoreChecks checks) {
+        RestoredAccess access = new RestoredAccess(
+                plan.lost.access(),
+                plan.own.access(),
+                RestoreChecks.wasEnforced(plan.source.backup().getMetadata(), plan.lost.nodeConfigs("")),
+                CallerAccess.current().caller().login().principal().toString());
+        plan.notes.addAll(access.notes(stage != Stage.TOPICS));
+        checks.reportAccess();
         List<MetadataRecord> settings = plan.settings();
-        reportAccess();
-        if (changes && !acceptLoss && !plan.damage.isEmpty()) {
-            throw OwnCluster.refusal(
-                    "The store is damaged. " + plan.damage.stream().limit(SHOWN).collect(Collectors.joining(" "))
-                            + " A dry run lists everything. Repair the store, or restore the rest with --accept-loss.");
+        List<List<MetadataRecord>> steps = new ArrayList<>();
+        if (stage == Stage.NONE) {
+            steps.add(List.of(plan.producerIds(), lineage(Stage.SETTINGS)));
         }
-        if (changes) {
-            apply(settings);
-        } else {
-            // for their notes
-            var _ = topics();
-            var _ = queues();
+        if (stage != Stage.TOPICS) {
+            steps.addAll(access.around(settings));
+            steps.add(List.of(lineage(Stage.TOPICS)));
         }
+        return steps;
+    }
+
+    private MetadataRecord lineage(Stage next) {
+        String generation = plan.source.folder().generation();
+        Lineage lineage = SavedImages.lineage(plan.lost).toBuilder()
+                .setStage(next)
+                .setSource(generation)
+                .putAncestors(generation, plan.source.listed().timeMs())
+                .setFingerprint(plan.source.listed().key())
+                .build();
+        return TopicPlan.row(TierTables.RESTORE, "lineage", Optional.of(lineage.toByteString()));
+    }
+
+    private void apply(List<List<MetadataRecord>> settings, ProgressRestore progress) {
+        var _ = GroupCalls.value(cluster.platform()
+                .metadata()
+                .cluster()
+                .raiseLevel(plan.lost.metadataLevel(), OwnCluster.TIMEOUT_MS)
+                .join()
+                .outcomes()
+                .getFirst());
+        try {
+            commit(settings);
+            commit(progress.pauses());
+            long producer =
+                    GroupCalls.value(cluster.platform().producerIds().next().join());
+            commit(plan.unfinished().stream()
+                    .map(topic -> begin(topic, producer))
+                    .toList());
+            List<LogRestore> logs = plan.unfinished().stream()
+                    .flatMap(topic -> topic.logs().stream().map(log -> new LogRestore(cluster, plan, topic, log)))
+                    .toList();
+            long totalBytes =
+                    logs.stream().mapToLong(one -> BackupStore.bytes(one.log())).sum();
+            var _ = OwnCluster.inParallel(THREADS, logs, one -> one.run(producer, bytes -> advance(bytes, totalBytes)));
+            progress.run();
+            commit(plan.unfinished().stream().map(TopicPlan::completion).toList());
+            commit(progress.resumptions());
+            MetadataRecord backupIsDue = TopicPlan.row(Backups.TABLE, Backups.FINISHED, Optional.empty());
+            commit(List.of(plan.isWhole() ? List.of(lineage(Stage.RESTORED), backupIsDue) : List.of(backupIsDue)));
+        } catch (ProblemException | CompletionException e) {
+            // the next attempt cannot tell which users and ACLs were replaced
+            String why = e instanceof ProblemException known
+                    ? known.problem().detail()
+                    : "The store failed: " + Throwables.getRootCause(e).getMessage() + ".";
+            throw new ProblemException(
+                    Fault.OUTCOME_UNKNOWN,
+                    why + " The restore is unfinished; repeat it to continue. " + String.join(" ", plan.notes));
+        }
+    }
+
+    private List<MetadataRecord> begin(TopicPlan topic, long producer) {
+        List<MetadataRecord> records = new ArrayList<>(List.of(topic.reservation(producer), percent()));
+        if (plan.own.topic(topic.id()).isEmpty()) {
+            records.addAll(topic.creation(
+                    plan,
+                    (key, bytes) ->
+                            store.put(key, ObjectStore.Content.of(bytes)).join()));
+        }
+        return records;
+    }
+
+    private synchronized void advance(long bytes, long totalBytes) {
+        restoredBytes += bytes;
+        long now = Math.min(100, 100 * restoredBytes / totalBytes);
+        if (now > percent) {
+            percent = now;
+            commit(List.of(List.of(percent())));
+        }
+    }
+
+    private MetadataRecord percent() {
+        return TopicPlan.row(TierTables.RESTORE, PERCENT, OwnCluster.value(Long.toString(percent)));
+    }
+
+    private RestoreReport report(ProgressRestore progress) {
+        Instant time = Instant.ofEpochMilli(plan.source.listed().timeMs());
         return new RestoreReport(
-                plan.source,
-                plan.metadata.time(),
-                plan.offsets.map(SnapshotFolder.Saved::time).orElse(null),
-                plan.lost.users().names().size(),
-                plan.savedOffsets().getGroupsCount(),
-                plan.parts.values().stream().map(RestorePlan.Part::view).toList(),
+                plan.source.folder().generation(),
+                time,
+                time,
+                plan.isWhole() ? plan.lost.users().names().size() : 0,
+                progress.groupCount(),
+                plan.topics.values().stream()
+                        .flatMap(topic -> topic.logs().stream()
+                                .map(log -> new RestoredPartition(
+                                        topic.name(),
+                                        log.getPartition(),
+                                        topic.isTiered(),
+                                        log.getStartOffset(),
+                                        log.getEndOffset(),
+                                        log.getEndOffset(),
+                                        0)))
+                        .toList(),
                 plan.damage.stream().distinct().sorted().toList(),
                 plan.notes);
-    }
-
-    private List<List<MetadataRecord>> topics() {
-        return OwnCluster.topics(plan.lost).stream()
-                .filter(topic -> own.topic(topic.id()).isEmpty())
-                .map(plan::records)
-                .toList();
-    }
-
-    private List<List<MetadataRecord>> queues() {
-        Map<Long, Map<TopicPartition, Long>> positions = new HashMap<>();
-        plan.savedOffsets()
-                .getQueuesMap()
-                .forEach((queue, saved) -> positions.put(queue, SnapshotUploads.offsets(saved)));
-        return cluster.groups().others().restored(plan.lost, positions, plan::clamp, plan.notes::add);
-    }
-
-    private void apply(List<MetadataRecord> settings) {
-        Lineage started = lineage.toBuilder().setFingerprint(plan.fingerprint()).build();
-        List<String> unfinished = new ArrayList<>(List.of("The restore is unfinished; repeat it to continue."));
-        try {
-            if (stage == Stage.NONE) {
-                commit(List.of(List.of(plan.producerIds(), OwnCluster.record(started, Stage.SETTINGS))));
-            }
-            plan.storeManifests();
-            if (stage != Stage.TOPICS) {
-                // the next attempt cannot tell what was replaced
-                unfinished.addAll(access.notes(true));
-                commit(access.around(settings));
-                commit(List.of(List.of(OwnCluster.record(started, Stage.TOPICS))));
-            }
-            commit(topics());
-            plan.savedOffsets().getGroupsMap().forEach(this::commitOffsets);
-            commit(queues());
-            commit(List.of(List.of(OwnCluster.record(started, Stage.RESTORED))));
-        } catch (ProblemException e) {
-            throw new ProblemException(
-                    Fault.OUTCOME_UNKNOWN, e.problem().detail() + " " + String.join(" ", unfinished));
-        }
-    }
-
-    /** Topics of one snapshot must not get the ACLs and schemas of another, or be reported without being restored. */
-    private void requireSameStore() {
-        if (stage != Stage.NONE && !lineage.getFingerprint().equals(plan.fingerprint())) {
-            throw OwnCluster.refusal(
-                    "Generation " + plan.source
-                            + " has changed in the store since the first attempt, or the topic defaults of the nodes have. Restoring it now needs a new cluster with empty data folders.");
-        }
-    }
-
-    private void reportAccess() {
-        SavedMetadata before = plan.metadata.content();
-        plan.notes.addAll(access.notes(stage == Stage.NONE || stage == Stage.SETTINGS));
-        nodes.stream()
-                .map(PeerSettings::policy)
-                .flatMap(policy ->
-                        RestoredAccess.superUserNotes(before.getSuperUsersList(), policy.superUsers()).stream())
-                .distinct()
-                .forEach(plan.notes::add);
-        nodes.stream()
-                .map(PeerSettings::policy)
-                .flatMap(policy ->
-                        addedProtection(before, plan.lost.nodeConfigs(""), policy, own.nodeConfigs("")).stream())
-                .distinct()
-                .forEach(added ->
-                        plan.notes.add("Clients may lose access: unlike the lost cluster, this one " + added + "."));
-    }
-
-    /** The settings of the nodes are not restored, and forgetting them must not open the records to everyone. */
-    private void requireProtection() {
-        nodes.forEach(peer -> {
-            List<String> missing = missingProtection(
-                    plan.metadata.content(), plan.lost.nodeConfigs(""), peer.policy(), own.nodeConfigs(""));
-            if (!missing.isEmpty()) {
-                throw OwnCluster.refusal("Node " + peer.node() + " would protect the records less than generation "
-                        + plan.source + " did. Start all nodes with " + String.join(" and ", missing) + ".");
-            }
-        });
-        if (!ModeChange.isAllowed(
-                CallerAccess.current().isSuperUser(), plan.lost.nodeConfigs("").keySet())) {
-            throw new ProblemException(
-                    Fault.FORBIDDEN, "The snapshot has a security mode. " + ModeChange.REFUSAL + ".");
-        }
-    }
-
-    /** The settings that the new nodes need. The maps are the cluster-wide configurations. */
-    static List<String> missingProtection(
-            SavedMetadata before, Map<String, String> oldConfigs, AccessPolicy now, Map<String, String> configs) {
-        String oldMode = oldConfigs.getOrDefault(NodeConfigKeys.SECURITY_MODE, "off");
-        boolean enforced = wasEnforced(before, oldConfigs);
-        String mode = configs.getOrDefault(NodeConfigKeys.SECURITY_MODE, oldMode);
-        List<String> missing = new ArrayList<>();
-        if (before.getLoginRequired() && !now.loginRequired()) {
-            missing.add("jofka.security.mode=authenticated");
-        } else if (now.enforcement() != Enforcement.ENFORCE
-                && (before.getAclsEnforced() || (enforced && !mode.equals("enforce")))) {
-            missing.add(
-                    before.getLoginRequired()
-                            ? "the cluster-wide configuration security.mode=enforce"
-                            : "jofka.security.mode=enforce");
-        }
-        if (now.allowAnonymous() && enforced && !before.getAllowAnonymous()) {
-            missing.add("jofka.security.allow-anonymous=false");
-        }
-        if (now.allowIfNoAcl() && enforced && !before.getAllowIfNoAcl()) {
-            missing.add("jofka.security.allow-if-no-acl=false");
-        }
-        return missing;
-    }
-
-    /** What only this cluster does. It is allowed, but denies clients that had access. */
-    static List<String> addedProtection(
-            SavedMetadata before, Map<String, String> oldConfigs, AccessPolicy now, Map<String, String> configs) {
-        boolean enforced = wasEnforced(before, oldConfigs);
-        List<String> added = new ArrayList<>();
-        if (now.loginRequired() && !before.getLoginRequired()) {
-            added.add("requires a login");
-        }
-        if (!enforced
-                && (now.enforcement() == Enforcement.ENFORCE
-                        || "enforce".equals(configs.get(NodeConfigKeys.SECURITY_MODE)))) {
-            added.add("enforces ACLs");
-        }
-        if (enforced && before.getAllowAnonymous() && !now.allowAnonymous()) {
-            added.add("has jofka.security.allow-anonymous=false");
-        }
-        if (enforced && before.getAllowIfNoAcl() && !now.allowIfNoAcl()) {
-            added.add("has jofka.security.allow-if-no-acl=false");
-        }
-        return added;
-    }
-
-    private static boolean wasEnforced(SavedMetadata before, Map<String, String> oldConfigs) {
-        return before.getAclsEnforced() || "enforce".equals(oldConfigs.get(NodeConfigKeys.SECURITY_MODE));
-    }
-
-    static void requireRoomForMetadata(SavedOffsets offsets, long limit) {
-        int longest = offsets.getGroupsMap().values().stream()
-                .flatMap(group -> group.getPositionsList().stream())
-                .mapToInt(position -> position.getMetadata().length())
-                .max()
-                .orElse(0);
-        if (longest > limit) {
-            throw OwnCluster.refusal(
-                    "The metadata of a committed offset is too long for this cluster. Start its nodes with "
-                            + StartKeys.OFFSET_METADATA.name() + "=" + longest + " or more.");
-        }
-    }
-
-    /** Ids of producers and schemas that this cluster has assigned would mean something else in the restored records. */
-    private void requireUnused() {
-        Map<String, ByteString> schemas = plan.lost.table(FeatureTable.SCHEMAS).rows();
-        boolean hasSchemas = own.table(FeatureTable.SCHEMAS).rows().entrySet().stream()
-                .anyMatch(row -> !row.getValue().equals(schemas.get(row.getKey())));
-        if ((stage != Stage.TOPICS && hasSchemas) || (stage == Stage.NONE && own.nextProducerId() > 0)) {
-            throw OwnCluster.refusal(
-                    "Clients have used this cluster, which has assigned ids to producers or schemas. Start its nodes with empty data folders, and keep clients away until it is restored.");
-        }
-        for (TopicImage topic : OwnCluster.topics(own)) {
-            if (stage == Stage.NONE
-                    || plan.lost
-                            .topic(topic.name())
-                            .filter(old -> !old.id().equals(topic.id()))
-                            .isPresent()) {
-                throw OwnCluster.refusal(
-                        "A restore needs an empty cluster, but this one has the topic " + topic.name() + ".");
-            }
-        }
-    }
-
-    /** Deleted records would be reported as restored, or a topic would get a folder that is being emptied. */
-    private void requireNoDeletedTopic() {
-        List<String> retired = TierTables.keys(own, TierTables.RETIRED);
-        for (TopicImage topic : OwnCluster.topics(plan.lost)) {
-            if (plan.wasUntiered(topic)) {
-                throw OwnCluster.refusal(
-                        "Tiering of topic " + topic.name()
-                                + " was turned off after an earlier attempt, which deleted its records. Restore into a new cluster with empty data folders.");
-            }
-            if (retired.stream().anyMatch(folder -> folder.contains("/" + topic.id() + "."))) {
-                throw OwnCluster.refusal(
-                        "The remote records of topic " + topic.name()
-                                + " were deleted from this cluster after an earlier attempt. Restore into a new cluster with empty data folders.");
-            }
-        }
     }
 
     /** Each unit stays within one step. */
@@ -314,32 +214,13 @@ final class RestoreRun {
                         .mapToLong(record -> RecordCodec.bytes(record).length)
                         .sum();
             }
-            revision = cluster.commit(revision, step);
+            revision = GroupCalls.value(cluster.platform()
+                    .metadata()
+                    .restoreSteps()
+                    .restore(revision, step, OwnCluster.TIMEOUT_MS)
+                    .join()
+                    .outcomes()
+                    .getFirst());
         }
-    }
-
-    /** Replaces what the group has committed here: a consumer that came too early may have skipped records. */
-    private void commitOffsets(String group, SavedPositions saved) {
-        List<GroupRequest.NewOffset> offsets = new ArrayList<>();
-        for (SavedPosition one : saved.getPositionsList()) {
-            TopicPartition id = SnapshotUploads.partition(one);
-            if (plan.parts.containsKey(id)) {
-                offsets.add(new GroupRequest.NewOffset(
-                        id, plan.clamp(id, one.getOffset()), OptionalInt.empty(), one.getMetadata()));
-            }
-        }
-        offsets.stream().gather(Gatherers.windowFixed(OFFSETS_AT_ONCE)).forEach(some -> {
-            var request = new GroupRequest.CommitOffsets(group, "", -1, Optional.empty(), some, false);
-            Optional<Fault> fault =
-                    switch (cluster.groups().ask(request, OwnCluster.TIMEOUT_MS).join()) {
-                        case Outcome.Ok<GroupAnswer.Committed>(var done) ->
-                            done.results().stream().flatMap(Optional::stream).findFirst();
-                        case Outcome.Refused<GroupAnswer.Committed> refused -> Optional.of(refused.fault());
-                    };
-            if (fault.isPresent()) {
-                throw OwnCluster.refusal(
-                        "Group " + group + " rejects its offsets with " + fault.get() + "; it must have no members.");
-            }
-        });
     }
 }

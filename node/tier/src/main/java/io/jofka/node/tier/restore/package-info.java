@@ -1,4 +1,4 @@
-/** Restores a lost cluster from the store, and uploads what that needs. Start with {@code Recovery}. */
+/** Restores a cluster or single topics from a store. Start with {@code Restores}. */
 @NullMarked
 package io.jofka.node.tier.restore;
 

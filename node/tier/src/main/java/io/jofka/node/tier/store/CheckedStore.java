@@ -186,8 +186,7 @@ public final class CheckedStore implements ObjectStore {
             verified = false;
             return CompletableFuture.failedFuture(new IOException("The store does not have the cluster's marker "
                     + marker + ". All nodes need the same store in jofka.tier.url"
-                    + (mounted ? ", and a folder must be mounted and shared" : " and jofka.tier.endpoint")
-                    + ". If a restored cluster has adopted the objects, stop this one"));
+                    + (mounted ? ", and a folder must be mounted and shared" : " and jofka.tier.endpoint")));
         });
     }
 
@@ -198,7 +197,7 @@ public final class CheckedStore implements ObjectStore {
     }
 
     /** Returns the value of the node that was first. */
-    private String commitOnce(String key, String value) throws IOException, InterruptedException {
+    String commitOnce(String key, String value) throws IOException, InterruptedException {
         while (true) {
             ClusterImage image = images.current();
             FeatureTable table = image.table(TierTables.STATE);

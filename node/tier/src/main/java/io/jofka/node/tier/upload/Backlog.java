@@ -75,14 +75,12 @@ final class Backlog {
     private TierPlan.Pending after(First batch, long nowMs) {
         List<TierPlan.Piece> pieces = new ArrayList<>();
         Map<Long, Long> stillUntimed = new HashMap<>();
-        long segmentBase = batch.offset();
         for (SegmentInfo segment : log.segments()) {
             long bytes = segment.sizeBytes();
             if (segment.endOffset() <= batch.offset() || bytes == 0) {
                 continue;
             }
             if (segment.baseOffset() <= batch.offset()) {
-                segmentBase = segment.baseOffset();
                 bytes = Math.max(0, bytes - batch.position());
             }
             long newestMs = segment.maxTimestampMs();
@@ -93,6 +91,6 @@ final class Backlog {
             pieces.add(new TierPlan.Piece(segment.endOffset(), bytes, newestMs, !segment.active()));
         }
         untimed = stillUntimed;
-        return new TierPlan.Pending(pieces, segmentBase, batch.offset(), batch.sinceMs());
+        return new TierPlan.Pending(pieces, batch.offset(), batch.sinceMs());
     }
 }

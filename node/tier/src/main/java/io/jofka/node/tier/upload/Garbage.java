@@ -119,9 +119,11 @@ final class Garbage {
                         folder,
                         "",
                         page -> delete(page.stream().map(ObjectStore.Entry::key).toList()))
+                // the store keeps the objects that backups name
+                .thenCompose(_ -> context.store.list(folder, ""))
                 .thenComposeAsync(
-                        _ -> {
-                            if (emptiedOnce.add(folder)) {
+                        left -> {
+                            if (emptiedOnce.add(folder) || !left.isEmpty()) {
                                 job.waitMs(context.settings.latePutMs());
                                 return CompletableFuture.allOf();
                             }

@@ -24,10 +24,10 @@ record TierPlan(
     /** An object spans more than one segment only up to this share of the retention, because it expires as a whole. */
     private static final int RETENTION_SHARE = 8;
 
-    /** Objects below this share of the full size are extended. */
+    /** Objects below this share of the full size are small. */
     private static final int SMALL_SHARE = 8;
 
-    /** Beyond this share of the limit of objects, they are extended across segments. */
+    /** Beyond this share of the limit of objects, a small last one is merged with the next records. */
     private static final int CROWDED_SHARE = 100;
 
     /** Keeps records with old timestamps from being uploaded one by one. */
@@ -39,12 +39,11 @@ record TierPlan(
     /**
      * The records after {@code remoteEnd}.
      *
-     * @param segmentBase of the segment with the first batch
-     * @param firstOffset of that batch
+     * @param firstOffset of the first batch
      * @param sinceMs when that batch arrived
      */
-    record Pending(List<Piece> pieces, long segmentBase, long firstOffset, long sinceMs) {
-        static final Pending NONE = new Pending(List.of(), 0, Long.MAX_VALUE, Long.MAX_VALUE);
+    record Pending(List<Piece> pieces, long firstOffset, long sinceMs) {
+        static final Pending NONE = new Pending(List.of(), Long.MAX_VALUE, Long.MAX_VALUE);
 
         long bytes() {
             return total(pieces);
@@ -178,7 +177,7 @@ record TierPlan(
             if (last.getBatchBytes() < settings.objectBytes() / SMALL_SHARE
                     && last.getBatchBytes() + pending.pieces().getFirst().bytes() <= maxBytes
                     && from >= localStart
-                    && (from >= pending.segmentBase() || crowded)) {
+                    && crowded) {
                 return new Range(objects.size() - 1, from, uploadEnd(), maxBytes);
             }
         }

@@ -10,8 +10,11 @@ import static org.hamcrest.Matchers.startsWith;
 
 import io.jofka.node.broker.replica.Batches;
 import io.jofka.node.metadata.RemoteLog;
+import io.jofka.node.tier.format.Frame;
+import io.jofka.node.tier.format.Manifests;
 import io.jofka.node.tier.format.ObjectKey;
 import io.jofka.node.tier.format.TestObjects;
+import io.jofka.node.tier.proto.Manifest;
 import io.jofka.node.tier.store.SimulatedStore;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -103,8 +106,6 @@ class ManifestChoiceTest {
         var choice = choose(NOTHING);
         assertThat(range(choice), is(range));
         assertThat(choice.damage(), contains(startsWith("Offsets " + (version - 1) + " to " + (version - 1))));
-        RestoredLog restored = RestoredLog.of(choice, new ObjectKey("new/", 5, 9, 1, true), 0);
-        assertThat(restored.log().logStart() + ".." + restored.log().remoteEnd(), is(range));
     }
 
     @ParameterizedTest
@@ -117,10 +118,15 @@ class ManifestChoiceTest {
 
     @Test
     void missingObjectsOfAnEarlierGenerationAreReportedWithTheirFolder() {
-        RestoredLog restored = RestoredLog.of(choose(NOTHING), new ObjectKey("new/t.01/0/", 5, 9, 1, true), 0);
+        Manifest old = choose(NOTHING).manifest();
+        ObjectKey key = new ObjectKey("new/t.01/0/", 5, 9, 1, true);
+        byte[] framed = Frame.MANIFEST.encode(old);
         store.objects().clear();
-        store.objects().putAll(restored.objects());
-        assertThat(choose(restored.log()).damage(), contains(containsString(FOLDER)));
+        store.objects().put(key.toString(), framed);
+        assertThat(
+                choose(Manifests.pointer(key.folder(), 5, key.toString(), old, framed))
+                        .damage(),
+                contains(containsString(FOLDER)));
     }
 
     @Test

@@ -5,12 +5,13 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.jofka.node.tier.format.Frame;
+import io.jofka.node.tier.proto.LatestSnapshot;
 import io.jofka.node.tier.proto.SavedMetadata;
-import io.jofka.node.tier.store.ObjectStore;
 import io.jofka.node.tier.store.SimulatedStore;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Locale;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
@@ -24,8 +25,15 @@ class SnapshotFolderTest {
             byte[] bytes = SnapshotFolder.METADATA
                     .frame()
                     .encode(SavedMetadata.newBuilder().setTopics(topics).build());
-            folder.write(SnapshotFolder.METADATA, ObjectStore.Content.of(bytes), 1_000 - topics, -topics);
+            store.objects().put(String.format(Locale.ROOT, "g/cluster/%015d-ab.metadata", 998 + topics), bytes);
         }
+        store.objects()
+                .put(
+                        "g/cluster/latest-metadata",
+                        new Frame<>(0x4A544C54, LatestSnapshot.parser())
+                                .encode(LatestSnapshot.newBuilder()
+                                        .setTimeMs(1_003)
+                                        .build()));
     }
 
     private int topics() {
@@ -52,30 +60,11 @@ class SnapshotFolderTest {
     }
 
     @Test
-    void anAdoptedGenerationLosesItsMarkerAndSnapshotsAtOnce() {
-        String data = folder.generation() + "/topic.1/0/a.data";
-        store.objects().put(data, new byte[1]);
-        store.objects().put(folder.generation() + "/marker-2", new byte[1]);
-        folder.retire();
-        assertThat(store.objects().keySet(), is(Set.of(data)));
-    }
+    void theRevisionIsNoSnapshot() {
+        folder.saveRevision(7);
 
-    @Test
-    void aLeaseHoldsUntilItsEndOrWhileItIsDamaged() {
-        assertThat(folder.isLeased(0), is(false));
-        folder.renewLease(5_000, 7);
-        assertThat(Recovery.storedRevision(store, folder.generation()), is(7L));
-        assertThat(folder.isLeased(4_999), is(true));
-        assertThat(folder.isLeased(5_000), is(false));
-        assertThat(folder.entries(""), hasSize(3));
-        store.objects().put(store.objects().lastKey(), new byte[20]);
-        assertThat(folder.isLeased(5_000), is(true));
-    }
-
-    @Test
-    void theLastThreeStayAlthoughTheClockGoesBack() {
-        assertThat(folder.entries(""), hasSize(3));
-        assertThat(topics(), is(5));
+        assertThat(folder.revision(), is(7L));
+        assertThat(folder.entries(""), hasSize(5));
     }
 
     @Test

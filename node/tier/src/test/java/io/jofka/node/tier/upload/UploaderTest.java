@@ -46,16 +46,16 @@ class UploaderTest {
     }
 
     @Test
-    void aSmallLastObjectIsReplacedWhileItsRecordsAreLocal() {
+    void aSmallLastObjectIsNotUploadedAgain() {
         for (int i = 0; i < 2; i++) {
             tier.produce(1);
             tier.pass(2 * HOUR);
         }
-        assertThat(tier.ranges(), is("0-2"));
+        assertThat(tier.ranges(), is("0-1 1-2"));
         tier.log.advanceStart(2);
         tier.produce(1);
         tier.pass(2 * HOUR);
-        assertThat(tier.ranges(), is("0-2 2-3"));
+        assertThat(tier.ranges(), is("0-1 1-2 2-3"));
         assertThat(tier.unnamed(), empty());
     }
 

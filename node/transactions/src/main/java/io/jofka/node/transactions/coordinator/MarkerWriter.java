@@ -28,7 +28,8 @@ record MarkerWriter(
         ConsumerGroups groups,
         MetadataImages images,
         TransactionMetrics metrics,
-        MarkerWriter.Pause pause) {
+        MarkerWriter.Pause pause)
+        implements TransactionKind.Markers {
     private static final int FIRST_PAUSE_MS = 20;
     private static final int LONGEST_PAUSE_MS = 1_000;
     private static final int TIMEOUT_MS = 5_000;
@@ -61,7 +62,8 @@ record MarkerWriter(
     }
 
     /** @param log of the shard that decided the transaction */
-    void write(WriteMarkers decided, ShardLog<?> log, Runnable done) {
+    @Override
+    public void write(WriteMarkers decided, ShardLog<?> log, Runnable done) {
         Runnable known = metrics.decided(decided);
         Marker marker = new Marker(
                 decided.producer().id(), decided.producer().epoch(), decided.number(), decided.commit(), log.epoch());

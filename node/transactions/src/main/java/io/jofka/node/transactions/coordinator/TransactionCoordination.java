@@ -63,6 +63,7 @@ public final class TransactionCoordination implements TransactionalProducers, Au
     private final ShardRouter<TransactionRequest<?>> router;
     private final TransactionMetrics metrics;
     private final HangingTransactions hanging;
+    private final MarkerHolds holds;
     private final List<PeriodicCheck> checks;
     private final Executor threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("jofka-transactions-", 0).factory());
@@ -90,8 +91,9 @@ public final class TransactionCoordination implements TransactionalProducers, Au
                 images,
                 metrics,
                 MarkerWriter.Pause.on(threads));
-        TransactionKind kind = new TransactionKind(
-                settings, groups.config().maxWaiting(), markers, broker.producerIds(), node.clock());
+        MarkerGate gate = new MarkerGate(markers, markers.pause());
+        TransactionKind kind =
+                new TransactionKind(settings, groups.config().maxWaiting(), gate, broker.producerIds(), node.clock());
         this.shards = context.shardedTopic(kind, groups.config().shards());
         this.router = shards.router((leader, _, request, timeoutMs) -> leader == self
                 ? ask(request, timeoutMs).thenApply(outcome -> outcome)
@@ -105,11 +107,20 @@ public final class TransactionCoordination implements TransactionalProducers, Au
                 settings.maxTimeoutMs() + TimeUnit.MINUTES.toMillis(1));
         LostMarkers lostMarkers = new LostMarkers(broker.openTransactions(), search::find, node.events());
         this.checks = List.of(
+                new PeriodicCheck(
+                        HangingTransactions.PERIOD_S,
+                        threads,
+                        () -> CompletableFuture.runAsync(gate::forgetMoved, threads)),
                 new PeriodicCheck(HangingTransactions.PERIOD_S, threads, hanging::look),
                 new PeriodicCheck(LostMarkers.PERIOD_S, threads, lostMarkers::look));
+        this.holds = new MarkerHolds(context.platform(), gate, ofCluster());
         metrics.watch(shards.here()::stats, hanging::count);
         calls.serve(this::admitHere, this::admitHere, leaders, this, search::findHere);
         broker.admitting((partition, producer) -> metrics.timed(metrics.admission, admit(partition, producer)));
+    }
+
+    public MarkerHolds holds() {
+        return holds;
     }
 
     /** Starts to coordinate the shards that this node leads. */

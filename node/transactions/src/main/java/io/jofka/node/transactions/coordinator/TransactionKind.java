@@ -35,12 +35,22 @@ import org.jspecify.annotations.Nullable;
 
 /** Transactions of Kafka's protocol. */
 record TransactionKind(
-        TransactionSettings settings, int maxWaiting, MarkerWriter markers, ProducerIds producerIds, Clock clock)
+        TransactionSettings settings,
+        int maxWaiting,
+        TransactionKind.Markers markers,
+        ProducerIds producerIds,
+        Clock clock)
         implements ShardKind<TransactionRequest<?>, TransactionRecord> {
     static final String TOPIC = TransactionMarkers.COORDINATOR_TOPIC;
 
     private static final int PAUSE_MS = 500;
     private static final int ATTEMPT_MS = 6_000;
+
+    /** Tells the partitions and groups of a transaction its outcome. */
+    @FunctionalInterface
+    interface Markers {
+        void write(WriteMarkers decided, ShardLog<?> log, Runnable done);
+    }
 
     static final ShardCodec<TransactionRecord> CODEC = new ShardCodec<>() {
         @Override

@@ -1,7 +1,7 @@
 package io.jofka.node.tier.restore;
 
-import static io.jofka.node.tier.restore.RestoreRun.addedProtection;
-import static io.jofka.node.tier.restore.RestoreRun.missingProtection;
+import static io.jofka.node.tier.restore.RestoreChecks.addedProtection;
+import static io.jofka.node.tier.restore.RestoreChecks.missingProtection;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
@@ -11,28 +11,22 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.security.AccessPolicy;
 import io.jofka.node.tier.proto.SavedMetadata;
-import io.jofka.node.tier.proto.SavedOffsets;
-import io.jofka.node.tier.proto.SavedPosition;
-import io.jofka.node.tier.proto.SavedPositions;
+import io.jofka.node.tier.proto.SavedProgress;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class RestoreRunTest {
+class RestoreChecksTest {
     private final SavedMetadata.Builder before = SavedMetadata.newBuilder();
 
     @Test
     void offsetMetadataThatWouldBeRejectedNamesTheSetting() {
-        SavedOffsets offsets = SavedOffsets.newBuilder()
-                .putGroups(
-                        "g",
-                        SavedPositions.newBuilder()
-                                .addPositions(SavedPosition.newBuilder().setMetadata("12345"))
-                                .build())
-                .build();
-        RestoreRun.requireRoomForMetadata(offsets, 5);
+        List<SavedProgress> offsets =
+                List.of(SavedProgress.newBuilder().setMetadata("12345").build());
+        RestoreChecks.requireRoomForMetadata(offsets, 5);
         assertThat(
-                assertThrows(ProblemException.class, () -> RestoreRun.requireRoomForMetadata(offsets, 4))
+                assertThrows(ProblemException.class, () -> RestoreChecks.requireRoomForMetadata(offsets, 4))
                         .problem()
                         .detail(),
                 containsString("offset.metadata.max.bytes=5"));

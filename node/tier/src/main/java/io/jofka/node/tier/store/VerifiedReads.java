@@ -1,25 +1,26 @@
-package io.jofka.node.tier.restore;
+package io.jofka.node.tier.store;
 
-import io.jofka.node.tier.store.ObjectStore;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Reads that tell missing and damaged objects from an unreachable store: only the latter fails a future. */
-record VerifiedReads(ObjectStore store) {
+public record VerifiedReads(ObjectStore store) {
     /** Bytes may also be damaged on their way. */
     private static final int ATTEMPTS = 3;
 
-    interface Decoder<T> {
+    public interface Decoder<T> {
         T decode(byte[] bytes) throws IOException;
     }
 
     /** Empty if the object is missing or damaged; {@code damage} is told about the latter. */
-    <T> CompletableFuture<Optional<T>> read(
+    public <T> CompletableFuture<Optional<T>> read(
             String key, long from, int length, Decoder<T> decoder, Consumer<String> damage) {
         return read(() -> store.get(key, from, length), decoder, damage, ATTEMPTS)
                 .exceptionallyCompose(failure -> (failure instanceof CompletionException ? failure.getCause() : failure)
@@ -44,12 +45,19 @@ record VerifiedReads(ObjectStore store) {
     }
 
     /** Visits the objects below a folder that come after a key. */
-    CompletableFuture<Void> list(String folder, String after, Consumer<ObjectStore.Entry> visitor) {
+    public CompletableFuture<Void> list(String folder, String after, Consumer<ObjectStore.Entry> visitor) {
         return store.list(folder, after).thenCompose(page -> {
             page.forEach(visitor);
             return page.isEmpty()
                     ? CompletableFuture.allOf()
                     : list(folder, page.getLast().key(), visitor);
         });
+    }
+
+    /** The sizes of all objects below a folder, by key. Blocks. */
+    public NavigableMap<String, Long> sizes(String folder) {
+        NavigableMap<String, Long> sizes = new TreeMap<>();
+        list(folder, "", entry -> sizes.put(entry.key(), entry.bytes())).join();
+        return sizes;
     }
 }

@@ -1,23 +1,26 @@
-package io.jofka.cli.backup;
+package io.jofka.api.batch;
 
-import io.jofka.api.batch.BatchBuilder;
-import io.jofka.api.batch.BatchFields;
-import io.jofka.api.batch.BatchReader;
-import io.jofka.api.batch.Compression;
-import io.jofka.api.batch.LogRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
  * Appends records to one partition in large batches, each exactly once. Nothing else may write there. Not thread-safe.
  */
-final class BatchAppender {
+public final class BatchAppender {
     /** The most that a node accepts. */
     private static final int MAX_OFFSETS = 1 << 28;
 
-    private final BatchClient client;
-    private final String topic;
-    private final int partition;
+    /** Stores a batch, and returns the offset of its first record. */
+    @FunctionalInterface
+    public interface Target {
+        long append(ByteBuffer batch, boolean hasGaps) throws IOException;
+    }
+
+    /** Smaller batches are combined. */
+    private static final int LARGE_BYTES = 64 << 10;
+
+    private final Target target;
+    private final String partition;
     private final long producer;
     private final int batchBytes;
     private BatchBuilder open = new BatchBuilder(Compression.NONE, -1);
@@ -30,9 +33,8 @@ final class BatchAppender {
      * @param batchBytes size of the batches that are built here, before compression
      * @param end where the partition ends now
      */
-    BatchAppender(BatchClient client, String topic, int partition, long producer, int batchBytes, long end) {
-        this.client = client;
-        this.topic = topic;
+    public BatchAppender(Target target, String partition, long producer, int batchBytes, long end) {
+        this.target = target;
         this.partition = partition;
         this.producer = producer;
         this.batchBytes = batchBytes;
@@ -40,12 +42,12 @@ final class BatchAppender {
     }
 
     /** The offset that the next record gets. */
-    long next() {
+    public long next() {
         return end + open.offsetCount();
     }
 
     /** Leaves the offsets before this one without records. */
-    void skipTo(long offset) throws IOException {
+    public void skipTo(long offset) throws IOException {
         while (next() < offset) {
             open.skip((int) Math.min(offset - next(), MAX_OFFSETS - open.offsetCount()));
             if (open.offsetCount() == MAX_OFFSETS) {
@@ -55,7 +57,7 @@ final class BatchAppender {
     }
 
     /** Appends a record at its offset, at the latest with the next {@link #flush}. */
-    void append(LogRecord record, Compression with) throws IOException {
+    private void append(LogRecord record, Compression with) throws IOException {
         long bound = BatchBuilder.upperBound(record.key(), record.value(), record.headers());
         if (with != codec
                 || open.offsetCount() == MAX_OFFSETS
@@ -70,14 +72,32 @@ final class BatchAppender {
         open.append(record.timestampMs(), record.key(), record.value(), record.headers());
     }
 
-    /** Appends a batch without gaps unchanged, except for the producer fields. */
-    void append(BatchReader batch) throws IOException {
-        skipTo(batch.header().baseOffset());
-        flush();
-        send(batch.bytes(), batch.header().recordCount(), false);
+    /** Appends the records of a batch that the partition lacks, at their offsets and outside of any transaction. */
+    public void append(BatchReader batch) throws IOException {
+        BatchHeader header = batch.header();
+        if (header.baseOffset() >= next() && canBeSentAsItIs(header)) {
+            skipTo(header.baseOffset());
+            flush();
+            send(batch.bytes().slice(), header.recordCount(), false);
+        } else if (header.nextOffset() > next()) {
+            for (LogRecord record : batch) {
+                if (record.offset() >= next()) {
+                    append(record, header.compression());
+                }
+            }
+        }
     }
 
-    void flush() throws IOException {
+    /** Whether a log accepts the batch as it is, and it is worth a request of its own. */
+    private static boolean canBeSentAsItIs(BatchHeader header) {
+        return header.sizeBytes() >= LARGE_BYTES
+                && header.recordCount() == header.lastOffsetDelta() + 1
+                && !header.isLogAppendTime()
+                && !header.isTransactional()
+                && !header.hasDeleteHorizon();
+    }
+
+    public void flush() throws IOException {
         int offsets = open.offsetCount();
         if (offsets == 0) {
             return;
@@ -93,10 +113,10 @@ final class BatchAppender {
 
     private void send(ByteBuffer batch, int offsets, boolean hasGaps) throws IOException {
         BatchFields.setProducer(batch, 0, producer, (short) 0, sequence);
-        long base = client.append(topic, partition, batch, hasGaps);
+        long base = target.append(batch, hasGaps);
         if (base != end) {
-            throw new IOException("Another program writes to " + topic + "-" + partition
-                    + ". Stop it, delete the topic and repeat the command.");
+            throw new IOException(
+                    "Another program writes to " + partition + ". Stop it, delete the topic and repeat the command.");
         }
         end += offsets;
         // sequence numbers continue at 0 after 2^31 - 1

@@ -1,0 +1,101 @@
+package io.jofka.node.queues.coordinator;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.queues.machine.Ids;
+import io.jofka.node.queues.proto.Definition;
+import io.jofka.node.queues.proto.OpenPage;
+import io.jofka.node.queues.proto.Reply;
+import io.jofka.node.queues.proto.RestoreOpen;
+import io.jofka.node.queues.proto.SaveOpen;
+import io.jofka.node.queues.proto.Seek;
+import io.jofka.node.rest.ProblemException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Saves and restores the whole state of queues. Thread-safe; blocks, and throws problems. */
+public record QueueBackups(QueueAdmin admin) {
+    /**
+     * @param position the first offset that was never taken
+     * @param open pages with the earlier records that are not done
+     */
+    public record Progress(TopicPartition partition, long position, List<ByteString> open) {}
+
+    /** The queues of any cluster. */
+    public static List<QueueRef> in(ClusterImage image) {
+        return image.table(QueueCatalog.TABLE).rows().entrySet().stream()
+                .map(row -> new QueueRef(
+                        row.getKey(),
+                        QueueKind.parse(Definition.parser(), row.getValue().toByteArray())))
+                .toList();
+    }
+
+    /** Each record has a state that it had during the call. */
+    public Progress save(QueueRef queue, TopicPartition partition) {
+        SaveOpen.Builder request =
+                SaveOpen.newBuilder().setFrom(Ids.offset(partition, 0)).setBefore(Long.MAX_VALUE);
+        List<ByteString> pages = new ArrayList<>();
+        while (true) {
+            Reply reply = admin.queues().ask(queue.request().setSaveOpen(request));
+            if (!pages.isEmpty() && reply.getPosition() != request.getBefore()) {
+                throw new ProblemException(
+                        Fault.COORDINATOR_NOT_AVAILABLE, "Queue " + queue.name() + " was reset meanwhile.");
+            }
+            if (reply.hasPage()) {
+                pages.add(reply.getPage().toByteString());
+            }
+            if (!reply.hasNext()) {
+                return new Progress(partition, reply.getPosition(), pages);
+            }
+            request.setFrom(reply.getNext()).setBefore(reply.getPosition());
+        }
+    }
+
+    /** Creates a paused queue as it was saved, or adds the topics to the existing one, and sets their progress. */
+    public void restore(QueueRef saved, List<String> topics, List<Progress> progress) {
+        boolean isNew = !admin.has(saved.name());
+        if (isNew) {
+            admin.requireCreatable(saved.name());
+        }
+        QueueRef queue = admin.change(saved.name(), true, next -> {
+            if (isNew) {
+                next.mergeFrom(saved.definition().toBuilder()
+                        .clearId()
+                        .clearRevision()
+                        .clearSources()
+                        .build());
+            }
+            List<String> present = new QueueRef(saved.name(), next.build()).topics();
+            topics.stream()
+                    .filter(topic -> !present.contains(topic))
+                    .forEach(topic -> next.addSourcesBuilder().setTopic(topic).setSince(next.getRevision()));
+        });
+        if (!progress.isEmpty()) {
+            Seek.Builder seek = Seek.newBuilder();
+            progress.forEach(one -> seek.addOffsets(admin.seekTo(one.partition(), one.position())));
+            var _ = admin.queues().ask(queue.request().setSeek(seek));
+        }
+        progress.forEach(one -> one.open().forEach(page -> restoreOpen(queue, one.partition(), page)));
+    }
+
+    public Reply restoreOpen(QueueRef queue, TopicPartition partition, ByteString page) {
+        try {
+            return admin.queues()
+                    .ask(queue.request()
+                            .setRestoreOpen(RestoreOpen.newBuilder()
+                                    .setPartition(Ids.message(partition))
+                                    .setPage(OpenPage.parseFrom(page))));
+        } catch (InvalidProtocolBufferException e) {
+            throw new ProblemException(Fault.INVALID_BODY, "The page of open records is damaged.");
+        }
+    }
+
+    public static ByteString withoutReasons(ByteString page) {
+        OpenPage.Builder changed = QueueKind.parse(OpenPage.parser(), page.toByteArray()).toBuilder();
+        changed.getRunsBuilderList().forEach(run -> run.getRangeBuilder().clearReason());
+        return changed.build().toByteString();
+    }
+}

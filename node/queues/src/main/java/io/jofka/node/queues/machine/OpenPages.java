@@ -1,0 +1,90 @@
+package io.jofka.node.queues.machine;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.queues.proto.OpenRun;
+import io.jofka.node.queues.proto.Range;
+import io.jofka.node.queues.proto.Reply;
+import io.jofka.node.queues.proto.RestoreOpen;
+import io.jofka.node.queues.proto.SaveOpen;
+import io.jofka.node.queues.proto.State;
+import java.util.List;
+
+/** Saves and restores the open records of a queue, a page at a time. */
+record OpenPages(QueueState queue) {
+    private static final int PAGE_BYTES = 64 << 10;
+    private static final int MAX_REASON = 4_096;
+
+    /** A locked record is saved as if its worker had given it back. */
+    Outcome<Reply.Builder> save(SaveOpen request) {
+        PartitionState partition = queue.partitions.get(Ids.of(request.getFrom().getPartition()));
+        if (partition == null) {
+            return unknownPartition();
+        }
+        long before = Math.min(request.getBefore(), partition.position);
+        Reply.Builder reply = Reply.newBuilder().setPosition(before);
+        int bytes = 0;
+        for (Run run : partition.from(request.getFrom().getOffset())) {
+            long first = Math.max(run.first, request.getFrom().getOffset());
+            if (first >= before) {
+                break;
+            } else if (bytes >= PAGE_BYTES) {
+                return new Outcome.Ok<>(reply.setNext(Ids.offset(partition.id, first)));
+            }
+            Range.Builder range = run.stored().getRange().toBuilder()
+                    .clearPartition()
+                    .setFirst(first)
+                    .setCount((int) (Math.min(before, run.end()) - first));
+            if (run.state == State.LOCKED) {
+                range.setState(State.READY).setDeliveries(Math.max(0, run.deliveries - 1));
+            }
+            OpenRun saved =
+                    OpenRun.newBuilder().setRange(range).setKeyHash(run.keyHash).build();
+            bytes += saved.getSerializedSize();
+            reply.getPageBuilder().addRuns(saved);
+        }
+        return new Outcome.Ok<>(reply);
+    }
+
+    /** Records that are open already stay as they are, so the request can be repeated. */
+    Outcome<Reply.Builder> restore(RestoreOpen request) {
+        PartitionState partition = queue.partitions.get(Ids.of(request.getPartition()));
+        List<OpenRun> runs = request.getPage().getRunsList();
+        if (partition == null) {
+            return unknownPartition();
+        } else if (!queue.settings().paused() || !queue.hasRoom()) {
+            return Outcome.refused(
+                    Fault.PRECONDITION_FAILED, queue.hasRoom() ? "The queue must be paused." : queue.whyFull());
+        } else if (request.getPage().getSerializedSize() > 2 * PAGE_BYTES
+                || !runs.stream().allMatch(run -> isValid(run, partition.position))) {
+            return Outcome.refused(
+                    Fault.INVALID_BODY, "The page is damaged, or the queue was not reset to the offset of its cut.");
+        }
+        for (OpenRun saved : runs) {
+            Run run = Run.of(partition, saved);
+            if (!OpenRecords.conflicts(run)) {
+                queue.open.add(run);
+            }
+        }
+        return new Outcome.Ok<>(Reply.newBuilder());
+    }
+
+    private static boolean isValid(OpenRun run, long position) {
+        Range range = run.getRange();
+        return range.getFirst() >= 0
+                && range.getCount() > 0
+                && range.getFirst() <= position - range.getCount()
+                && (run.getKeyHash() == 0 || range.getCount() == 1)
+                && run.getLockId() == 0
+                && range.getState() != State.LOCKED
+                && range.getState() != State.UNRECOGNIZED
+                && range.getDeliveries() >= 0
+                && range.getBytes() >= 0
+                && range.getTimeMs() >= -1
+                && range.getReason().length() <= MAX_REASON;
+    }
+
+    private static Outcome<Reply.Builder> unknownPartition() {
+        return Outcome.refused(Fault.UNKNOWN_TOPIC_OR_PARTITION, "The partition is not one of the queue.");
+    }
+}

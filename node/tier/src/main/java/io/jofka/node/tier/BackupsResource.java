@@ -1,0 +1,146 @@
+package io.jofka.node.tier;
+
+import com.google.common.base.Throwables;
+import io.jofka.api.fault.Fault;
+import io.jofka.api.model.BackupChoice;
+import io.jofka.api.model.BackupCut;
+import io.jofka.api.model.BackupCutSpec;
+import io.jofka.api.model.BackupInfo;
+import io.jofka.api.model.BackupList;
+import io.jofka.api.model.BackupPin;
+import io.jofka.api.model.BackupRestoreSpec;
+import io.jofka.api.model.BackupStatus;
+import io.jofka.api.model.RestoreReport;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.groups.rest.GroupCalls;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.Parameters;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.security.AccessPolicy;
+import io.jofka.node.security.ChangeAudit;
+import io.jofka.node.server.Platform;
+import io.jofka.node.tier.backup.Backups;
+import io.jofka.node.tier.backup.ClientCuts;
+import io.jofka.node.tier.restore.Restores;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+
+/** Backups and restores. */
+@Path("/backups")
+@Produces(MediaType.APPLICATION_JSON)
+public final class BackupsResource {
+    private final ChangeAudit audit;
+    private final ClientCuts cuts;
+    private final Backups backups;
+    private final Restores restores;
+
+    BackupsResource(Platform platform, ClientCuts cuts, Backups backups, Restores restores) {
+        this.audit = new ChangeAudit(platform.security().audit());
+        this.cuts = cuts;
+        this.backups = backups;
+        this.restores = restores;
+    }
+
+    @GET
+    public BackupList list(@Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters(), "url");
+        return new BackupList(read(() -> restores.list(uri.getQueryParameters().getFirst("url"))));
+    }
+
+    @POST
+    public BackupInfo create(@Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        return audited("createBackup", "", attempt(() -> backups.create(false)));
+    }
+
+    @GET
+    @Path("/status")
+    public BackupStatus status(@Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        return restores.status(backups);
+    }
+
+    @POST
+    @Path("/verify")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public BackupInfo verify(BackupChoice backup, @Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        return read(() -> restores.verify(backup));
+    }
+
+    @POST
+    @Path("/restore")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public RestoreReport restore(BackupRestoreSpec spec, @Context UriInfo uri) {
+        boolean isDryRun = new Parameters(uri.getQueryParameters(), "dryRun")
+                .flag("dryRun")
+                .orElse(false);
+        return asSuperUser(
+                "restoreCluster",
+                "dryRun=" + isDryRun + " acceptLoss=" + Boolean.TRUE.equals(spec.acceptLoss()) + " topics="
+                        + Parameters.shown(Objects.toString(spec.topics(), "[]")),
+                () -> restores.restore(spec, isDryRun));
+    }
+
+    @POST
+    @Path("/pins")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public Response pin(BackupPin pin, @Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        cuts.pin(pin);
+        return Response.noContent().build();
+    }
+
+    @POST
+    @Path("/cuts")
+    @Consumes(MediaType.APPLICATION_JSON)
+    public BackupCut cut(BackupCutSpec spec, @Context UriInfo uri) {
+        new Parameters(uri.getQueryParameters());
+        return cuts.cut(spec);
+    }
+
+    /** A backup has the password hashes of super users, and its records may belong to another cluster. */
+    <T> T asSuperUser(String operation, String details, Supplier<T> change) {
+        CallerAccess caller = CallerAccess.current();
+        return audited(
+                operation,
+                details,
+                !restores.hasStore() || caller.enforcement() == AccessPolicy.Enforcement.NONE || caller.isSuperUser()
+                        ? attempt(change)
+                        : Outcome.refused(Fault.FORBIDDEN, "Only a super user can restore from a store."));
+    }
+
+    private <T> T audited(String operation, String details, Outcome<T> outcome) {
+        return GroupCalls.value(audit.report(
+                        operation, "cluster", details, CompletableFuture.completedFuture(outcome), ChangeAudit::fault)
+                .join());
+    }
+
+    static <T> T read(Supplier<T> call) {
+        return GroupCalls.value(attempt(call));
+    }
+
+    private static <T> Outcome<T> attempt(Supplier<T> call) {
+        try {
+            return new Outcome.Ok<>(call.get());
+        } catch (ProblemException e) {
+            return Outcome.refused(e.problem().fault(), e.problem().detail());
+        } catch (CompletionException e) {
+            return Outcome.refused(
+                    Fault.REMOTE_UNAVAILABLE,
+                    "The store failed, and the request can be repeated: "
+                            + Throwables.getRootCause(e).getMessage());
+        }
+    }
+}

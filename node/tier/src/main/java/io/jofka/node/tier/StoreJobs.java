@@ -1,0 +1,100 @@
+package io.jofka.node.tier;
+
+import com.google.common.base.Throwables;
+import io.jofka.node.common.Meters;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.server.Platform;
+import io.jofka.node.tier.backup.SavedImages;
+import io.jofka.node.tier.store.LeasedStore;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+
+/** Repeats the work on the store that the online broker with the lowest id does for the cluster. Thread-safe. */
+final class StoreJobs implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(StoreJobs.class.getName());
+    private static final long TICK_MS = 500;
+    private static final long MAX_RETRY_MS = 60_000;
+    private static final int REPORTED_FAILURES = 3;
+
+    private final Platform platform;
+    private final LeasedStore store;
+    private final LongAdder failures;
+    /** By job. */
+    private final Map<String, String> storeProblems = new ConcurrentSkipListMap<>();
+
+    private final CountDownLatch closed = new CountDownLatch(1);
+
+    StoreJobs(Platform platform, LeasedStore store) {
+        this.platform = platform;
+        this.store = store;
+        this.failures = Meters.counter(
+                platform.node().metrics(),
+                "jofka.tier.snapshot.failures",
+                "Failed scheduled backups, and failed copies of restored objects");
+    }
+
+    /** Why the cluster makes no backups, although its topics may work. */
+    Optional<String> problem() {
+        return SavedImages.isHalfRestored(platform.images().current())
+                ? Optional.of("The restore is unfinished, so no backups are made. If it was interrupted, repeat it")
+                : storeProblems.values().stream().findFirst();
+    }
+
+    void repeat(String name, Runnable job) {
+        Thread.ofVirtual().name("jofka-tier-" + name).start(() -> {
+            int failed = 0;
+            while (isOpenAfter(Math.min(MAX_RETRY_MS, TICK_MS * (1 + (long) failed * failed)))) {
+                try {
+                    if (isInCharge()) {
+                        job.run();
+                    }
+                    storeProblems.remove(name);
+                    failed = 0;
+                } catch (RuntimeException e) {
+                    report(name, ++failed, Throwables.getRootCause(e));
+                }
+            }
+        });
+    }
+
+    private void report(String name, int failed, Throwable cause) {
+        failures.increment();
+        String sentence =
+                "The " + name + " job keeps failing, so a restore may be outdated or impossible: " + cause.getMessage();
+        if (failed >= REPORTED_FAILURES && cause instanceof IOException) {
+            storeProblems.put(name, sentence);
+        }
+        // a single failure is normal while the cluster starts
+        LOG.log(
+                failed == REPORTED_FAILURES ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG,
+                sentence,
+                cause instanceof IOException || cause instanceof ProblemException ? null : cause);
+    }
+
+    private boolean isOpenAfter(long ms) {
+        try {
+            return !closed.await(ms, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private boolean isInCharge() {
+        return store.isReady()
+                && platform.images().current().nodes().stream()
+                        .filter(node -> node.broker() && !node.fenced())
+                        .limit(1)
+                        .anyMatch(node -> node.id() == platform.nodeId());
+    }
+
+    @Override
+    public void close() {
+        closed.countDown();
+    }
+}

@@ -1,0 +1,205 @@
+package io.jofka.node.tier.backup;
+
+import io.jofka.api.model.BackupInfo;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.metadata.RemoteLog;
+import io.jofka.node.metadata.TierTables;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.TopicSettings;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.tier.proto.Backup;
+import io.jofka.node.tier.proto.Chunk;
+import io.jofka.node.tier.proto.Manifest;
+import io.jofka.node.tier.proto.SavedLog;
+import io.jofka.node.tier.store.VerifiedReads;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Makes one backup in the cluster's store, and deletes what has expired. Blocks; single use. */
+final class BackupRun {
+    private static final int THREADS = 2;
+    private static final int ATTEMPTS = 10;
+
+    private final OwnCluster cluster;
+    private final Cuts cuts;
+    private final BackupStore target;
+    private final StorePin pin;
+    private final Function<RemoteLog, CompletableFuture<Manifest>> manifests;
+    private final List<BackupStore.Listed> earlier;
+    private final Map<String, Long> chunkSizes;
+    private final Map<TopicPartition, SavedLog> ofEarlierBackup = new HashMap<>();
+    private final Map<TopicPartition, SavedLog> ofEarlierCut = new ConcurrentHashMap<>();
+    private final Set<String> overtaken = new ConcurrentSkipListSet<>();
+
+    BackupRun(Cuts cuts, BackupStore target, StorePin pin, Function<RemoteLog, CompletableFuture<Manifest>> manifests) {
+        this.cluster = cuts.cluster();
+        this.cuts = cuts;
+        this.target = target;
+        this.pin = pin;
+        this.manifests = manifests;
+        this.earlier = target.list();
+        this.chunkSizes = new VerifiedReads(target.store()).sizes(target.chunkFolder());
+        earlier.stream().limit(1).flatMap(last -> target.read(last).stream()).forEach(last -> {
+            MetadataImage image = SavedImages.unpack(last.getMetadata().getRecords());
+            last.getLogsList()
+                    .forEach(log -> ofEarlierBackup.put(
+                            new TopicPartition(
+                                    image.topic(log.getTopic()).orElseThrow().id(), log.getPartition()),
+                            log));
+        });
+    }
+
+    /** @param exclusion why a topic is saved without its records */
+    BackupInfo save(boolean isScheduled, Function<TopicImage, Optional<String>> exclusion) {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            Cuts.Cut cut = cuts.take(topic -> !isBeingRestored(topic), OwnCluster.TIMEOUT_MS);
+            if (SavedImages.isHalfRestored(cut.image())) {
+                throw OwnCluster.refusal("The restore of this cluster is unfinished.");
+            }
+            overtaken.clear();
+            List<SavedLog> logs = OwnCluster.inParallel(
+                    THREADS,
+                    cut.parts(),
+                    part -> copy(part, exclusion.apply(part.topic()).isEmpty()));
+            if (overtaken.isEmpty()) {
+                Backup backup = manifest(cut, logs, exclusion);
+                pin.confirm();
+                // it becomes the newest even if the clock has gone back
+                BackupStore.Listed written = target.write(
+                        Math.max(
+                                cut.timeMs(),
+                                earlier.isEmpty() ? 0 : earlier.getFirst().timeMs() + 1),
+                        isScheduled,
+                        backup);
+                confirmOrDelete(written);
+                return target.info(written, backup, List.of());
+            }
+        }
+        throw OwnCluster.refusal(
+                "The records of " + overtaken
+                        + " are deleted faster than they can be saved. Raise their retention, or list their topics in jofka.backup.exclude.");
+    }
+
+    private void confirmOrDelete(BackupStore.Listed written) {
+        try {
+            pin.confirm();
+        } catch (ProblemException e) {
+            target.delete(written);
+            throw e;
+        }
+    }
+
+    private boolean isBeingRestored(TopicImage topic) {
+        ClusterImage image = cluster.current();
+        return image.table(OwnCluster.RESTORING).rows().containsKey(topic.id().toString())
+                || TierTables.folder(image, topic.id())
+                        .filter(folder -> !image.table(OwnCluster.SOURCES)
+                                .rows()
+                                .subMap(folder, folder + Character.MAX_VALUE)
+                                .isEmpty())
+                        .isPresent();
+    }
+
+    private Backup manifest(Cuts.Cut cut, List<SavedLog> logs, Function<TopicImage, Optional<String>> exclusion) {
+        Backup.Builder backup = Backup.newBuilder()
+                .setMetadata(SavedImages.of(cluster, cut.image()))
+                .addAllLogs(logs)
+                .addAllGroups(cut.groups())
+                .addAllQueues(cut.queues())
+                .setAddedBytes(logs.stream()
+                        .flatMap(log -> log.getChunksList().stream())
+                        .filter(chunk -> !isIntact(chunk))
+                        .mapToLong(Chunk::getBytes)
+                        .sum());
+        Set<String> saved = logs.stream().map(SavedLog::getTopic).collect(Collectors.toSet());
+        for (TopicImage topic : OwnCluster.topics(cut.image())) {
+            if (!saved.contains(topic.name())) {
+                backup.addDamage("Topic " + topic.name() + " is missing, because it was being restored.");
+            }
+            exclusion
+                    .apply(topic)
+                    .ifPresent(why ->
+                            backup.addNotes("Topic " + topic.name() + " is saved without its records, " + why + "."));
+        }
+        return backup.build();
+    }
+
+    private SavedLog copy(Cuts.Part part, boolean withRecords) {
+        pin.renew();
+        LogCopy copy = new LogCopy(cluster, target, pin, part);
+        if (!withRecords) {
+            return copy.withoutRecords();
+        }
+        SavedLog ofThisRun = ofEarlierCut.get(part.id());
+        SavedLog saved = ofThisRun != null
+                ? copy.run(remote(part), ofThisRun, _ -> true)
+                : copy.run(remote(part), continuable(part), this::isIntact);
+        ofEarlierCut.put(part.id(), saved);
+        if (copy.hasMissedRecords()) {
+            overtaken.add(part.name());
+        }
+        return saved;
+    }
+
+    private Manifest remote(Cuts.Part part) {
+        return part.remote()
+                .filter(RemoteLog::hasRecords)
+                .map(log -> manifests.apply(log).join())
+                .orElse(Manifest.getDefaultInstance());
+    }
+
+    /** A compacted log is saved anew if a tombstone may have come and gone, or if most of the saved records are replaced. */
+    private SavedLog continuable(Cuts.Part part) {
+        SavedLog last = ofEarlierBackup.get(part.id());
+        TopicSettings topic = cluster.settings(part.topic());
+        return last == null
+                        || (topic.compact()
+                                && (cluster.wallMs() - earlier.getFirst().timeMs() >= topic.deleteRetentionMs() / 2
+                                        || BackupStore.bytes(last) > 2 * part.localBytes()))
+                ? SavedLog.getDefaultInstance()
+                : last;
+    }
+
+    private boolean isIntact(Chunk chunk) {
+        String key = target.key(chunk);
+        return chunkSizes.getOrDefault(key, -1L) == chunk.getBytes()
+                && !chunkSizes.containsKey(key + BackupStore.DAMAGED);
+    }
+
+    /** Also deletes the chunks of failed backups. Only chunks that were listed under this pin can be among them. */
+    void deleteExpired(long newestMs, long keepMs) {
+        List<BackupStore.Listed> kept = target.list();
+        List<BackupStore.Listed> expired = BackupRules.expired(kept, cluster.wallMs(), keepMs);
+        if (expired.isEmpty() || kept.getFirst().timeMs() != newestMs) {
+            return;
+        }
+        kept.removeAll(expired);
+        expired.forEach(target::delete);
+        for (BackupStore.Listed listed : kept) {
+            pin.renew();
+            Optional<Backup> backup = target.read(listed);
+            if (backup.isEmpty()) {
+                // its chunks are unknown until it has expired
+                return;
+            }
+            backup.get().getLogsList().stream()
+                    .flatMap(log -> log.getChunksList().stream())
+                    .map(target::key)
+                    .forEach(key -> List.of(key, key + BackupStore.DAMAGED).forEach(chunkSizes::remove));
+        }
+        for (String key : chunkSizes.keySet()) {
+            pin.renew();
+            target.store().delete(key).join();
+        }
+    }
+}

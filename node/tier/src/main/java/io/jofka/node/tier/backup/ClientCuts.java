@@ -1,0 +1,122 @@
+package io.jofka.node.tier.backup;
+
+import com.google.protobuf.ByteString;
+import io.jofka.api.model.BackupCut;
+import io.jofka.api.model.BackupCutSpec;
+import io.jofka.api.model.BackupPin;
+import io.jofka.api.model.CutPartition;
+import io.jofka.api.model.CutPosition;
+import io.jofka.node.access.AclOperation;
+import io.jofka.node.access.ResourceType;
+import io.jofka.node.metadata.BackupPins;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.queues.coordinator.QueueBackups;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.TopicLookup;
+import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.tier.proto.SavedProgress;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/** What a client needs to copy topics itself. */
+public record ClientCuts(Cuts cuts) {
+    private static final int MAX_TOPICS = 20_000;
+    private static final int MAX_PINS = 16;
+    private static final int MAX_ID = 100;
+    private static final int TIMEOUT_MS = 1_000;
+
+    public void pin(BackupPin pin) {
+        OwnCluster cluster = cuts.cluster();
+        String key = "client/" + CallerAccess.current().caller().login().principal() + "/"
+                + BodyFields.text("/id", pin.id(), MAX_ID);
+        Set<UUID> ids = readable(pin.topics());
+        if (ids.isEmpty()
+                && OwnCluster.text(cluster.image(), BackupPins.TABLE, key).isEmpty()) {
+            return;
+        }
+        cluster.change(BackupPins.TABLE, image -> {
+            Set<String> live = BackupPins.live(image, cluster.wallMs()).keySet();
+            if (live.size() >= MAX_PINS && !live.contains(key)) {
+                throw OwnCluster.refusal("At most " + MAX_PINS + " backups of compacted topics can run at a time.");
+            }
+            Map<String, Optional<ByteString>> rows = new HashMap<>();
+            image.table(BackupPins.TABLE).rows().keySet().stream()
+                    .filter(old -> !live.contains(old))
+                    .forEach(old -> rows.put(old, Optional.empty()));
+            rows.put(
+                    key,
+                    ids.isEmpty()
+                            ? Optional.empty()
+                            : Optional.of(BackupPins.row(cluster.wallMs() + StorePin.LEASE_MS, ids.toString())));
+            return rows;
+        });
+    }
+
+    public BackupCut cut(BackupCutSpec spec) {
+        Set<UUID> ids = readable(spec.topics());
+        if (ids.isEmpty()) {
+            return new BackupCut(Instant.ofEpochMilli(cuts.cluster().wallMs()), List.of(), List.of(), List.of());
+        }
+        Cuts.Cut cut = cuts.take(topic -> ids.contains(topic.id()), TIMEOUT_MS);
+        if (!ids.equals(readable(spec.topics()))) {
+            throw OwnCluster.refusal("A topic was deleted meanwhile.");
+        }
+        return new BackupCut(
+                Instant.ofEpochMilli(cut.timeMs()),
+                cut.parts().stream()
+                        .map(part -> new CutPartition(
+                                part.topic().name(),
+                                part.id().partition(),
+                                part.offsets().logStartOffset(),
+                                part.offsets().lastStableOffset(),
+                                part.offsets().highWatermark()))
+                        .toList(),
+                visible(cut.groups()),
+                visible(cut.queues()));
+    }
+
+    private Set<UUID> readable(List<String> names) {
+        Set<UUID> ids = new TreeSet<>();
+        for (String name : BodyFields.list("topics", names, MAX_TOPICS)) {
+            CallerAccess.current().require(AclOperation.READ, ResourceType.TOPIC, name);
+            TopicImage topic = TopicLookup.find(cuts.cluster().platform().images(), name);
+            if (topic.internal()
+                    || OwnCluster.text(
+                                    cuts.cluster().current(),
+                                    OwnCluster.RESTORING,
+                                    topic.id().toString())
+                            .isPresent()) {
+                throw OwnCluster.refusal(
+                        "Topic " + name + (topic.internal() ? " is internal." : " is being restored."));
+            }
+            ids.add(topic.id());
+        }
+        return ids;
+    }
+
+    /** The reasons of open records are only for those who may read their queue. */
+    private static List<CutPosition> visible(List<SavedProgress> all) {
+        CallerAccess caller = CallerAccess.current();
+        return all.stream()
+                .filter(one -> caller.shows(AclOperation.DESCRIBE, ResourceType.GROUP, one.getName()))
+                .map(one -> new CutPosition(
+                        one.getName(),
+                        one.getTopic(),
+                        one.getPartition(),
+                        one.getOffset(),
+                        one.getOpenList().stream()
+                                .map(page -> caller.shows(AclOperation.READ, ResourceType.GROUP, one.getName())
+                                        ? page
+                                        : QueueBackups.withoutReasons(page))
+                                .map(page -> Base64.getEncoder().encodeToString(page.toByteArray()))
+                                .toList()))
+                .toList();
+    }
+}

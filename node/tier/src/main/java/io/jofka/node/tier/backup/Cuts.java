@@ -1,0 +1,223 @@
+package io.jofka.node.tier.backup;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.broker.TransactionMarkers;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.groups.message.GroupAnswer;
+import io.jofka.node.groups.message.GroupRequest;
+import io.jofka.node.groups.rest.GroupCalls;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.metadata.RemoteLog;
+import io.jofka.node.metadata.TierTables;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.queues.coordinator.QueueBackups;
+import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.tier.proto.SavedProgress;
+import io.jofka.node.transactions.coordinator.MarkerHolds;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/** Finds a state of topics, groups and queues that fits together (docs/internals/backups.md). Thread-safe; blocks, and throws problems. */
+public record Cuts(OwnCluster cluster, MarkerHolds holds) {
+    private static final int THREADS = 16;
+    private static final int PARTITIONS_AT_ONCE = 1_000;
+    private static final int FIRST_HOLD_MS = 250;
+    private static final int LONGEST_HOLD_MS = 4_000;
+
+    /** @param remote from before the offsets were read */
+    public record Part(
+            TopicImage topic,
+            TopicPartition id,
+            PartitionOffsets offsets,
+            long localBytes,
+            Optional<RemoteLog> remote) {
+        String name() {
+            return topic.name() + "-" + id.partition();
+        }
+    }
+
+    /** @param image from after the offsets were read, so it has the schema of every record */
+    public record Cut(
+            long timeMs,
+            MetadataImage image,
+            List<Part> parts,
+            List<SavedProgress> groups,
+            List<SavedProgress> queues) {}
+
+    public Cut take(Predicate<TopicImage> selection, int timeoutMs) {
+        AtomicInteger holdMs = new AtomicInteger(FIRST_HOLD_MS);
+        return cluster.retrying(timeoutMs, () -> attempt(selection, holdMs));
+    }
+
+    private Cut attempt(Predicate<TopicImage> selection, AtomicInteger holdMs) {
+        long timeMs = cluster.wallMs();
+        MetadataImage before = cluster.image();
+        Map<TopicPartition, TopicImage> topics = new LinkedHashMap<>();
+        // programs without transactions keep their positions in compacted topics, which must not be ahead of the others
+        OwnCluster.topics(before).stream()
+                .filter(selection)
+                .sorted(Comparator.comparing(topic -> !cluster.settings(topic).compact()))
+                .forEach(topic -> topic.partitions()
+                        .forEach(one -> topics.put(new TopicPartition(topic.id(), one.partition()), topic)));
+        var _ = OwnCluster.inParallel(THREADS, topics.entrySet(), one -> requireKnownEnd(one.getValue(), one.getKey()));
+        List<SavedProgress> queues = queues(before, topics.keySet());
+        Map<String, List<SavedProgress>> groups = new TreeMap<>();
+        GroupCalls calls = new GroupCalls(cluster.groups());
+        List<Part> parts = holds.during(
+                before,
+                holdMs.getAndUpdate(ms -> Math.min(LONGEST_HOLD_MS, 2 * ms)),
+                () -> readOffsets(
+                        calls.list(new GroupRequest.ListGroups(Set.of(), Set.of())).stream()
+                                .map(GroupAnswer.Listed::group)
+                                .toList(),
+                        topics,
+                        groups),
+                changed -> {
+                    readOffsets(changed, topics, groups);
+                    return ends(before, topics);
+                });
+        MetadataImage after = cluster.image();
+        if (!layout(before, selection).equals(layout(after, selection))) {
+            throw new ProblemException(
+                    Fault.LEADER_NOT_AVAILABLE, "Topics, queues or leaders keep changing while the cut is read.");
+        }
+        return new Cut(
+                timeMs,
+                after,
+                parts,
+                groups.values().stream().flatMap(List::stream).toList(),
+                queues);
+    }
+
+    private static List<Object> layout(ClusterImage image, Predicate<TopicImage> selection) {
+        List<Object> layout = new ArrayList<>(QueueBackups.in(image));
+        image.topics().stream()
+                .filter(topic -> topic.internal()
+                        ? topic.name().equals(TransactionMarkers.COORDINATOR_TOPIC)
+                        : selection.test(topic))
+                .forEach(topic -> layout.add(List.of(
+                        topic.id(),
+                        TierTables.activation(image, topic.id()),
+                        topic.partitions().stream()
+                                .map(PartitionImage::leaderEpoch)
+                                .toList())));
+        return layout;
+    }
+
+    /** A new leader does not know its high watermark at first. */
+    private TopicPartition requireKnownEnd(TopicImage topic, TopicPartition id) {
+        int epoch = topic.partitions().get(id.partition()).leaderEpoch();
+        if (cluster.platform().partitions().offsets().offsets(id, epoch)
+                instanceof Outcome.Refused<PartitionOffsets> refused) {
+            throw unreadable(topic, id, refused.detail());
+        }
+        return id;
+    }
+
+    private List<Part> ends(ClusterImage image, Map<TopicPartition, TopicImage> topics) {
+        Map<UUID, Boolean> isCompacted = new HashMap<>();
+        Map<Boolean, List<TopicPartition>> rounds = new LinkedHashMap<>();
+        topics.forEach((id, topic) -> rounds.computeIfAbsent(
+                        isCompacted.computeIfAbsent(
+                                topic.id(), _ -> cluster.settings(topic).compact()),
+                        _ -> new ArrayList<>())
+                .add(id));
+        List<Part> parts = new ArrayList<>();
+        rounds.values().stream()
+                .flatMap(round -> round.stream().gather(Gatherers.windowFixed(PARTITIONS_AT_ONCE)))
+                .forEach(some -> {
+                    var answers =
+                            cluster.platform().partitions().replicas().led(some).iterator();
+                    for (TopicPartition id : some) {
+                        TopicImage topic = Objects.requireNonNull(topics.get(id));
+                        var led = answers.next()
+                                .filter(one -> one.offlineReason().isEmpty())
+                                .orElseThrow(() -> unreadable(topic, id, "Its leader does not answer."));
+                        parts.add(new Part(topic, id, led.offsets(), led.sizeBytes(), TierTables.log(image, id)));
+                    }
+                });
+        return parts;
+    }
+
+    static ProblemException unreadable(TopicImage topic, TopicPartition id, String why) {
+        return new ProblemException(
+                Fault.LEADER_NOT_AVAILABLE,
+                "Partition " + topic.name() + "-" + id.partition() + " cannot be read: " + why);
+    }
+
+    private void readOffsets(
+            Collection<String> groups, Map<TopicPartition, TopicImage> topics, Map<String, List<SavedProgress>> into) {
+        GroupCalls calls = new GroupCalls(cluster.groups());
+        OwnCluster.inParallel(
+                        THREADS,
+                        groups,
+                        group -> Map.entry(
+                                group,
+                                calls.ask(
+                                        new GroupRequest.FetchOffsets(group, Optional.empty(), -1, Optional.empty()))))
+                .forEach(group -> into.put(
+                        group.getKey(),
+                        group.getValue().positions().stream()
+                                .map(GroupAnswer.CommittedOffset::offset)
+                                .flatMap(one -> Stream.ofNullable(topics.get(one.partition()))
+                                        .map(topic -> progress(group.getKey(), topic, one.partition(), one.offset())
+                                                .setMetadata(one.metadata())
+                                                .build()))
+                                .toList()));
+    }
+
+    private List<SavedProgress> queues(ClusterImage image, Set<TopicPartition> selected) {
+        List<Map.Entry<QueueRef, TopicPartition>> all = QueueBackups.in(image).stream()
+                .flatMap(queue -> queue.topics().stream()
+                        .flatMap(name -> image.topic(name).stream())
+                        .flatMap(topic ->
+                                topic.partitions().stream().map(one -> new TopicPartition(topic.id(), one.partition())))
+                        .filter(selected::contains)
+                        .map(id -> Map.entry(queue, id)))
+                .toList();
+        return OwnCluster.inParallel(THREADS, all, one -> {
+            try {
+                QueueBackups.Progress saved = cluster.queues().save(one.getKey(), one.getValue());
+                return progress(
+                                one.getKey().name(),
+                                image.topic(one.getValue().topicId()).orElseThrow(),
+                                one.getValue(),
+                                saved.position())
+                        .addAllOpen(saved.open())
+                        .build();
+            } catch (ProblemException e) {
+                // also if it was deleted or changed meanwhile
+                throw new ProblemException(
+                        Fault.COORDINATOR_NOT_AVAILABLE,
+                        "A queue cannot be read: " + e.problem().detail());
+            }
+        });
+    }
+
+    public static SavedProgress.Builder progress(String name, TopicImage topic, TopicPartition id, long offset) {
+        return SavedProgress.newBuilder()
+                .setName(name)
+                .setTopic(topic.name())
+                .setPartition(id.partition())
+                .setOffset(offset);
+    }
+}

@@ -1,0 +1,107 @@
+package io.jofka.node.tier.restore;
+
+import io.jofka.api.batch.BatchAppender;
+import io.jofka.api.batch.BatchReader;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.broker.ProduceOutcome;
+import io.jofka.node.broker.ProduceService;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.groups.rest.GroupCalls;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.tier.backup.OwnCluster;
+import io.jofka.node.tier.proto.SavedLog;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.function.LongConsumer;
+
+/** Appends the records that a partition of a restore still lacks. Blocks, and throws problems. */
+record LogRestore(OwnCluster cluster, RestorePlan plan, TopicPlan topic, SavedLog log) {
+    private static final int BATCH_BYTES = 512 << 10;
+    private static final int TIMEOUT_MS = 60_000;
+
+    /** @param progress gets the size of each object */
+    SavedLog run(long producer, LongConsumer progress) {
+        PartitionOffsets before = cluster.retrying(TIMEOUT_MS, this::settledOffsets);
+        BatchAppender appender = new BatchAppender(
+                (batch, _) -> cluster.retrying(TIMEOUT_MS, () -> append(batch)),
+                name(),
+                producer,
+                BATCH_BYTES,
+                before.highWatermark());
+        if (before.logStartOffset() < log.getStartOffset()) {
+            skipTo(appender, log.getStartOffset());
+            var _ = cluster.retrying(
+                    TIMEOUT_MS,
+                    () -> GroupCalls.value(cluster.platform()
+                            .partitions()
+                            .offsets()
+                            .deleteRecords(id(), log.getStartOffset())
+                            .join()));
+        } else if (before.logStartOffset() > log.getStartOffset()) {
+            throw OwnCluster.refusal(
+                    "Restored records of " + name() + " were deleted. Delete the topic, so that it is restored anew.");
+        }
+        for (SourceBackup.Piece piece : plan.source.pieces(log)) {
+            if (piece.endOffset() > appender.next() && !plan.source.read(piece, batch -> add(appender, batch))) {
+                if (!Boolean.TRUE.equals(plan.spec.acceptLoss())) {
+                    throw OwnCluster.refusal(
+                            piece.damage() + " Repair the store, or restore the rest with --accept-loss.");
+                }
+                plan.damage.add(piece.damage());
+            }
+            progress.accept(piece.bytes());
+        }
+        skipTo(appender, log.getEndOffset() + plan.gap);
+        return log;
+    }
+
+    private TopicPartition id() {
+        return new TopicPartition(topic.id(), log.getPartition());
+    }
+
+    private String name() {
+        return topic.name() + "-" + log.getPartition();
+    }
+
+    private PartitionOffsets settledOffsets() {
+        PartitionOffsets offsets =
+                GroupCalls.value(cluster.platform().partitions().offsets().offsets(id(), -1));
+        if (offsets.highWatermark() < offsets.logEndOffset()) {
+            throw new ProblemException(
+                    Fault.NOT_ENOUGH_REPLICAS, "The last records of " + name() + " are not replicated.");
+        }
+        return offsets;
+    }
+
+    private long append(ByteBuffer batch) {
+        var options = new ProduceService.ProduceOptions(ProduceService.Acks.ALL, OwnCluster.TIMEOUT_MS, true);
+        return switch (cluster.platform()
+                .internalProduce()
+                .produce(id(), batch.duplicate(), options)
+                .join()) {
+            case ProduceOutcome.Appended appended -> appended.baseOffset();
+            case ProduceOutcome.Refused refused ->
+                throw new ProblemException(refused.fault(), name() + ": " + refused.detail());
+            case ProduceOutcome.Unknown unknown ->
+                throw new ProblemException(Fault.OUTCOME_UNKNOWN, name() + ": " + unknown.detail());
+        };
+    }
+
+    private static void add(BatchAppender appender, BatchReader batch) {
+        try {
+            appender.append(batch);
+        } catch (IOException e) {
+            throw OwnCluster.refusal(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static void skipTo(BatchAppender appender, long offset) {
+        try {
+            appender.skipTo(offset);
+            appender.flush();
+        } catch (IOException e) {
+            throw OwnCluster.refusal(String.valueOf(e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package io.jofka.node.tier.restore;
+
+import io.jofka.api.fault.Fault;
+import io.jofka.node.common.Outcome;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.groups.message.GroupAnswer;
+import io.jofka.node.groups.message.GroupRequest;
+import io.jofka.node.groups.message.GroupState;
+import io.jofka.node.groups.rest.GroupCalls;
+import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.metadata.NamedConfigs;
+import io.jofka.node.metadata.config.QueueConfigs;
+import io.jofka.node.metadata.config.StartKeys;
+import io.jofka.node.queues.coordinator.QueueBackups;
+import io.jofka.node.queues.coordinator.QueueRef;
+import io.jofka.node.tier.backup.OwnCluster;
+import io.jofka.node.tier.proto.SavedLog;
+import io.jofka.node.tier.proto.SavedProgress;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+
+/** Restores the offsets of groups and the state of queues in the unfinished topics of a plan. Blocks, and throws problems. */
+final class ProgressRestore {
+    private static final int OFFSETS_AT_ONCE = 200;
+
+    private final OwnCluster cluster;
+    private final RestorePlan plan;
+    private final Map<String, TopicPlan> topics = new HashMap<>();
+    private final Map<String, List<SavedProgress>> groups;
+    private final List<QueueRef> queues;
+
+    ProgressRestore(OwnCluster cluster, RestorePlan plan) {
+        this.cluster = cluster;
+        this.plan = plan;
+        plan.unfinished().forEach(topic -> topics.put(topic.saved().name(), topic));
+        this.groups = byName(plan.source.backup().getGroupsList());
+        this.queues = QueueBackups.in(plan.lost).stream()
+                .filter(queue -> plan.hasGroups()
+                        && (plan.isWhole() || queue.topics().stream().anyMatch(topics::containsKey)))
+                .toList();
+    }
+
+    private Map<String, List<SavedProgress>> byName(List<SavedProgress> all) {
+        return all.stream()
+                .filter(one -> plan.hasGroups()
+                        && topics.containsKey(one.getTopic())
+                        && one.getPartition() < topic(one).logs().size())
+                .collect(Collectors.groupingBy(SavedProgress::getName));
+    }
+
+    private TopicPlan topic(SavedProgress saved) {
+        return Objects.requireNonNull(topics.get(saved.getTopic()));
+    }
+
+    private TopicPartition partition(SavedProgress saved) {
+        return new TopicPartition(topic(saved).id(), saved.getPartition());
+    }
+
+    /** One that has read everything continues behind the gap. */
+    private long offset(SavedProgress saved) {
+        SavedLog log = topic(saved).logs().get(saved.getPartition());
+        return saved.getOffset() >= log.getEndOffset()
+                ? log.getEndOffset() + plan.gap
+                : Math.max(saved.getOffset(), log.getStartOffset());
+    }
+
+    int groupCount() {
+        return groups.size();
+    }
+
+    void check() {
+        RestoreChecks.requireRoomForMetadata(
+                groups.values().stream().flatMap(List::stream).toList(),
+                cluster.platform().metadata().configs().startNumber(StartKeys.OFFSET_METADATA));
+        for (GroupAnswer.Listed group : cluster.retrying(
+                OwnCluster.TIMEOUT_MS,
+                () -> new GroupCalls(cluster.groups()).list(new GroupRequest.ListGroups(Set.of(), Set.of())))) {
+            if (groups.containsKey(group.group()) && group.state() != GroupState.EMPTY) {
+                throw OwnCluster.refusal("Group " + group.group()
+                        + " has members, so its offsets cannot be set. Stop them, or add --no-groups.");
+            }
+        }
+        queues.stream()
+                .filter(this::staysPaused)
+                .forEach(queue -> plan.notes.add(
+                        "Queue " + queue.name() + (queue.definition().hasPush() ? " has a webhook, and" : "")
+                                + " is paused until 'jofka queue resume'."));
+    }
+
+    /** This may be a drill, while the other cluster still serves the endpoint. */
+    private boolean staysPaused(QueueRef queue) {
+        return !plan.isWhole() || queue.definition().hasPush();
+    }
+
+    /** To be committed before the topics exist. A queue that is new also gets its configuration. */
+    List<List<MetadataRecord>> pauses() {
+        return queues.stream()
+                .map(queue -> {
+                    String key = NamedConfigs.GROUP.key(queue.name());
+                    Map<String, Optional<String>> configs = new HashMap<>();
+                    if (!cluster.queues().admin().has(queue.name())) {
+                        plan.lost.nodeConfigs(key).forEach((name, value) -> configs.put(name, Optional.of(value)));
+                    }
+                    configs.put(QueueConfigs.PAUSED.name(), Optional.of("true"));
+                    return List.<MetadataRecord>of(new MetadataRecord.NodeConfig(key, configs));
+                })
+                .toList();
+    }
+
+    List<List<MetadataRecord>> resumptions() {
+        String paused = QueueConfigs.PAUSED.name();
+        return queues.stream()
+                .filter(queue -> !staysPaused(queue))
+                .map(queue -> NamedConfigs.GROUP.key(queue.name()))
+                .map(key -> List.<MetadataRecord>of(new MetadataRecord.NodeConfig(
+                        key,
+                        Map.of(
+                                paused,
+                                Optional.ofNullable(plan.lost.nodeConfigs(key).get(paused))))))
+                .toList();
+    }
+
+    void run() {
+        groups.forEach(this::commit);
+        Map<String, List<SavedProgress>> progress = byName(plan.source.backup().getQueuesList());
+        for (QueueRef queue : queues) {
+            cluster.queues()
+                    .restore(
+                            queue,
+                            queue.topics().stream()
+                                    .filter(topic -> plan.isWhole() || topics.containsKey(topic))
+                                    .toList(),
+                            progress.getOrDefault(queue.name(), List.of()).stream()
+                                    .map(one ->
+                                            new QueueBackups.Progress(partition(one), offset(one), one.getOpenList()))
+                                    .toList());
+        }
+    }
+
+    /** Replaces what the group has committed here: a consumer that came too early may have skipped records. */
+    private void commit(String group, List<SavedProgress> saved) {
+        List<GroupRequest.NewOffset> offsets = saved.stream()
+                .map(one ->
+                        new GroupRequest.NewOffset(partition(one), offset(one), OptionalInt.empty(), one.getMetadata()))
+                .toList();
+        offsets.stream().gather(Gatherers.windowFixed(OFFSETS_AT_ONCE)).forEach(some -> {
+            var request = new GroupRequest.CommitOffsets(group, "", -1, Optional.empty(), some, false);
+            Optional<Fault> fault =
+                    switch (cluster.groups().ask(request, OwnCluster.TIMEOUT_MS).join()) {
+                        case Outcome.Ok<GroupAnswer.Committed>(var done) ->
+                            done.results().stream().flatMap(Optional::stream).findFirst();
+                        case Outcome.Refused<GroupAnswer.Committed> refused -> Optional.of(refused.fault());
+                    };
+            if (fault.isPresent()) {
+                throw OwnCluster.refusal(
+                        "Group " + group + " rejects its offsets with " + fault.get() + "; it must have no members.");
+            }
+        });
+    }
+}

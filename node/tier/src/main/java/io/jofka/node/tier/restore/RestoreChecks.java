@@ -1,0 +1,172 @@
+package io.jofka.node.tier.restore;
+
+import com.google.protobuf.ByteString;
+import io.jofka.api.fault.Fault;
+import io.jofka.node.metadata.FeatureTable;
+import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.metadata.TierTables;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.config.NodeConfigKeys;
+import io.jofka.node.metadata.config.StartKeys;
+import io.jofka.node.rest.CallerAccess;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.security.AccessPolicy;
+import io.jofka.node.security.AccessPolicy.Enforcement;
+import io.jofka.node.security.ModeChange;
+import io.jofka.node.tier.backup.OwnCluster;
+import io.jofka.node.tier.proto.Lineage.Stage;
+import io.jofka.node.tier.proto.SavedMetadata;
+import io.jofka.node.tier.proto.SavedProgress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What stops a restore before it has changed anything, and what its operator should know about access. Throws problems. */
+record RestoreChecks(RestorePlan plan, List<PeerSettings> nodes) {
+    /** Prefix of the rows of the registry that have a schema, by id. */
+    private static final String SCHEMA_ROWS = "s";
+
+    void reportAccess() {
+        SavedMetadata before = plan.source.backup().getMetadata();
+        nodes.stream()
+                .map(PeerSettings::policy)
+                .flatMap(policy ->
+                        RestoredAccess.superUserNotes(before.getSuperUsersList(), policy.superUsers()).stream())
+                .distinct()
+                .forEach(plan.notes::add);
+        nodes.stream()
+                .map(PeerSettings::policy)
+                .flatMap(policy ->
+                        addedProtection(before, plan.lost.nodeConfigs(""), policy, plan.own.nodeConfigs("")).stream())
+                .distinct()
+                .forEach(added ->
+                        plan.notes.add("Clients may lose access: unlike the lost cluster, this one " + added + "."));
+    }
+
+    /** The settings of the nodes are not restored, and forgetting them must not open the records to everyone. */
+    void requireProtection() {
+        nodes.forEach(peer -> {
+            List<String> missing = missingProtection(
+                    plan.source.backup().getMetadata(),
+                    plan.lost.nodeConfigs(""),
+                    peer.policy(),
+                    plan.own.nodeConfigs(""));
+            if (!missing.isEmpty()) {
+                throw OwnCluster.refusal("Node " + peer.node() + " would protect the records less than generation "
+                        + plan.source.folder().generation() + " did. Start all nodes with "
+                        + String.join(" and ", missing) + ".");
+            }
+        });
+        if (!ModeChange.isAllowed(
+                CallerAccess.current().isSuperUser(), plan.lost.nodeConfigs("").keySet())) {
+            throw new ProblemException(Fault.FORBIDDEN, "The backup has a security mode. " + ModeChange.REFUSAL + ".");
+        }
+    }
+
+    /** The settings that the new nodes need. The maps are the cluster-wide configurations. */
+    static List<String> missingProtection(
+            SavedMetadata before, Map<String, String> oldConfigs, AccessPolicy now, Map<String, String> configs) {
+        String oldMode = oldConfigs.getOrDefault(NodeConfigKeys.SECURITY_MODE, "off");
+        boolean enforced = wasEnforced(before, oldConfigs);
+        String mode = configs.getOrDefault(NodeConfigKeys.SECURITY_MODE, oldMode);
+        List<String> missing = new ArrayList<>();
+        if (before.getLoginRequired() && !now.loginRequired()) {
+            missing.add("jofka.security.mode=authenticated");
+        } else if (now.enforcement() != Enforcement.ENFORCE
+                && (before.getAclsEnforced() || (enforced && !mode.equals("enforce")))) {
+            missing.add(
+                    before.getLoginRequired()
+                            ? "the cluster-wide configuration security.mode=enforce"
+                            : "jofka.security.mode=enforce");
+        }
+        if (now.allowAnonymous() && enforced && !before.getAllowAnonymous()) {
+            missing.add("jofka.security.allow-anonymous=false");
+        }
+        if (now.allowIfNoAcl() && enforced && !before.getAllowIfNoAcl()) {
+            missing.add("jofka.security.allow-if-no-acl=false");
+        }
+        return missing;
+    }
+
+    /** What only this cluster does. It is allowed, but denies clients that had access. */
+    static List<String> addedProtection(
+            SavedMetadata before, Map<String, String> oldConfigs, AccessPolicy now, Map<String, String> configs) {
+        boolean enforced = wasEnforced(before, oldConfigs);
+        List<String> added = new ArrayList<>();
+        if (now.loginRequired() && !before.getLoginRequired()) {
+            added.add("requires a login");
+        }
+        if (!enforced
+                && (now.enforcement() == Enforcement.ENFORCE
+                        || "enforce".equals(configs.get(NodeConfigKeys.SECURITY_MODE)))) {
+            added.add("enforces ACLs");
+        }
+        if (enforced && before.getAllowAnonymous() && !now.allowAnonymous()) {
+            added.add("has jofka.security.allow-anonymous=false");
+        }
+        if (enforced && before.getAllowIfNoAcl() && !now.allowIfNoAcl()) {
+            added.add("has jofka.security.allow-if-no-acl=false");
+        }
+        return added;
+    }
+
+    static boolean wasEnforced(SavedMetadata before, Map<String, String> oldConfigs) {
+        return before.getAclsEnforced() || "enforce".equals(oldConfigs.get(NodeConfigKeys.SECURITY_MODE));
+    }
+
+    static void requireRoomForMetadata(List<SavedProgress> offsets, long limit) {
+        int longest = offsets.stream()
+                .mapToInt(one -> one.getMetadata().length())
+                .max()
+                .orElse(0);
+        if (longest > limit) {
+            throw OwnCluster.refusal(
+                    "The metadata of a committed offset is too long for this cluster. Start its nodes with "
+                            + StartKeys.OFFSET_METADATA.name() + "=" + longest + " or more.");
+        }
+    }
+
+    /** Ids of producers and schemas that this cluster has assigned would mean something else in the restored records. */
+    void requireUnused(Stage stage) {
+        Map<String, ByteString> schemas = plan.lost.table(FeatureTable.SCHEMAS).rows();
+        boolean hasSchemas = plan.own.table(FeatureTable.SCHEMAS).rows().entrySet().stream()
+                .anyMatch(row -> !row.getValue().equals(schemas.get(row.getKey())));
+        if ((stage != Stage.TOPICS && hasSchemas) || (stage == Stage.NONE && plan.own.nextProducerId() > 0)) {
+            throw OwnCluster.refusal(
+                    "Clients have used this cluster, which has assigned ids to producers or schemas. Start its nodes with empty data folders, and keep clients away until it is restored.");
+        }
+        List<TopicImage> topics = OwnCluster.topics(plan.own);
+        if (stage == Stage.NONE && !topics.isEmpty()) {
+            throw OwnCluster.refusal("Restoring everything needs an empty cluster, but this one has the topic "
+                    + topics.getFirst().name() + ". For single topics, add --topic.");
+        }
+    }
+
+    /** For single topics, whose records name schemas by id. A cluster that never had a schema gets the whole registry. */
+    List<MetadataRecord> schemas() {
+        FeatureTable own = plan.own.table(FeatureTable.SCHEMAS);
+        Map<String, ByteString> saved = plan.lost.table(FeatureTable.SCHEMAS).rows();
+        if (own.rows().entrySet().stream().allMatch(row -> row.getValue().equals(saved.get(row.getKey())))
+                && !isOwnBackup()) {
+            return saved.entrySet().stream()
+                    .map(row -> TopicPlan.row(FeatureTable.SCHEMAS, row.getKey(), Optional.of(row.getValue())))
+                    .toList();
+        }
+        if (saved.entrySet().stream()
+                .anyMatch(row -> row.getKey().startsWith(SCHEMA_ROWS)
+                        && !row.getValue().equals(own.rows().get(row.getKey())))) {
+            if (!isOwnBackup()) {
+                throw OwnCluster.refusal(
+                        "The schema ids of the backup mean other schemas, or none, in this cluster. Restore into a new cluster.");
+            }
+            plan.notes.add("Schemas that were deleted permanently since the backup are not restored.");
+        }
+        return List.of();
+    }
+
+    private boolean isOwnBackup() {
+        return TierTables.generation(plan.own)
+                .equals(Optional.of(plan.source.folder().generation()));
+    }
+}

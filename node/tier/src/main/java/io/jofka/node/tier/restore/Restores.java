@@ -1,0 +1,255 @@
+package io.jofka.node.tier.restore;
+
+import io.jofka.api.batch.BatchHeader;
+import io.jofka.api.fault.Fault;
+import io.jofka.api.model.BackupChoice;
+import io.jofka.api.model.BackupInfo;
+import io.jofka.api.model.BackupRestoreSpec;
+import io.jofka.api.model.BackupStatus;
+import io.jofka.api.model.RestoreReport;
+import io.jofka.api.model.TierGeneration;
+import io.jofka.node.broker.ProduceOutcome;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.metadata.TierTables;
+import io.jofka.node.rest.ProblemException;
+import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.tier.backup.BackupStore;
+import io.jofka.node.tier.backup.Backups;
+import io.jofka.node.tier.backup.OwnCluster;
+import io.jofka.node.tier.backup.SavedImages;
+import io.jofka.node.tier.proto.Backup;
+import io.jofka.node.tier.proto.Lineage;
+import io.jofka.node.tier.proto.SavedMetadata;
+import io.jofka.node.tier.store.LeasedStore;
+import io.jofka.node.tier.store.ObjectStore;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Lists, verifies and restores the backups in the stores of this node. Thread-safe; blocks, and throws problems. */
+public final class Restores {
+    private static final int THREADS = 4;
+    private static final int MAX_PATTERNS = 1_000;
+    private static final int ADOPT_MS = 20_000;
+
+    private final OwnCluster cluster;
+    private final LeasedStore store;
+    private final Sources sources;
+
+    /** @param store of this cluster */
+    public Restores(OwnCluster cluster, LeasedStore store, Sources sources) {
+        this.cluster = cluster;
+        this.store = store;
+        this.sources = sources;
+        PeerSettings.serve(cluster);
+    }
+
+    /** Rejects the records of clients until a topic is whole. */
+    public Optional<ProduceOutcome.Refused> refusal(TopicPartition partition, ByteBuffer batches) {
+        ClusterImage image = cluster.current();
+        if (image.table(OwnCluster.RESTORING).rows().isEmpty()) {
+            return Optional.empty();
+        }
+        return OwnCluster.text(image, OwnCluster.RESTORING, partition.topicId().toString())
+                .filter(producer -> Long.parseLong(producer)
+                        != BatchHeader.read(batches, batches.position()).producerId())
+                .map(_ -> new ProduceOutcome.Refused(
+                        Fault.NOT_ENOUGH_REPLICAS,
+                        "The topic is being restored. If that was interrupted, repeat the restore."));
+    }
+
+    public BackupStatus status(Backups backups) {
+        ClusterImage image = cluster.current();
+        return new BackupStatus(
+                backups.last().orElse(null),
+                backups.intervalMs(),
+                store.problem().or(backups::problem).orElse(null),
+                (int) unfinishedOrigins(image).count(),
+                OwnCluster.text(image, TierTables.RESTORE, RestoreRun.PERCENT)
+                        .map(Integer::valueOf)
+                        .orElse(0),
+                image.table(OwnCluster.SOURCES).rows().size());
+    }
+
+    /** For each topic whose restore is unfinished, the key of its backup and its name there. */
+    private static Stream<String[]> unfinishedOrigins(ClusterImage image) {
+        return image.table(OwnCluster.RESTORING).rows().keySet().stream()
+                .filter(id -> image.topic(UUID.fromString(id)).isPresent())
+                .flatMap(id -> OwnCluster.text(image, TierTables.RESTORE, RestorePlan.ORIGIN + id).stream())
+                .map(origin -> origin.split(" ", 2));
+    }
+
+    public boolean hasStore() {
+        return !sources.stores().isEmpty();
+    }
+
+    private String ownGeneration() {
+        return TierTables.generation(cluster.current()).orElse("");
+    }
+
+    public List<BackupInfo> list(@Nullable String url) {
+        return sources.generations(sources.url(url)).stream()
+                .flatMap(folder -> OwnCluster.inParallel(
+                        THREADS,
+                        Sources.backups(folder),
+                        listed -> Sources.read(folder, listed)
+                                .map(backup -> folder.info(listed, backup, List.of()))
+                                .orElseGet(() -> folder.info(
+                                        listed, Backup.getDefaultInstance(), List.of(Sources.damagedManifest(listed)))))
+                        .stream())
+                .sorted(Comparator.comparing(BackupInfo::createdAt).reversed())
+                .toList();
+    }
+
+    public List<TierGeneration> generations() {
+        ClusterImage image = cluster.current();
+        String ofAncestors = SavedImages.isHalfRestored(image)
+                ? "restoring"
+                : image.table(OwnCluster.SOURCES).rows().isEmpty() ? "adopted" : "restored";
+        return sources.stores().keySet().stream()
+                .limit(1)
+                .flatMap(url -> sources.generations(url).stream()
+                        .flatMap(folder -> Sources.newest(url, folder, _ -> true, _ -> true).stream()))
+                .map(found -> {
+                    String name = found.folder().generation();
+                    SavedMetadata saved = found.backup().getMetadata();
+                    String role = name.equals(ownGeneration())
+                            ? "own"
+                            : SavedImages.lineage(image).containsAncestors(name) ? ofAncestors : "other";
+                    return new TierGeneration(
+                            name,
+                            role,
+                            Instant.ofEpochMilli(found.listed().timeMs()),
+                            saved.getCluster(),
+                            saved.getTopics(),
+                            List.copyOf(saved.getAncestorsList()));
+                })
+                .sorted(Comparator.comparing(TierGeneration::savedAt).reversed())
+                .toList();
+    }
+
+    /** For the cluster's own backups, it stores the result. The next backup then saves damaged records anew. */
+    public BackupInfo verify(BackupChoice choice) {
+        SourceBackup source = sources.choose(choice, ownGeneration(), true, _ -> true);
+        List<SourceBackup.Piece> pieces = source.backup().getLogsList().stream()
+                .flatMap(log -> source.pieces(log).stream())
+                .toList();
+        List<SourceBackup.Piece> damaged = OwnCluster.inParallel(
+                        THREADS, pieces, piece -> Optional.of(piece).filter(_ -> !source.read(piece, _ -> {})))
+                .stream()
+                .flatMap(Optional::stream)
+                .toList();
+        BackupStore.Listed listed = source.listed();
+        if (source.folder().generation().equals(ownGeneration())
+                && source.url().equals(sources.url(null))
+                && store.isReady()) {
+            damaged.stream()
+                    .filter(piece -> piece.object() == null)
+                    .forEach(chunk -> mark(chunk.key() + BackupStore.DAMAGED));
+            mark(listed.key() + (damaged.isEmpty() ? BackupStore.VERIFIED : BackupStore.DAMAGED));
+            store.delete(listed.key() + (damaged.isEmpty() ? BackupStore.DAMAGED : BackupStore.VERIFIED))
+                    .join();
+        }
+        var verified =
+                new BackupStore.Listed(listed.key(), listed.timeMs(), listed.isScheduled(), listed.bytes(), "verified");
+        return source.folder()
+                .info(
+                        verified,
+                        source.backup(),
+                        damaged.stream().map(SourceBackup.Piece::damage).toList());
+    }
+
+    private void mark(String key) {
+        store.put(
+                        key,
+                        ObjectStore.Content.of(Instant.ofEpochMilli(cluster.wallMs())
+                                .toString()
+                                .getBytes(StandardCharsets.UTF_8)))
+                .join();
+    }
+
+    public synchronized RestoreReport restore(BackupRestoreSpec spec, boolean isDryRun) {
+        MetadataImage own = cluster.image();
+        SourceBackup source = source(
+                own,
+                Objects.requireNonNullElse(spec.backup(), new BackupChoice(null, null, null)),
+                BodyFields.list("topics", spec.topics(), MAX_PATTERNS));
+        RestorePlan plan = new RestorePlan(cluster, own, source, spec);
+        generations().stream()
+                .filter(other -> other.role().equals("other")
+                        && other.ancestors().contains(source.folder().generation()))
+                .forEach(other ->
+                        plan.notes.add("Generation " + other.id() + " was restored from this one, and last saved at "
+                                + other.savedAt() + ". Its records and changes are not included."));
+        return new RestoreRun(cluster, store, plan).run(isDryRun);
+    }
+
+    /** A repeated restore continues with the backup of its first attempt. */
+    private SourceBackup source(MetadataImage own, BackupChoice choice, List<String> patterns) {
+        Lineage lineage = SavedImages.lineage(own);
+        if (!patterns.isEmpty() && SavedImages.isHalfRestored(own)) {
+            throw OwnCluster.refusal("The restore of the whole cluster is unfinished. Repeat it without --topic.");
+        }
+        Optional<String> begun = patterns.isEmpty()
+                ? Optional.of(lineage.getFingerprint()).filter(_ -> lineage.getStage() != Lineage.Stage.NONE)
+                : unfinishedOrigins(own)
+                        .filter(origin -> OwnCluster.matches(patterns, origin[1]))
+                        .map(origin -> origin[0])
+                        .findFirst();
+        Predicate<Backup> hasTopics = backup -> patterns.stream()
+                .allMatch(pattern -> backup.getLogsList().stream()
+                        .anyMatch(log -> OwnCluster.matches(List.of(pattern), log.getTopic())));
+        if (begun.isEmpty()) {
+            return sources.choose(choice, ownGeneration(), !patterns.isEmpty(), hasTopics);
+        }
+        String key = begun.get();
+        String url = sources.url(choice.url());
+        String generation = key.split("/", 2)[0];
+        return Sources.newest(
+                        url,
+                        new BackupStore(sources.store(url), generation),
+                        listed -> listed.key().equals(key),
+                        hasTopics)
+                .filter(_ -> choice.generation() == null || generation.equals(choice.generation()))
+                .filter(_ -> choice.at() == null
+                        || sources.choose(new BackupChoice(url, generation, choice.at()), "", true, hasTopics)
+                                .listed()
+                                .key()
+                                .equals(key))
+                .orElseThrow(() -> OwnCluster.refusal(
+                        "An earlier restore has used the backup " + key + ", which is gone or is not the chosen one. "
+                                + (patterns.isEmpty()
+                                        ? "Another backup needs a new cluster."
+                                        : "To use another, delete the unfinished topics.")));
+    }
+
+    /** Waits a while for the tiered objects to be copied. */
+    public boolean requireIndependence() {
+        if (SavedImages.isHalfRestored(cluster.image())
+                || cluster.current().table(TierTables.RESTORE).revision() == 0) {
+            throw OwnCluster.refusal("This cluster has not finished a restore from a store.");
+        } else if (SavedImages.lineage(cluster.current()).getFingerprint().matches("[^/]+")) {
+            throw OwnCluster.refusal(
+                    "An earlier version has restored this cluster, which needs the folders of its source until their records have expired.");
+        }
+        return cluster.retrying(ADOPT_MS, () -> {
+            int left = cluster.current().table(OwnCluster.SOURCES).rows().size();
+            if (left > 0) {
+                throw new ProblemException(
+                        Fault.REMOTE_UNAVAILABLE,
+                        "The source is still needed. Partitions that are not copied yet: " + left + ".");
+            }
+            return true;
+        });
+    }
+}

@@ -1,0 +1,111 @@
+package io.jofka.node.tier.restore;
+
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.metadata.TierTables;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.queues.coordinator.QueueBackups;
+import io.jofka.node.tier.backup.Cuts;
+import io.jofka.node.tier.backup.OwnCluster;
+import io.jofka.node.tier.backup.SavedImages;
+import io.jofka.node.tier.proto.Backup;
+import io.jofka.node.tier.proto.SavedLog;
+import io.jofka.node.tier.proto.SavedMetadata;
+import io.jofka.node.tier.proto.SavedPosition;
+import io.jofka.node.tier.proto.SavedPositions;
+import io.jofka.node.tier.proto.SavedProgress;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.IntStream;
+
+/** Reads the snapshots and tiered objects of an earlier version as a backup. Blocks; single use. */
+final class SnapshotReader {
+    private static final int THREADS = 8;
+
+    private final SnapshotFolder folder;
+    private final List<String> damage = Collections.synchronizedList(new ArrayList<>());
+
+    SnapshotReader(SnapshotFolder folder) {
+        this.folder = folder;
+    }
+
+    Optional<Backup> read() {
+        return folder.read(SnapshotFolder.METADATA, damage::add).map(saved -> backup(saved.content()));
+    }
+
+    private Backup backup(SavedMetadata metadata) {
+        MetadataImage image = SavedImages.unpack(metadata.getRecords());
+        Backup.Builder backup = Backup.newBuilder()
+                .setMetadata(metadata)
+                .addNotes(
+                        "An earlier version has written this store. It has only the uploaded records of tiered topics, so transactions and the state of applications may be incomplete. Queues repeat all jobs from their first unfinished one.");
+        Set<String> known = new HashSet<>(TierTables.keys(image, TierTables.RETIRED));
+        for (TopicImage topic : OwnCluster.topics(image)) {
+            TierTables.folder(image, topic.id()).ifPresent(known::add);
+            backup.addAllLogs(OwnCluster.inParallel(
+                    THREADS,
+                    IntStream.range(0, partitionCount(image, topic)).boxed().toList(),
+                    number -> log(image, topic, number)));
+        }
+        String root = folder.generation() + "/";
+        folder.store().folders(root).join().stream()
+                .filter(name -> name.contains(".") && !known.contains(root + name + "/"))
+                .forEach(name -> damage.add("The snapshot has no topic for the folder " + root + name + "."));
+        folder.read(SnapshotFolder.OFFSETS, damage::add)
+                .map(SnapshotFolder.Saved::content)
+                .ifPresentOrElse(
+                        offsets -> {
+                            offsets.getGroupsMap()
+                                    .forEach((group, saved) -> backup.addAllGroups(progress(image, group, saved)));
+                            QueueBackups.in(image)
+                                    .forEach(queue -> backup.addAllQueues(progress(
+                                            image,
+                                            queue.name(),
+                                            offsets.getQueuesOrDefault(
+                                                    queue.definition().getId(), SavedPositions.getDefaultInstance()))));
+                        },
+                        () -> damage.add("The offsets of groups and queues are missing."));
+        return backup.addAllDamage(damage).build();
+    }
+
+    /** Partitions may have been added after the snapshot. */
+    private int partitionCount(MetadataImage image, TopicImage topic) {
+        return TierTables.folder(image, topic.id()).stream()
+                .flatMap(ofTopic -> folder.store().folders(ofTopic).join().stream())
+                .filter(name -> name.matches("\\d{1,4}"))
+                .mapToInt(name -> Integer.parseInt(name) + 1)
+                .reduce(topic.partitions().size(), Math::max);
+    }
+
+    private SavedLog log(MetadataImage image, TopicImage topic, int number) {
+        SavedLog.Builder log = SavedLog.newBuilder().setTopic(topic.name()).setPartition(number);
+        TierTables.log(image, new TopicPartition(topic.id(), number)).ifPresent(pointer -> {
+            ManifestChoice.Choice choice =
+                    ManifestChoice.of(folder.store(), pointer).join();
+            choice.damage().forEach(sentence -> damage.add(topic.name() + "-" + number + ": " + sentence));
+            log.setStartOffset(choice.log().logStart())
+                    .setEndOffset(choice.log().remoteEnd())
+                    .setTiered(choice.manifest());
+        });
+        return log.build();
+    }
+
+    /** Only in tiered topics: the others may come from a folder, with its offsets. */
+    private static List<SavedProgress> progress(MetadataImage image, String name, SavedPositions saved) {
+        List<SavedProgress> all = new ArrayList<>();
+        for (SavedPosition one : saved.getPositionsList()) {
+            TopicPartition id = new TopicPartition(new UUID(one.getTopicHigh(), one.getTopicLow()), one.getPartition());
+            image.topic(id.topicId())
+                    .filter(topic -> TierTables.activation(image, topic.id()).isPresent())
+                    .ifPresent(topic -> all.add(Cuts.progress(name, topic, id, one.getOffset())
+                            .setMetadata(one.getMetadata())
+                            .build()));
+        }
+        return all;
+    }
+}

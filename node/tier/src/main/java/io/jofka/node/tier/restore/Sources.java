@@ -1,0 +1,129 @@
+package io.jofka.node.tier.restore;
+
+import io.jofka.api.model.BackupChoice;
+import io.jofka.node.rest.body.BodyFields;
+import io.jofka.node.tier.backup.BackupStore;
+import io.jofka.node.tier.backup.OwnCluster;
+import io.jofka.node.tier.proto.Backup;
+import io.jofka.node.tier.store.ObjectStore;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stores from which this node may restore, and the backups in them. It only reads. Thread-safe; blocks, and throws problems.
+ *
+ * @param stores by URL; the first is the default
+ */
+public record Sources(SequencedMap<String, ObjectStore> stores) {
+    private static final Pattern GENERATION = Pattern.compile("[\\p{XDigit}-]{36}");
+
+    String url(@Nullable String given) {
+        return stores.keySet().stream()
+                .filter(url ->
+                        given == null || (given + "/").replaceAll("/+", "/").equals((url + "/").replaceAll("/+", "/")))
+                .findFirst()
+                .orElseThrow(() -> OwnCluster.refusal(
+                        stores.isEmpty()
+                                ? "This node has no store. Start it with jofka.tier.url or jofka.restore.url."
+                                : "This node reads only " + String.join(" and ", stores.keySet())
+                                        + ". For another store, start all nodes with jofka.restore.url."));
+    }
+
+    ObjectStore store(String url) {
+        return Objects.requireNonNull(stores.get(url(url)));
+    }
+
+    List<BackupStore> generations(String url) {
+        return store(url).folders("").join().stream()
+                .filter(GENERATION.asMatchPredicate())
+                .map(name -> new BackupStore(store(url), name))
+                .toList();
+    }
+
+    /** Newest first. The snapshots of an earlier version count as one backup, until the cluster makes others. */
+    static List<BackupStore.Listed> backups(BackupStore folder) {
+        List<BackupStore.Listed> all = folder.list();
+        long timeMs = all.isEmpty() ? new SnapshotFolder(folder.store(), folder.generation()).lastTimeMs() : 0;
+        return timeMs == 0
+                ? all
+                : List.of(new BackupStore.Listed(
+                        folder.generation() + "/cluster/" + timeMs, timeMs, true, -1, "complete"));
+    }
+
+    static Optional<Backup> read(BackupStore folder, BackupStore.Listed listed) {
+        return listed.bytes() >= 0
+                ? folder.read(listed)
+                : new SnapshotReader(new SnapshotFolder(folder.store(), folder.generation())).read();
+    }
+
+    static String damagedManifest(BackupStore.Listed listed) {
+        return "The backup of " + Instant.ofEpochMilli(listed.timeMs()) + " cannot be read: " + listed.key()
+                + " is damaged, or from a later version.";
+    }
+
+    /** The newest backup that passes the filters. A newer one that cannot be read counts as its damage. */
+    static Optional<SourceBackup> newest(
+            String url, BackupStore folder, Predicate<BackupStore.Listed> filter, Predicate<Backup> fits) {
+        List<String> damage = new ArrayList<>();
+        for (BackupStore.Listed listed : backups(folder).stream().filter(filter).toList()) {
+            Optional<Backup> backup = read(folder, listed);
+            if (backup.isEmpty()) {
+                damage.add(damagedManifest(listed));
+            } else if (fits.test(backup.get())) {
+                return Optional.of(new SourceBackup(
+                        url,
+                        folder,
+                        listed,
+                        backup.get().toBuilder().addAllDamage(damage).build()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Never guesses among other clusters: the newest may be that of a drill. */
+    SourceBackup choose(BackupChoice choice, String ownGeneration, boolean prefersOwn, Predicate<Backup> fits) {
+        String url = url(choice.url());
+        long atMs = time(choice.at());
+        List<SourceBackup> found = generations(url).stream()
+                .filter(folder -> prefersOwn || !folder.generation().equals(ownGeneration))
+                .flatMap(folder -> newest(url, folder, listed -> listed.timeMs() <= atMs, fits).stream())
+                .toList();
+        List<SourceBackup> matching = found.stream()
+                .filter(one -> choice.generation() != null
+                        ? one.folder().generation().equals(choice.generation())
+                        : found.size() == 1 || one.backup().getMetadata().getTopics() > 0)
+                .toList();
+        return matching.stream()
+                .filter(one -> matching.size() == 1 || one.folder().generation().equals(ownGeneration))
+                .findFirst()
+                .orElseThrow(() -> OwnCluster.refusal((found.isEmpty()
+                                ? "The store has no such backup" + (prefersOwn ? "" : " of another cluster")
+                                : "Choose one of these with --generation: "
+                                        + found.stream()
+                                                .map(one -> one.folder().generation() + " (saved at "
+                                                        + Instant.ofEpochMilli(
+                                                                one.listed().timeMs()) + ")")
+                                                .collect(Collectors.joining(", ")))
+                        + ". 'jofka backup list' shows all backups."));
+    }
+
+    private static long time(@Nullable String given) {
+        try {
+            return given == null
+                    ? Long.MAX_VALUE
+                    : OffsetDateTime.parse(given).toInstant().toEpochMilli();
+        } catch (DateTimeException | ArithmeticException e) {
+            throw BodyFields.invalid("/at", "'at' must be a time with a zone, such as 2026-03-01T12:00:00Z.");
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package io.jofka.node.tier.restore;
+
+import com.google.protobuf.ByteString;
+import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.metadata.PartitionImage;
+import io.jofka.node.metadata.RecoveryMargins;
+import io.jofka.node.metadata.TierTables;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.tier.backup.OwnCluster;
+import io.jofka.node.tier.format.Frame;
+import io.jofka.node.tier.format.Manifests;
+import io.jofka.node.tier.format.ObjectKey;
+import io.jofka.node.tier.proto.DataObject;
+import io.jofka.node.tier.proto.Manifest;
+import io.jofka.node.tier.proto.SavedLog;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/** One topic of a restore, and the metadata that creates and finishes it. Pure. */
+record TopicPlan(
+        TopicImage saved,
+        String name,
+        UUID id,
+        String origin,
+        Map<String, String> configs,
+        List<SavedLog> logs,
+        boolean isTiered) {
+    /** Until all records are restored, none may be rejected, expire, be compacted or be stored with another timestamp. */
+    private static final Map<String, String> INTERIM = Map.of(
+            "cleanup.policy", "delete",
+            "retention.ms", "-1",
+            "retention.bytes", "-1",
+            "compression.type", "producer",
+            "segment.bytes", Integer.toString(128 << 20),
+            "message.timestamp.type", "CreateTime",
+            "max.message.bytes", Integer.toString(Integer.MAX_VALUE),
+            "message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE),
+            "message.timestamp.before.max.ms", Long.toString(Long.MAX_VALUE));
+
+    /**
+     * To be committed together, so that no leader ever sees a partition without its pointer.
+     *
+     * @param manifests takes the objects to store before, by key
+     */
+    List<MetadataRecord> creation(RestorePlan plan, BiConsumer<String, byte[]> manifests) {
+        Map<String, Optional<String>> interim = new HashMap<>();
+        Stream.of(configs, INTERIM).forEach(some -> some.forEach((key, value) -> interim.put(key, Optional.of(value))));
+        interim.keySet().removeIf(key -> key.startsWith("schema."));
+        List<MetadataRecord> records = new ArrayList<>(List.of(
+                new MetadataRecord.Topic(name, id, false, -1, -1),
+                new MetadataRecord.TopicConfig(id, interim),
+                row(TierTables.RESTORE, RestorePlan.ORIGIN + id, OwnCluster.value(origin))));
+        if (isTiered) {
+            records.add(row(TierTables.STATE, TierTables.TOPIC + id, OwnCluster.value(activation())));
+        }
+        for (SavedLog log : logs) {
+            int epoch = RecoveryMargins.EPOCHS
+                    + log.getTiered().getObjectsList().stream()
+                            .mapToInt(DataObject::getLeaderEpoch)
+                            .reduce(
+                                    saved.partition(log.getPartition())
+                                            .map(PartitionImage::leaderEpoch)
+                                            .orElse(0),
+                                    Math::max);
+            if (isTiered) {
+                records.addAll(pointer(plan, log, epoch, manifests));
+            }
+            records.add(new MetadataRecord.Partition(
+                    id,
+                    new PartitionImage(
+                            log.getPartition(),
+                            saved.partitions().getFirst().target(),
+                            List.of(),
+                            List.of(),
+                            -1,
+                            epoch,
+                            0)));
+        }
+        return records;
+    }
+
+    /** Differs from all that this cluster assigns, which never begin with a zero. */
+    private String activation() {
+        return "0" + Long.toUnsignedString(id.getLeastSignificantBits());
+    }
+
+    /** Names the tiered objects in this cluster's folder, to which {@link SourceCopies} copies them. */
+    private List<MetadataRecord> pointer(
+            RestorePlan plan, SavedLog log, int epoch, BiConsumer<String, byte[]> manifests) {
+        Manifest old = log.getTiered();
+        List<DataObject> objects = old.getObjectsList().stream()
+                .takeWhile(object -> !plan.missingKeys.contains(ObjectKey.of(old, object)))
+                .map(object -> object.toBuilder().clearFolder().build())
+                .toList();
+        if (objects.isEmpty()) {
+            return List.of();
+        }
+        String folder = TierTables.generation(plan.own).orElseThrow() + "/" + id + "." + activation() + "/"
+                + log.getPartition() + "/";
+        Manifest manifest = Manifest.newBuilder()
+                .setTopic(name)
+                .setLogStart(log.getStartOffset())
+                .setMaxProducerId(old.getMaxProducerId())
+                .addFolders(folder)
+                .addAllObjects(objects)
+                .addAllEpochs(old.getEpochsList().stream()
+                        .filter(start -> start.getOffset() < objects.getLast().getEndOffset())
+                        .toList())
+                .build();
+        long version = objects.stream().mapToLong(DataObject::getVersion).max().orElseThrow() + 1;
+        String key = new ObjectKey(folder, version, epoch - 1, id.getMostSignificantBits(), true).toString();
+        byte[] framed = Frame.MANIFEST.encode(manifest);
+        manifests.accept(key, framed);
+        return List.of(
+                row(
+                        TierTables.POINTERS,
+                        activation() + "/" + log.getPartition(),
+                        Optional.of(Manifests.pointer(folder, version, key, manifest, framed)
+                                .encode())),
+                row(
+                        OwnCluster.SOURCES,
+                        folder,
+                        OwnCluster.value(plan.source.url() + "\n" + String.join("\n", old.getFoldersList()))));
+    }
+
+    /** Keeps clients and earlier attempts from writing. */
+    MetadataRecord reservation(long producer) {
+        return row(OwnCluster.RESTORING, id.toString(), OwnCluster.value(Long.toString(producer)));
+    }
+
+    List<MetadataRecord> completion() {
+        Map<String, Optional<String>> changes = new HashMap<>();
+        Stream.of(INTERIM, configs)
+                .flatMap(some -> some.keySet().stream())
+                .forEach(key -> changes.put(key, Optional.ofNullable(configs.get(key))));
+        return List.of(
+                new MetadataRecord.TopicConfig(id, changes),
+                row(OwnCluster.RESTORING, id.toString(), Optional.empty()));
+    }
+
+    static MetadataRecord row(String table, String key, Optional<ByteString> value) {
+        return new MetadataRecord.TableChange(table, 0, Map.of(key, value));
+    }
+}

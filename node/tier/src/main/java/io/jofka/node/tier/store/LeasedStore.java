@@ -1,0 +1,170 @@
+package io.jofka.node.tier.store;
+
+import com.google.common.base.Throwables;
+import io.jofka.node.common.NodeContext;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.metadata.TierTables;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A store that only one process of each node can change. That process keeps rewriting a lease object. Another one takes the
+ * lease over when it has not changed for three periods; if it does change, that process belongs to a copy of the cluster.
+ */
+public final class LeasedStore extends ForwardingStore {
+    private static final System.Logger LOG = System.getLogger(LeasedStore.class.getName());
+    private static final String COPY_ROWS = "copy/";
+    private static final int LEASE_PERIODS = 3;
+    private static final int MAX_BYTES = 200;
+
+    private final CheckedStore store;
+    private final NodeContext node;
+    private final MetadataImages images;
+    private final long periodNanos;
+    private final String owner;
+    private volatile CompletableFuture<Boolean> permission = new CompletableFuture<>();
+    private volatile Optional<String> problem = Optional.empty();
+    private volatile long renewedNanos;
+    private String seen = "";
+    private long seenNanos;
+    private int seenVersions;
+
+    public LeasedStore(CheckedStore store, NodeContext node, MetadataImages images, long periodMs) {
+        super(store);
+        this.store = store;
+        this.node = node;
+        this.images = images;
+        this.periodNanos = TimeUnit.MILLISECONDS.toNanos(periodMs);
+        this.owner = node.random().nextUuid().toString();
+    }
+
+    public boolean isReady() {
+        return store.isReady() && isHeld() && problem.isEmpty();
+    }
+
+    public Optional<String> problem() {
+        return store.problem().or(() -> problem);
+    }
+
+    private boolean isHeld() {
+        return permission.getNow(false);
+    }
+
+    /** Takes, renews or watches the lease if that is due. Blocks; called by one thread. */
+    public void check() {
+        long nowNanos = node.clock().nanos();
+        if (isHeld() && nowNanos - renewedNanos < periodNanos) {
+            return;
+        }
+        try {
+            if (store.isReady()) {
+                requireOriginal();
+                renewOrWatch(nowNanos);
+                problem = Optional.empty();
+            } else if (store.problem().isPresent()) {
+                permission.complete(false);
+            }
+        } catch (IOException | InterruptedException | CompletionException e) {
+            String reason = String.valueOf(Throwables.getRootCause(e).getMessage());
+            if (problem.isEmpty()) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "Node " + node.nodeId() + " has no lease in the object store: " + reason);
+            }
+            problem = Optional.of(reason);
+            permission.complete(false);
+        }
+    }
+
+    private void renewOrWatch(long nowNanos) throws IOException, InterruptedException {
+        String found = read(key()).orElse(owner);
+        if (!found.startsWith(owner)) {
+            if (permission.isDone()) {
+                permission = new CompletableFuture<>();
+            }
+            if (!found.equals(seen)) {
+                seen = found;
+                seenNanos = node.clock().nanos();
+                // one change may be the last request of a process that was killed
+                if (++seenVersions > 2) {
+                    store.commitOnce(COPY_ROWS + node.random().nextUuid(), "");
+                    seenVersions = 0;
+                    requireOriginal();
+                }
+            }
+            if (nowNanos - seenNanos < LEASE_PERIODS * periodNanos) {
+                return;
+            }
+        }
+        store.put(key(), Content.of((owner + " " + nowNanos).getBytes(StandardCharsets.UTF_8)))
+                .join();
+        seenVersions = 0;
+        renewedNanos = nowNanos;
+        decide(true);
+    }
+
+    private void decide(boolean mayWrite) {
+        permission.complete(mayWrite);
+        permission = CompletableFuture.completedFuture(mayWrite);
+    }
+
+    /** The finding is in the metadata, so that a copy does not take over while the original restarts. */
+    private void requireOriginal() throws IOException {
+        for (String finding : TierTables.keys(images.current(), COPY_ROWS)) {
+            String consent = folder() + "accept-loss-" + finding;
+            if (!new VerifiedReads(store).sizes(folder()).containsKey(consent)) {
+                decide(false);
+                throw new IOException(
+                        "This cluster is a copy of one that was running with the same store, so it neither writes nor deletes there."
+                                + " For an independent copy, restore a backup. If the original is gone for good, create the object "
+                                + consent);
+            }
+        }
+    }
+
+    private Optional<String> read(String key) {
+        return new VerifiedReads(store)
+                .read(key, 0, MAX_BYTES, bytes -> new String(bytes, StandardCharsets.UTF_8), _ -> {})
+                .join();
+    }
+
+    private String folder() {
+        return TierTables.generation(images.current()).orElseThrow() + "/cluster/";
+    }
+
+    private String key() {
+        return folder() + "writer-" + node.nodeId();
+    }
+
+    /** Spares the next start the wait. Call it after the last {@link #check}. */
+    public void release() {
+        if (isReady()) {
+            CompletableFuture<Void> deleted = delete(key());
+            decide(false);
+            var _ = deleted.orTimeout(2, TimeUnit.SECONDS)
+                    .handle((_, failure) -> failure == null)
+                    .join();
+        }
+    }
+
+    @Override
+    public CompletableFuture<Void> put(String key, Content content) {
+        return permission.thenCompose(mayWrite -> mayWrite ? store.put(key, content) : refused());
+    }
+
+    @Override
+    public CompletableFuture<Void> delete(String key) {
+        return permission.thenCompose(
+                mayWrite -> mayWrite && node.clock().nanos() - renewedNanos < LEASE_PERIODS * periodNanos
+                        ? store.delete(key)
+                        : refused());
+    }
+
+    private CompletableFuture<Void> refused() {
+        return CompletableFuture.failedFuture(new IOException(problem().orElse("The lease of this node has expired")));
+    }
+}

@@ -1,0 +1,233 @@
+package io.jofka.tests.tier;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.greaterThanOrEqualTo;
+import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.matchesPattern;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.jofka.cli.EmbeddedCli;
+import io.jofka.tests.harness.Await;
+import io.jofka.tests.harness.Folders;
+import io.jofka.tests.harness.NodeOptions;
+import io.jofka.tests.harness.TestNode;
+import io.jofka.tests.queues.TestQueue;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Backups of one node in a store: earlier times, single topics, damage, queues, and what protects tiered objects. */
+class StoreBackupIT {
+    private static final Duration DEADLINE = Duration.ofSeconds(90);
+
+    private final Path folder;
+    private final Path store;
+
+    StoreBackupIT(@TempDir Path folder) throws IOException {
+        this.folder = folder;
+        this.store = Files.createDirectory(folder.resolve("store"));
+    }
+
+    private NodeOptions options() {
+        return NodeOptions.fresh("store-backup")
+                .withProperty("jofka.data-dir", folder.resolve("data").toString())
+                .withProperty("jofka.tier.url", "file:" + store)
+                .withProperty("jofka.tier.interval", "100ms")
+                .withProperty("jofka.tier.delete-delay", "100ms")
+                .withProperty("jofka.backup.interval", "0s");
+    }
+
+    private String cli(TestNode node, String line) {
+        return new EmbeddedCli(node.rest(), folder).run(line).ok();
+    }
+
+    private static JsonNode post(TestNode node, String path, String body) {
+        return node.api().post(path, body.replace('\'', '"')).orFail().json();
+    }
+
+    private static void produce(TestNode node, String topic, String value) {
+        post(node, "/topics/" + topic + "/records", "{'records':[{'key':'k','value':'" + value + "'}]}");
+    }
+
+    /** Tolerates files that are deleted meanwhile. */
+    private static List<Path> files(Path path, String pattern) {
+        String[] names = path.toFile().list();
+        return names == null
+                ? Stream.of(path)
+                        .filter(file -> file.toString().matches(pattern))
+                        .toList()
+                : Stream.of(names)
+                        .sorted()
+                        .flatMap(name -> files(path.resolve(name), pattern).stream())
+                        .toList();
+    }
+
+    private static void writeHistory(TestNode node) {
+        node.api().createTopic("history", 1, Map.of("remote.storage.enable", "true", "local.retention.ms", "1"));
+        for (int i = 1; i <= 2; i++) {
+            int end = i;
+            produce(node, "history", "v" + i);
+            Await.until(
+                    DEADLINE,
+                    "the record is only in the store",
+                    () -> node.api()
+                                    .get("/topics/history/partitions/0")
+                                    .json()
+                                    .path("localStartOffset")
+                                    .asInt()
+                            == end);
+        }
+    }
+
+    @Test
+    void backupsAddOnlyWhatIsNewAndRestoreEarlierTimes() throws IOException {
+        try (TestNode node = TestNode.start(options())) {
+            node.api().createTopic("prices", 1, Map.of("cleanup.policy", "compact"));
+            produce(node, "prices", "old");
+            JsonNode first = post(node, "/backups", "");
+            Path chunk = files(store, ".*/chunks/.*").getFirst();
+            produce(node, "prices", "new");
+            assertThat(post(node, "/backups", "").path("addedBytes"), is(first.path("bytes")));
+            String at = " --at " + first.path("createdAt").asText();
+
+            cli(node, "restore file:DIR/store --topic pri* --as earlier --offset-gap 1000" + at);
+            produce(node, "earlier", "later");
+
+            JsonNode records = node.api()
+                    .get("/topics/earlier/records?from=earliest")
+                    .json()
+                    .path("records");
+            assertThat(records.findValuesAsText("value"), contains("old", "later"));
+            assertThat(records.findValuesAsText("offset"), contains("0", "1001"));
+            assertThat(
+                    cli(
+                            node,
+                            "backup verify --generation "
+                                    + first.path("generation").asText() + at),
+                    containsString("verified"));
+            Files.write(chunk, new byte[(int) Files.size(chunk)]);
+            assertThat(
+                    post(node, "/backups/verify", "{}").path("damage").toString(),
+                    containsString("prices-0: Offsets 0 to 0"));
+            cli(node, "backup");
+            assertThat(cli(node, "backup list"), matchesPattern("(?s).*complete.*damaged.*"));
+            assertThat(cli(node, "backup verify"), containsString("verified"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"backup, file:DIR/store --topic jobs", "backup DIR/saved, DIR/saved"})
+    void aQueueComesBackWithItsDelayedDeadAndDoneJobs(String backup, String source) {
+        try (TestNode node = TestNode.start(options())) {
+            TestQueue.create(node.api(), "jobs", 1, "")
+                    .produce(4, i -> "{'value':'job" + i + "'" + (i == 0 ? ",'delayMs':86400000}" : "}"));
+            for (String action : List.of("'reject','reason':'no address'", "'accept'", "'extend'")) {
+                String receipt = post(node, "/queues/jobs/receive", "{'waitMs':20000}")
+                        .findPath("receipt")
+                        .asText();
+                post(
+                        node,
+                        "/queues/jobs/acknowledge",
+                        "{'acks':[{'receipt':'" + receipt + "','action':" + action + "}]}");
+            }
+            cli(node, backup);
+            List.of("/queues/jobs", "/topics/jobs")
+                    .forEach(path -> node.api().delete(path).orFail());
+
+            cli(node, "restore " + source);
+
+            Map.of("delayed", "job0", "dead", "job1", "ready", "job3")
+                    .forEach((state, job) -> assertThat(
+                            node
+                                    .api()
+                                    .get("/queues/jobs/records?state=" + state)
+                                    .json()
+                                    .findValuesAsText("value")
+                                    .stream()
+                                    .filter(value -> value.startsWith("job"))
+                                    .toList(),
+                            contains(job)));
+            assertThat(node.api().get("/queues/jobs/records?state=dead").text(), containsString("no address"));
+        }
+    }
+
+    @Test
+    void aDeletedTopicStaysInTheStoreUntilItsBackupExpires() {
+        try (TestNode node = TestNode.start(options().withProperty("jofka.backup.keep", "1ms"));
+                TestNode drill =
+                        TestNode.start(NodeOptions.fresh("drill").withProperty("jofka.restore.url", "file:" + store))) {
+            writeHistory(node);
+            String cursor = node.api()
+                    .get("/topics/history/records?from=latest")
+                    .json()
+                    .path("cursor")
+                    .asText();
+            cli(node, "backup");
+            node.api().delete("/topics/history").orFail();
+            Await.until(
+                    DEADLINE,
+                    "the folder was emptied",
+                    () -> files(store, ".*manifest").isEmpty());
+
+            cli(drill, "restore file:DIR/store");
+
+            assertThat(cli(drill, "consume history --end"), is("v1\nv2\n"));
+            assertThat(
+                    drill.api().get("/topics/history/records?cursor=" + cursor).status(), greaterThanOrEqualTo(400));
+            cli(node, "backup");
+            cli(node, "backup");
+            Await.until(
+                    DEADLINE,
+                    "the objects are deleted",
+                    () -> files(store, ".*\\.data").isEmpty());
+        }
+    }
+
+    @Test
+    void aLostManifestIsRebuiltAndACopyOfTheNodeChangesNothing() throws IOException {
+        try (TestNode node = TestNode.start(options())) {
+            writeHistory(node);
+        }
+        files(store, ".*manifest").forEach(Folders::delete);
+        try (TestNode node = TestNode.start(options())) {
+            assertThat(cli(node, "consume history --end"), is("v1\nv2\n"));
+            Await.until(
+                    DEADLINE,
+                    "the manifest is written again",
+                    () -> !files(store, ".*manifest").isEmpty());
+        }
+        try (Stream<Path> all = Files.walk(folder.resolve("data"))) {
+            for (Path file : all.toList()) {
+                Files.copy(
+                        file,
+                        folder.resolve("copy").resolve(folder.resolve("data").relativize(file)));
+            }
+        }
+        try (TestNode original = TestNode.start(options())) {
+            Await.until(
+                    DEADLINE,
+                    "it has its lease",
+                    () -> original.api().get("/tier").text().contains("ready"));
+            try (TestNode copy = TestNode.start(options()
+                    .withProperty("jofka.data-dir", folder.resolve("copy").toString())
+                    .withProperty("jofka.tier.delete-delay", "1m"))) {
+                Await.until(
+                        DEADLINE,
+                        "the copy is found out",
+                        () -> copy.api().get("/tier").text().contains("accept-loss"));
+                assertThat(copy.api().post("/backups", "").text(), containsString("cannot use the store"));
+            }
+            cli(original, "backup");
+        }
+    }
+}
