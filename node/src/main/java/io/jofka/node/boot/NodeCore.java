@@ -103,6 +103,7 @@ final class NodeCore implements AutoCloseable {
     private final DemoLoads demo;
     private final ConnectionGuard connections;
     private final MetadataPlane metadata;
+    private final MetadataCopy metadataCopy;
     private final UserAccess access;
     private final LogDirectory directory;
     private final Broker broker;
@@ -161,6 +162,7 @@ final class NodeCore implements AutoCloseable {
                 this::fatal);
         opened.accept(new Component("metadata", metadata::close));
         images = metadata.images();
+        metadataCopy = new MetadataCopy(settings, node, metadata.images());
         access = new UserAccess(settings, metadata, node);
         broker = broker(net, opened);
         platform = platform(net);
@@ -386,6 +388,7 @@ final class NodeCore implements AutoCloseable {
             features.forEach(NodeFeature::start);
             platform.data().streams().start();
             kafka.start();
+            metadataCopy.start();
             metadata.ready(() -> directory.offline().isEmpty());
             demo.open(URI.create(scheme() + "://" + NodeConfigFactory.ownHost(settings) + ":" + restPort), ownClient());
             live.start(
@@ -462,6 +465,7 @@ final class NodeCore implements AutoCloseable {
         stop.step("Kafka listener", () -> kafka.stop(DRAIN_MS));
         stop.step("live", live::close);
         stop.step("broker", () -> broker.close().get());
+        stop.step("copy of the metadata", metadataCopy::close);
         stop.step("log directory", directory::close);
         stop.step("metadata", metadata::close);
         if (lab != null) {

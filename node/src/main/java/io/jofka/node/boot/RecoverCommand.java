@@ -10,17 +10,18 @@ import io.jofka.node.metadata.RecoveryMargins;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.codec.RecordCodec;
 import io.jofka.node.peer.PeerAddress;
+import io.jofka.node.registry.machine.RecoveredIds;
 import io.jofka.node.settings.Settings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /** {@code jofka raft recover}: makes a stopped node the only voter. Exit codes: 0 after a reset, otherwise 1. */
@@ -43,6 +44,55 @@ public final class RecoverCommand {
 
     private static void recover(Settings settings, boolean acceptsLoss) {
         RaftConfig config = NodeConfigFactory.raft(settings);
+        Optional<MetadataCopy.Saved> copy = MetadataCopy.read(settings);
+        Optional<MetadataCopy.Saved> ofLog = Optional.empty();
+        try {
+            ofLog = Optional.of(replay(config))
+                    .filter(found ->
+                            copy.isEmpty() || found.index() >= copy.get().index());
+        } catch (RuntimeException unusable) {
+            if (copy.isEmpty()) {
+                throw unusable;
+            }
+        }
+        MetadataCopy.Saved saved = ofLog.or(() -> copy).orElseThrow();
+        MetadataImage image = saved.image();
+        System.out.println("Node " + config.nodeId() + " has the metadata up to term " + saved.term() + ", index "
+                + saved.index()
+                + (ofLog.isEmpty() ? ", in the copy beside its records" : "") + ". Topics: "
+                + image.topics().stream()
+                        .filter(topic -> !topic.internal())
+                        .map(TopicImage::name)
+                        .sorted()
+                        .toList() + ".");
+        if (!acceptsLoss) {
+            throw new StartFailure(
+                    "Later changes of the metadata would be lost, and so would the records and committed offsets that only lost disks had."
+                            + " Compare all nodes that have a folder 'metadata' or 'log'."
+                            + " Add --accept-loss on the one with the highest term and, within it, index.",
+                    null);
+        }
+        requireStopped(ClusterSettings.of(settings), image);
+        if (ofLog.isEmpty()) {
+            QuorumReset.replaceFolder(config, image.clusterId(), new SecureRandomSource());
+        }
+        try (QuorumReset reset = new QuorumReset(config, new SystemClock(), new SecureRandomSource())) {
+            reset.reset(
+                    saved.term(),
+                    saved.index(),
+                    Stream.concat(RecoveryMargins.raised(image), RecoveredIds.skipped(image).stream())
+                            .map(RecordCodec::bytes)
+                            .iterator());
+        }
+        System.out.println(
+                "It is now the only voter; its earlier files are in " + config.directory() + "/before-recovery-*.");
+        System.out.println(
+                "Start it. On all other nodes, move the folder 'metadata' away, keep 'log', and start them.");
+        System.out.println("Then run 'jofka node elect': until then, no partition has a leader.");
+        System.out.println("No record expires until you end the recovery mode, as 'jofka node resilience' describes.");
+    }
+
+    private static MetadataCopy.Saved replay(RaftConfig config) {
         try (QuorumReset reset = new QuorumReset(config, new SystemClock(), new SecureRandomSource())) {
             ImageReplay replay = new ImageReplay(MetadataImage.empty());
             reset.replay(entry -> replay.replay(RecordCodec.record(entry.bytes()), entry.index(), reset.term()));
@@ -50,29 +100,7 @@ public final class RecoverCommand {
             if (image.clusterId().isEmpty()) {
                 throw new StartFailure("This node has never received the metadata. Use another node.", null);
             }
-            System.out.println("Node " + config.nodeId() + " has the metadata up to term " + reset.term() + ", index "
-                    + reset.index() + ". Topics: "
-                    + image.topics().stream()
-                            .filter(topic -> !topic.internal())
-                            .map(TopicImage::name)
-                            .sorted()
-                            .toList() + ".");
-            if (!acceptsLoss) {
-                throw new StartFailure(
-                        "Later changes of the metadata would be lost, such as the names and settings of newer topics."
-                                + " So would the records and committed offsets that only lost disks had."
-                                + " Add --accept-loss on the node with the highest term and, within it, index.",
-                        null);
-            }
-            requireStopped(ClusterSettings.of(settings), image);
-            Path copy = reset.reset(
-                    RecoveryMargins.raised(image).map(RecordCodec::bytes).iterator());
-            System.out.println("It is now the only voter; its earlier files are in " + copy + ".");
-            System.out.println(
-                    "Start it. On all other nodes, move the folder 'metadata' away, keep 'log', and start them.");
-            System.out.println("Then run 'jofka node elect': until then, no partition has a leader.");
-            System.out.println(
-                    "No record expires until you end the recovery mode, as 'jofka node resilience' describes.");
+            return new MetadataCopy.Saved(reset.term(), reset.index(), image);
         }
     }
 

@@ -6,14 +6,21 @@ import static io.jofka.cli.Column.text;
 import io.jofka.api.model.ElectionCandidate;
 import io.jofka.api.model.ElectionResult;
 import io.jofka.api.model.ElectionSpec;
+import io.jofka.api.model.FetchPosition;
+import io.jofka.api.model.Group;
 import io.jofka.api.model.Node;
+import io.jofka.api.model.OffsetReset;
 import io.jofka.api.model.Partition;
 import io.jofka.api.model.Replica;
+import io.jofka.sdk.admin.GroupAdmin;
 import io.jofka.sdk.admin.TopicAdmin;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -50,26 +57,74 @@ record UncleanElections(Main main) {
                         .map(ElectionCandidate::node)
                         .forEach(missing::remove);
                 if (missing.isEmpty()) {
-                    ElectionSpec planned = new ElectionSpec(null, true, plan.leader());
-                    results.add(acceptsLoss ? topics.electLeader(plan.topic(), plan.partition(), planned) : plan);
+                    results.add(plan);
                 }
             } else {
                 missing.removeAll(online);
             }
             silent.addAll(missing);
         }
-        print(results, acceptsLoss);
+        List<ElectionResult> done = acceptsLoss ? electAll(results) : results;
+        print(done, acceptsLoss);
         if (!silent.isEmpty()) {
             main.note("skipped " + NumberFormat.of(leaderless.size() - results.size(), "partition")
                     + ", because the nodes " + silent
                     + " may have more records. Start them, with an empty data directory if theirs is lost");
         }
-        return silent.isEmpty();
+        return silent.isEmpty() && done.size() == results.size();
+    }
+
+    /** Internal topics come first, since the groups must be read: one that is beyond the new end would skip new records. */
+    private List<ElectionResult> electAll(List<ElectionResult> plans) {
+        List<ElectionResult> done = new ArrayList<>();
+        plans.stream().filter(UncleanElections::isInternal).forEach(plan -> done.add(elect(plan)));
+        GroupAdmin groups = main.admin().groups();
+        Map<String, Map<String, Long>> committed = new HashMap<>();
+        for (Group group : done.size() == plans.size() ? List.<Group>of() : groups.list()) {
+            groups.offsets(group.name())
+                    .forEach(one -> committed
+                            .computeIfAbsent(one.topic() + "-" + one.partition(), first -> new TreeMap<>())
+                            .put(group.name(), one.offset()));
+        }
+        for (ElectionResult plan :
+                plans.stream().filter(one -> !isInternal(one)).toList()) {
+            String name = plan.topic() + "-" + plan.partition();
+            long end = Objects.requireNonNullElse(plan.lostFromOffset(), Long.MAX_VALUE);
+            List<String> ahead = committed.getOrDefault(name, Map.of()).entrySet().stream()
+                    .filter(one -> one.getValue() > end)
+                    .map(Map.Entry::getKey)
+                    .toList();
+            if (ahead.stream().anyMatch(group -> !groups.members(group).isEmpty())) {
+                main.note(
+                        "skipped " + name + ", because the groups " + ahead
+                                + " have read beyond its new end. Stop their members, and repeat the command when their sessions have ended");
+                continue;
+            }
+            done.add(elect(plan));
+            for (String group : ahead) {
+                main.note("moving group " + group + " back to offset " + end + " of " + name);
+                groups.resetOffsets(
+                        group,
+                        new OffsetReset(
+                                null, null, null, List.of(new FetchPosition(plan.topic(), plan.partition(), end))));
+            }
+        }
+        return done;
+    }
+
+    private ElectionResult elect(ElectionResult plan) {
+        return main.admin()
+                .topics()
+                .electLeader(plan.topic(), plan.partition(), new ElectionSpec(null, true, plan.leader()));
+    }
+
+    private static boolean isInternal(ElectionResult result) {
+        return result.topic().startsWith("__");
     }
 
     private void print(List<ElectionResult> results, boolean acceptsLoss) {
         List<ElectionResult> shown = results.stream()
-                .filter(result -> main.out().json() || !result.topic().startsWith("__"))
+                .filter(result -> main.out().json() || !isInternal(result))
                 .toList();
         main.out()
                 .list(
@@ -84,7 +139,7 @@ record UncleanElections(Main main) {
         }
         if (!acceptsLoss && !results.isEmpty()) {
             main.note(
-                    "nothing was changed; --accept-loss elects these leaders, and new records then get those offsets");
+                    "nothing was changed; --accept-loss elects these leaders, and moves groups back to those offsets, which new records then get");
         }
     }
 }

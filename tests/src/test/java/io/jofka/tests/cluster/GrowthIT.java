@@ -98,6 +98,9 @@ class GrowthIT {
             recover(cluster.options(1), "--accept-loss").orFail();
             cluster.start(THREE);
             cluster.awaitVoters(THREE);
+            assertThat(
+                    cluster.run(1, "! jofka config reset --all-nodes recovery.mode 2>&1"),
+                    containsString("jofka node elect"));
             cluster.run(1, "jofka node elect --accept-loss");
 
             assertThat(cluster.read(1, "/topics/audit/records?from=earliest").toString(), containsString("kept"));
@@ -107,6 +110,41 @@ class GrowthIT {
                     containsString("nameless"));
             cluster.run(1, cluster.read(1, "/resilience").findValue("command").asText());
             assertThat(cluster.run(1, "jofka node resilience"), not(containsString("recovery mode")));
+        }
+    }
+
+    @Test
+    void aLogFolderIsEnoughAndNoOffsetOrSchemaIdGetsASecondMeaning() {
+        try (GrowingCluster cluster = new GrowingCluster("copy", TestNode::start)) {
+            cluster.startSingleNode();
+            String id = cluster.read(1, "/topics/jobs").path("id").asText();
+            cluster.node(1).stop();
+            Path data = cluster.options(1).data();
+            List.of("metadata", "log/checkpoint", "log/" + id + "-0")
+                    .forEach(lost -> Folders.delete(data.resolve(lost)));
+
+            assertThat(
+                    recover(cluster.options(1), "--accept-loss").orFail(),
+                    containsString("in the copy beside its records"));
+            cluster.start(List.of(1));
+
+            assertThat(
+                    cluster.run(1, "jofka node elect --accept-loss 2>&1"),
+                    containsString("group billing back to offset 0"));
+            assertThat(
+                    cluster.read(1, "/groups/billing/offsets")
+                            .findValue("offset")
+                            .asInt(),
+                    is(0));
+            assertThat(cluster.read(1, "/queues/mail").path("topics").toString(), containsString("jobs"));
+            assertThat(
+                    cluster.node(1)
+                            .api()
+                            .post("//subjects/new/versions", "{\"schema\":\"\\\"int\\\"\"}")
+                            .json()
+                            .path("id")
+                            .asInt(),
+                    is(10_002));
         }
     }
 

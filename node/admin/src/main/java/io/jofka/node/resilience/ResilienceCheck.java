@@ -6,6 +6,7 @@ import io.jofka.api.model.ResilienceRisk;
 import io.jofka.node.controller.QuorumAdmin.Controllers;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.NodeImage;
+import io.jofka.node.metadata.RecoveryMargins;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.NodeConfigKeys;
 import java.util.ArrayList;
@@ -117,7 +118,9 @@ final class ResilienceCheck {
             findings.add(new Finding(
                     "settings",
                     "The cluster is in recovery mode, in which no record expires, so its disks fill up. Elect the leaders, and check the retention and cleanup policy of all topics, which may be outdated. Then end the mode.",
-                    "jofka config reset --all-nodes " + NodeConfigKeys.RECOVERY_MODE));
+                    RecoveryMargins.awaitsElections(image)
+                            ? "jofka node elect"
+                            : "jofka config reset --all-nodes " + NodeConfigKeys.RECOVERY_MODE));
         }
         for (int node : controllers.listed()) {
             if (controllers.voters().contains(node)) {
@@ -184,7 +187,8 @@ final class ResilienceCheck {
         if (lost.survivors(replicas) >= needed) {
             return new Finding(
                     "out-of-sync",
-                    name + " has replicas that are not in sync. Start the brokers that are down, and wait.",
+                    name
+                            + " has replicas that are not in sync. Start the brokers that are down, and wait. If all run, look for damage with 'jofka topic describe' and 'jofka topic repair'.",
                     "jofka node await-sync");
         }
         if (replicas.size() == 1) {

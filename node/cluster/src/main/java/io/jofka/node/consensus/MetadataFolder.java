@@ -60,7 +60,12 @@ record MetadataFolder(
             Files.createDirectories(directory);
             FileChannel lock = lock(directory);
             if (Files.exists(file)) {
-                return read(config, file, lock);
+                try {
+                    return read(config, file, lock);
+                } catch (RuntimeException unusable) {
+                    lock.close();
+                    throw unusable;
+                }
             }
             if (!isEmpty(directory)) {
                 throw new UnusableMetadataFolderException("The folder " + directory
@@ -75,7 +80,7 @@ record MetadataFolder(
     }
 
     /** Locks the folder: two processes using it would destroy it. */
-    private static FileChannel lock(Path directory) throws IOException {
+    static FileChannel lock(Path directory) throws IOException {
         FileChannel channel =
                 FileChannel.open(directory.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         boolean locked;
@@ -114,7 +119,7 @@ record MetadataFolder(
             lock.close();
             throw new UnusableMetadataFolderException("The folder " + config.directory()
                     + " has no metadata, but the folder 'log' beside it has records, which a new cluster would not know."
-                    + " Put the metadata back, or use an empty data directory.");
+                    + " Put the metadata back, run 'jofka raft recover', or use an empty data directory.");
         }
         Membership joining = hasRecords ? Membership.LOST : Membership.NEW;
         String clusterId = config.clusterId().isEmpty() ? clusterId(seed.nextUuid()) : config.clusterId();

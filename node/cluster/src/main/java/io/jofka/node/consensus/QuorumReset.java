@@ -4,6 +4,7 @@ import io.jofka.node.common.Clock;
 import io.jofka.node.common.RandomSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -49,7 +50,35 @@ public final class QuorumReset implements AutoCloseable {
         this.clock = clock;
         folder = MetadataFolder.open(config, random);
         scheduler.startup();
-        log = RaftEngine.openLog(config, RaftEngine.logDirectory(folder), new EngineTime(clock), scheduler);
+        try {
+            log = RaftEngine.openLog(config, RaftEngine.logDirectory(folder), new EngineTime(clock), scheduler);
+        } catch (RuntimeException damaged) {
+            folder.unlock();
+            throw damaged;
+        }
+    }
+
+    /** Sets the files of an unusable folder aside, and leaves one with an empty log. */
+    public static void replaceFolder(RaftConfig config, String clusterId, RandomSource random) {
+        try {
+            Path directory = Files.createDirectories(config.directory());
+            try (FileChannel lock = MetadataFolder.lock(directory);
+                    Stream<Path> files = Files.list(directory)) {
+                List<Path> old = files.filter(
+                                file -> !file.endsWith(MetadataFolder.LOCK) && !file.endsWith("lost+found"))
+                        .toList();
+                Path aside = Files.createTempDirectory(directory, "before-recovery-");
+                for (Path file : old) {
+                    Files.move(file, aside.resolve(file.getFileName()));
+                }
+                var lost = MetadataFolder.Membership.LOST;
+                Files.createDirectory(RaftEngine.logDirectory(
+                        new MetadataFolder(directory, clusterId, 0, config.nodeId(), random.nextUuid(), lost, lock)
+                                .with(lost)));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot write to " + config.directory() + ": " + e.getMessage(), e);
+        }
     }
 
     /** Term of the last entry. */
@@ -100,15 +129,15 @@ public final class QuorumReset implements AutoCloseable {
         return end;
     }
 
-    /** Starts a new lineage whose state is these records. Returns the folder with a copy of the earlier files. */
-    public Path reset(Iterator<byte[]> records) {
+    /** Starts a new lineage whose state is these records. Keeps a copy of the earlier files. */
+    public void reset(int lastTerm, long lastIndex, Iterator<byte[]> records) {
         try {
             VoteFile vote = new VoteFile(folder.directory());
             int term = Math.max(
-                            term(),
+                            lastTerm,
                             vote.readElectionState().map(ElectionState::epoch).orElse(0))
                     + TERM_MARGIN;
-            Path copy = copyFiles();
+            copyFiles();
             // first, so that the new voter set can never reach a node of the old lineage
             var _ = folder.with(
                     MetadataFolder.Membership.SETTLED,
@@ -119,16 +148,15 @@ public final class QuorumReset implements AutoCloseable {
             VoterDirectory.write(
                     VoterDirectory.voters(
                             List.of(folder.nodeId()), folder.clusterId(), folder.nodeId(), folder.directoryId()),
-                    FileRawSnapshotWriter.create(directory, new OffsetAndEpoch(index() + INDEX_MARGIN, term)),
+                    FileRawSnapshotWriter.create(directory, new OffsetAndEpoch(lastIndex + INDEX_MARGIN, term)),
                     records);
             ChecksummedProperties.forceFolder(directory);
-            return copy;
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot write to " + folder.directory() + ": " + e.getMessage(), e);
         }
     }
 
-    private Path copyFiles() throws IOException {
+    private void copyFiles() throws IOException {
         Path copy = Files.createTempDirectory(folder.directory(), "before-recovery-");
         for (Path directory : List.of(folder.directory(), RaftEngine.logDirectory(folder))) {
             Path target =
@@ -142,7 +170,6 @@ public final class QuorumReset implements AutoCloseable {
                 }
             }
         }
-        return copy;
     }
 
     @Override

@@ -45,4 +45,10 @@ public final class RecoveryMargins {
                 old.adding(),
                 old.removing());
     }
+
+    public static boolean awaitsElections(ClusterImage image) {
+        return image.topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .anyMatch(partition -> partition.isr().isEmpty());
+    }
 }

@@ -15,6 +15,7 @@ import io.jofka.node.metadata.MetadataLimits;
 import io.jofka.node.metadata.MetadataRecord;
 import io.jofka.node.metadata.NamedConfigs;
 import io.jofka.node.metadata.NodeImage;
+import io.jofka.node.metadata.RecoveryMargins;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.codec.RecordCodec;
 import io.jofka.node.metadata.config.ConfigKey;
@@ -189,6 +190,11 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
                 return Outcome.refused(
                         Fault.POLICY_VIOLATION, "A node can have at most " + OtherBrokerKeys.MAX_KEYS + " settings");
             }
+            if (endsRecovery(before, after) && RecoveryMargins.awaitsElections(image)) {
+                return Outcome.refused(
+                        Fault.PRECONDITION_FAILED,
+                        "Start all nodes and run 'jofka node elect' before you end the recovery mode");
+            }
             String mode = after.getOrDefault(NodeConfigKeys.SECURITY_MODE, "off");
             if (!node.isEmpty() && !mode.equals("off") && !mode.equals(before.get(NodeConfigKeys.SECURITY_MODE))) {
                 return Outcome.refused(
@@ -348,5 +354,10 @@ record ConfigDecisions(MetadataLimits limits, EffectiveConfigs defaults) {
                 .filter(key -> !after.containsKey(key))
                 .forEach(key -> entries.put(key, Optional.empty()));
         return Map.copyOf(entries);
+    }
+
+    private static boolean endsRecovery(Map<String, String> before, Map<String, String> after) {
+        return Boolean.parseBoolean(before.get(NodeConfigKeys.RECOVERY_MODE))
+                && !Boolean.parseBoolean(after.get(NodeConfigKeys.RECOVERY_MODE));
     }
 }
