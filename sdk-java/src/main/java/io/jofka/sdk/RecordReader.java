@@ -161,7 +161,7 @@ record RecordReader<K, V>(SchemaConversions schemas, List<Interceptor> intercept
     private boolean needsDefaults(String topic, Parts parts) {
         return values instanceof JsonMapping<V> mapping
                 && parts.value() != null
-                && schemas.isTypedForReader(topic)
+                && (last(parts.headers(), DeadLetters.ORIGIN) != null || schemas.isTypedForReader(topic))
                 && mapping.lacksMember(parts.value());
     }
 

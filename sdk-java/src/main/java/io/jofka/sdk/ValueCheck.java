@@ -1,6 +1,7 @@
 package io.jofka.sdk;
 
 import io.jofka.sdk.json.Json;
+import java.lang.System.Logger.Level;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -19,9 +21,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Rejects JSON whose values the fields of a class cannot hold. Mappers would truncate or round some of them, and take null or
- * an absent member for 0. Immutable once filled.
+ * an absent member for 0. Thread-safe once filled.
  */
 final class ValueCheck {
+    private static final System.Logger LOG = System.getLogger("io.jofka.sdk");
     private static final Map<String, Integer> INTEGER_BITS =
             Map.of("byte", Byte.SIZE, "short", Short.SIZE, "int", Integer.SIZE, "long", Long.SIZE);
     private static final Set<Object> ZEROS = Set.of(0L, 0.0, false, "0", "0.0", "false");
@@ -35,6 +38,7 @@ final class ValueCheck {
     private final Map<String, Set<String>> primitives = new HashMap<>();
 
     private final Map<String, Set<String>> names = new HashMap<>();
+    private final Set<String> warned = ConcurrentHashMap.newKeySet();
     private final Map<String, String> aliases = new HashMap<>();
     private final Map<String, Integer> mapDepths = new HashMap<>();
     private final Map<String, String> recursions = new HashMap<>();
@@ -98,6 +102,7 @@ final class ValueCheck {
         Set<String> absent = new TreeSet<>();
         forEachObject(read, "", 0, (prefix, members) -> {
             members.forEach((name, value) -> checkField(prefix + name, value, hasTextTimes));
+            warnOfRename(prefix, members.keySet());
             for (String name : primitives.getOrDefault(prefix, Set.of())) {
                 if (!members.containsKey(name)) {
                     absent.add(prefix + name);
@@ -110,6 +115,19 @@ final class ValueCheck {
                 throw new IllegalArgumentException(
                         "The record lacks '" + path + "', which a primitive field would show as 0"
                                 + " or false. If it may be absent, give the field a boxed type, such as Long.");
+            }
+        }
+    }
+
+    /** Without a schema, a rename cannot be told from an optional field beside a new one, so it is no error. */
+    private void warnOfRename(String prefix, Set<?> members) {
+        Set<String> own = names.getOrDefault(prefix, Set.of());
+        for (String name : own) {
+            if (!members.contains(name) && !own.containsAll(members) && warned.add(prefix + name)) {
+                LOG.log(
+                        Level.WARNING,
+                        "A record lacks '" + prefix + name
+                                + "' and has members that the class does not know. If the field was renamed, give it the other name as @JsonAlias.");
             }
         }
     }

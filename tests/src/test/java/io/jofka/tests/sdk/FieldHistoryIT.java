@@ -30,6 +30,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Defaults, reused names, nulls and times: a field keeps its value through all versions, or there is an error. */
 public class FieldHistoryIT extends TypedTopicFixture {
@@ -248,5 +250,50 @@ public class FieldHistoryIT extends TypedTopicFixture {
                 assertThrows(CompletionException.class, () -> send(Unpriced.class, new Unpriced(null)))
                         .getMessage(),
                 containsString("'currency' cannot store"));
+    }
+
+    public record Extended(
+            @JsonAlias("amount") long net, @Nullable Integer weight) {}
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aClassWithAnAliasAndANewFieldReadsOldRecords(boolean isAvro) {
+        if (isAvro) {
+            avro("{'name':'amount','type':'long'}");
+            avro("{'name':'net','type':'long','default':1},{'name':'weight','type':['null','int'],'default':null}");
+        } else {
+            protobuf("message M { int64 amount = 1; }");
+            protobuf("message M { int64 net = 1; int32 weight = 2; }");
+        }
+
+        assertThat(read(Extended.class, send(Amount.class, new Amount(5))), is(new Extended(5, null)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anUntypedDeadLetterGetsLaterNamesAndKeepsItsValues(boolean isAvro) {
+        String origin = topic + "-origin";
+        node.api().createTopic(origin, 1, Map.of("schema.value", "full"));
+        for (String name : List.of("total", "amount")) {
+            String avro = "{'type':'record','name':'R','fields':[{'name':'" + name
+                    + "','type':'float','aliases':['total']}]}";
+            sdk.client
+                    .admin()
+                    .schemas()
+                    .register(
+                            origin + "-value",
+                            isAvro
+                                    ? SchemaSpec.avro(avro.replace('\'', '"'))
+                                    : SchemaSpec.protobuf(
+                                            "syntax = \"proto3\"; message M { float " + name + " = 1; }"));
+        }
+        sdk.client.admin().topics().updateConfigs(topic, Map.of("schema.value", "off"));
+        String letter = "{'records':[{'value':{'total':123456789},'headers':[{'name':'__dlq.errors.topic','value':'"
+                + origin + "'}]}]}";
+        node.api()
+                .post("/topics/" + topic + "/records", letter.replace('\'', '"'))
+                .orFail();
+
+        assertThat(read(Amount.class, 0), is(new Amount(123_456_789)));
     }
 }

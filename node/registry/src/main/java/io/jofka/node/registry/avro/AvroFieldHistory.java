@@ -47,7 +47,7 @@ record AvroFieldHistory(List<AvroType> versions, boolean isReaderOldest) {
         return (isReaderOldest ? fromReader : fromReader.reversed()).stream();
     }
 
-    private static Optional<Declaration> find(AvroType type, String path) {
+    static Optional<Declaration> find(AvroType type, String path) {
         String[] names = path.split("\\.", 2);
         return contents(type)
                 .filter(one -> one.kind == Schema.Type.RECORD && one.indexOf(names[0]) >= 0)

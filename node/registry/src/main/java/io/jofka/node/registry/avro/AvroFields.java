@@ -25,7 +25,7 @@ final class AvroFields {
                     .getFields()
                     .get(i)
                     .aliases()
-                    .forEach(alias -> fields.formerNames().add(prefix + alias));
+                    .forEach(alias -> fields.formerNames().put(prefix + alias, path));
             boolean isNullable = field.branches().stream().anyMatch(branch -> branch.kind == Schema.Type.NULL);
             fields.add(path, type(field, path) + (isNullable ? SchemaFields.NULLABLE : ""));
         }

@@ -1,8 +1,10 @@
 package io.jofka.node.registry.avro;
 
 import io.jofka.node.rest.data.json.JsonOut;
+import io.jofka.node.rest.data.schema.ClassFields;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
+import java.util.BitSet;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.avro.Schema;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prints data with the field names and defaults of another version. Values stay as they were written, so that none is narrowed
@@ -113,24 +116,35 @@ final class AvroProjection {
     private void record(Side writer, Side reader, String prefix, int depth) {
         in.count(writer.type.children.length);
         int start = out.raw('{').length();
+        BitSet filled = new BitSet();
         for (Schema.Field field : writer.renamed.getFields()) {
-            Schema.Field same = reader.renamed.getField(field.name());
+            Schema.Field same = counterpart(field, writer, reader, prefix);
             if (same == null) {
                 in.check(writer.type.children[field.pos()], depth);
             } else {
+                filled.set(same.pos());
                 String name = reader.type.names.get(same.pos());
                 out.ascii(out.length() > start ? "," : "").string(name).raw(':');
                 value(writer.child(field.pos()), reader.child(same.pos()), prefix + name, depth);
             }
         }
         for (Schema.Field field : reader.renamed.getFields()) {
-            if (writer.renamed.getField(field.name()) == null) {
+            if (!filled.get(field.pos())) {
                 String name = reader.type.names.get(field.pos());
                 out.ascii(out.length() > start ? "," : "").string(name).raw(':');
                 defaultValue(reader.type.children[field.pos()], prefix + name, depth);
             }
         }
         out.raw('}');
+    }
+
+    /** The reader's field that the class fills from this one by an alias, unless the writer has that too; otherwise the same field. */
+    private Schema.@Nullable Field counterpart(Schema.Field written, Side writer, Side reader, String prefix) {
+        String target = view.reader().aliases().get(prefix + written.name());
+        Schema.Field aliased = target == null ? null : reader.renamed.getField(ClassFields.lastName(target));
+        return aliased != null && writer.renamed.getField(aliased.name()) == null
+                ? aliased
+                : reader.renamed.getField(written.name());
     }
 
     private void defaultValue(AvroType reader, String path, int depth) {

@@ -10,6 +10,7 @@ import io.jofka.node.rest.data.json.JsonFault;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import io.jofka.node.rest.data.schema.JsonView;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -101,6 +102,20 @@ public final class AvroSchema implements ParsedSchema {
         new AvroToJson(in, out, maxOutput(to - from), view.longs() == JsonView.Longs.STRINGS)
                 .value(root, view.fields(), 0);
         in.expectEnd();
+    }
+
+    @Override
+    public Optional<Property> property(String path, Map<String, Integer> mapDepths) {
+        return AvroFieldHistory.find(root, path)
+                .map(field -> new Property(
+                        Optional.ofNullable(field.defaultData()).map(data -> {
+                            JsonOut out = new JsonOut(data.length + 2);
+                            new AvroToJson(new AvroInput(data, 0, data.length), out, maxOutput(data.length), false)
+                                    .value(field.type(), null, 0);
+                            return new String(out.array(), 0, out.length(), StandardCharsets.UTF_8);
+                        }),
+                        field.defaultData() == null,
+                        field.type().branches().stream().anyMatch(branch -> branch.kind == Schema.Type.NULL)));
     }
 
     @Override

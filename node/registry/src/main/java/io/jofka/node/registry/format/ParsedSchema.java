@@ -69,10 +69,9 @@ public interface ParsedSchema {
         return Optional.empty();
     }
 
-    /** @param defaultJson in ASCII */
     record Property(Optional<String> defaultJson, boolean isRequired, boolean isNullable) {}
 
-    /** A field such as {@code address.city}, in a format whose data may leave it out. Notes how many maps are nested in the fields above it. */
+    /** A field such as {@code address.city}, in a format with defaults. A JSON Schema notes how many maps are nested in the fields above it. */
     default Optional<Property> property(String path, Map<String, Integer> mapDepths) {
         return Optional.empty();
     }

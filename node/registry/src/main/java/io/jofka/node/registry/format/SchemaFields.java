@@ -2,11 +2,9 @@ package io.jofka.node.registry.format;
 
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeSet;
 
 /** The fields of a record or message at all depths, with the paths and types in which clients describe their classes. */
@@ -27,24 +25,34 @@ public final class SchemaFields {
     private final Map<String, Integer> numbers = new HashMap<>();
     private final Map<String, Integer> mapDepths = new HashMap<>();
 
-    private final Set<String> formerNames = new HashSet<>();
+    private final Map<String, String> formerNames = new HashMap<>();
 
-    /** The paths that Avro fields have as aliases. */
-    public Set<String> formerNames() {
+    /** The paths that Avro fields have as aliases, each with the path of its field. */
+    public Map<String, String> formerNames() {
         return formerNames;
     }
 
     /** Gives an Avro name a new number each time that its field is renamed, since it may then be used for another. */
     public void numberAfter(SchemaFields previous) {
         numbers.putAll(previous.numbers);
-        formerNames.stream()
-                .filter(path -> previous.types.containsKey(path) && !previous.formerNames.contains(path))
+        formerNames.keySet().stream()
+                .filter(path -> previous.types.containsKey(path) && !previous.formerNames.containsKey(path))
                 .forEach(path -> numbers.merge(path, 1, Integer::sum));
     }
 
     /** Notes the number by which Protobuf identifies a field. */
     public void number(String path, int number) {
         numbers.put(path, number);
+    }
+
+    /** The paths that this version has renamed, by an alias in Avro or under the same number in Protobuf. */
+    public Map<String, String> renamesAfter(SchemaFields previous) {
+        Map<String, String> renames = new HashMap<>(formerNames);
+        Map<String, String> byNumber = new HashMap<>();
+        numbers.forEach((path, number) -> byNumber.put(path.replaceFirst("[^.]*$", "") + number, path));
+        previous.numbers.forEach((path, number) ->
+                renames.put(path, byNumber.getOrDefault(path.replaceFirst("[^.]*$", "") + number, path)));
+        return renames;
     }
 
     /** Whether these names mean the same fields in another version. */

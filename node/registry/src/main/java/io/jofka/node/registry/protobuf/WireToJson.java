@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -221,13 +222,13 @@ final class WireToJson {
             starts[field.index + 1] = endOf(field.index, starts[field.index]);
         }
         for (Field wanted : other.fields) {
-            Field written = type.counterpart(wanted, other);
+            Field written = counterpart(type, wanted, other);
             int from = written == null ? base : starts[written.index];
             int to = written == null ? base : starts[written.index + 1];
             Field field = written == null || isReinterpreted(written, wanted, from, to) ? wanted : written;
-            // the writer has said nothing of a field that its version has removed, and no text is right for one that is
-            // new
-            boolean isAbsent = written == null && (isReaderOlder || wanted.type == FieldDescriptor.Type.STRING);
+            // the writer has said nothing of a field that its version lacks; only a new primitive needs a zero
+            boolean isAbsent =
+                    written == null && (isReaderOlder || names(wanted).noneMatch(view.reader()::hasPrimitive));
             if (to > from || wanted.repeated || !(isAbsent || field.presence || field.descriptor.isExtension())) {
                 MessageType inner = wanted.map ? wanted.messageType().fields[1].message : wanted.message;
                 expected = inner != null && inner.shape == MessageType.Shape.OBJECT ? inner : null;
@@ -243,6 +244,22 @@ final class WireToJson {
             }
         }
         expected = other;
+    }
+
+    private @Nullable Field counterpart(MessageType type, Field wanted, MessageType other) {
+        Field same = type.counterpart(wanted, other);
+        return same != null
+                ? same
+                : names(wanted)
+                        .flatMap(view.reader()::aliasesOf)
+                        .flatMap(alias -> Arrays.stream(type.fields)
+                                .filter(field -> names(field).anyMatch(alias::equals)))
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    private static Stream<String> names(Field field) {
+        return Stream.of(field.name, field.descriptor.getJsonName());
     }
 
     /** Whether the other version has a name for the same number, or takes the same bytes for another kind of value. */

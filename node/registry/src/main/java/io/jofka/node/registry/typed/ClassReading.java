@@ -3,16 +3,17 @@ package io.jofka.node.registry.typed;
 import io.jofka.node.registry.catalog.SchemaCatalog;
 import io.jofka.node.registry.catalog.SchemaCatalog.Version;
 import io.jofka.node.registry.format.ParsedSchema;
+import io.jofka.node.registry.format.SchemaFields;
 import io.jofka.node.registry.format.SchemaType;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.schema.ClassFields;
 import io.jofka.node.rest.data.schema.JsonView;
 import java.nio.ByteBuffer;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -56,12 +57,7 @@ final class ClassReading {
             conversion = Optional.empty();
             return;
         }
-        ClassBinding binding = new ClassBinding(
-                catalog,
-                readable,
-                fields.namedAsIn(written.fields(recordName, fields.names())
-                        .map(own -> own.types().keySet())
-                        .orElse(Set.of())));
+        ClassBinding binding = new ClassBinding(catalog, readable, fields);
         ClassBinding.Fit fit = binding.forReading(
                 schema.id,
                 recordName,
@@ -70,6 +66,34 @@ final class ClassReading {
         boolean isAsWritten = fit.version().id() == schema.id
                 && (schema.type != SchemaType.AVRO || fit.match().notHeld() == 0);
         conversion = isAsWritten ? Optional.empty() : Optional.of(conversion(catalog, schema, fit));
+    }
+
+    /** For JSON from before its topic became typed: later names and first defaults. Its values stay as they are. */
+    static FieldRules forUntyped(List<ParsedSchema> versions, ClassFields fields) {
+        Map<String, String> renames = new HashMap<>();
+        Map<String, Integer> depths = new HashMap<>();
+        Map<String, String> firstDefaults = new HashMap<>();
+        SchemaFields previous = new SchemaFields();
+        for (ParsedSchema version : versions) {
+            SchemaFields own = version.recordNames().stream()
+                    .min(Comparator.comparing(
+                            name -> !ClassFields.lastName(name).equals(fields.className())))
+                    .flatMap(name -> version.fields(name, fields.names()))
+                    .orElseGet(SchemaFields::new);
+            Map<String, String> step = own.renamesAfter(previous);
+            renames.replaceAll((_, name) -> fields.types().containsKey(name) ? name : step.getOrDefault(name, name));
+            step.forEach(renames::putIfAbsent);
+            depths.putAll(own.mapDepths());
+            fields.types()
+                    .keySet()
+                    .forEach(path -> version.property(path, depths)
+                            .flatMap(ParsedSchema.Property::defaultJson)
+                            .ifPresent(json -> firstDefaults.putIfAbsent(path, json)));
+            previous = own;
+        }
+        renames.values().retainAll(fields.types().keySet());
+        renames.putAll(fields.aliases());
+        return new FieldRules(firstDefaults, Map.of(), FieldRules.KEEPS_NULLS, depths, renames);
     }
 
     /** The JSON for a field that a record lacks. The first default counts, so that a later one does not change stored records. */

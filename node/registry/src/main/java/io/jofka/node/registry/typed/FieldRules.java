@@ -3,6 +3,7 @@ package io.jofka.node.registry.typed;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.json.JsonScanner;
+import io.jofka.node.rest.data.schema.ClassFields;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +18,7 @@ import java.util.function.Predicate;
  * @param defaults the JSON of fields that objects lack
  * @param checks take the JSON of each single value of a field, and may throw {@link InvalidValue}
  * @param omitsNull whether a field that is null is left out
- * @param aliases the field that another path also fills
+ * @param aliases the field to which a path is renamed
  * @param mapDepths how many maps are nested in each field
  */
 record FieldRules(
@@ -39,7 +40,7 @@ record FieldRules(
 
     /** @param valid JSON of limited depth, in an array */
     ByteBuffer apply(ByteBuffer valid) {
-        if (defaults.isEmpty() && checks.isEmpty() && omitsNull.equals(KEEPS_NULLS)) {
+        if (defaults.isEmpty() && aliases.isEmpty() && checks.isEmpty() && omitsNull.equals(KEEPS_NULLS)) {
             return valid;
         }
         int from = valid.arrayOffset() + valid.position();
@@ -84,23 +85,30 @@ record FieldRules(
                 int start = json.position();
                 json.name();
                 String quoted = textFrom(start);
-                String field = prefix + quoted.substring(quoted.indexOf('"') + 1, quoted.lastIndexOf('"'));
+                String written = prefix + quoted.substring(quoted.indexOf('"') + 1, quoted.lastIndexOf('"'));
+                String field = isMap ? written : rules.aliases.getOrDefault(written, written);
                 // a name with escapes may be that of any default
-                missing.keySet()
-                        .removeIf(other ->
-                                other.equals(rules.aliases.getOrDefault(field, field)) || quoted.contains("\\"));
+                missing.keySet().removeIf(other -> other.equals(field) || quoted.contains("\\"));
                 int nameEnd = json.position();
                 if (!isMap && json.peek() == 'n' && rules.omitsNull.test(field)) {
                     json.value();
                     continue;
                 }
-                out.ascii(out.length() > first ? "," : "").raw(bytes, start, nameEnd);
+                out.ascii(out.length() > first ? "," : "");
+                if (field.equals(written)) {
+                    out.raw(bytes, start, nameEnd);
+                } else {
+                    out.string(ClassFields.lastName(field)).raw(':');
+                }
                 value(isMap ? path : field, isMap ? mapDepth + 1 : 0);
             }
-            missing.forEach((field, value) -> out.ascii(out.length() > first ? "," : "")
-                    .string(field.substring(prefix.length()))
-                    .raw(':')
-                    .ascii(value));
+            missing.forEach((field, value) -> {
+                byte[] text = value.getBytes(StandardCharsets.UTF_8);
+                out.ascii(out.length() > first ? "," : "")
+                        .string(field.substring(prefix.length()))
+                        .raw(':')
+                        .raw(text, 0, text.length);
+            });
             out.raw('}');
         }
 

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes for one reader. What it remembers of topics and rights lasts until the metadata changes. Not thread-safe. */
@@ -37,6 +38,8 @@ final class PlainJsonDecoder implements RecordDecoder {
     /** A reader has the same class for all its keys, and for all its values. */
     private final Map<Written, ClassReading> readings = new HashMap<>();
 
+    private final Map<String, FieldRules> untyped = new HashMap<>();
+
     private record Written(TopicSchema schema, String recordName) {}
 
     private Optional<Boolean> isExact = Optional.empty();
@@ -53,7 +56,7 @@ final class PlainJsonDecoder implements RecordDecoder {
         ByteBuffer data = part == RecordPart.KEY ? record.key() : record.value();
         if (data == null || !wire.read(data, part.idIn(record.headers()))) {
             return data != null && part == RecordPart.VALUE && view.reader().isKnown()
-                    ? decodePlain(topic, data, view, out)
+                    ? decodePlain(topic, data, record.headers(), view, out)
                     : NO_SCHEMA;
         }
         int length = out.length();
@@ -86,40 +89,36 @@ final class PlainJsonDecoder implements RecordDecoder {
         }
     }
 
-    /** For a class, JSON from before the topic became typed counts as a record of the oldest version that it fits. */
-    private int decodePlain(String topic, ByteBuffer data, JsonView view, JsonOut out) {
-        TopicRule rule = subjects(topic, RecordPart.VALUE).rule;
+    /** Completes JSON from before its topic, or the original topic of a dead letter, became typed. */
+    private int decodePlain(String topic, ByteBuffer data, List<RecordHeader> headers, JsonView view, JsonOut out) {
+        String origin = headers.stream()
+                .filter(header -> header.name().equals(ORIGIN))
+                .flatMap(header -> Stream.ofNullable(header.value()))
+                .filter(name -> name.remaining() <= MAX_TOPIC_NAME)
+                .map(name -> StandardCharsets.UTF_8.decode(name.duplicate()).toString())
+                .findFirst()
+                .orElse(topic);
+        TopicRule rule = subjects(origin, RecordPart.VALUE).rule;
         byte[] json = new byte[data.remaining()];
         data.get(data.position(), json);
-        if (!rule.isTyped()
-                || !rule.hasOneSubject()
-                || !JsonText.isJson(json, 0, json.length, ParsedSchema.MAX_DEPTH)) {
+        List<Version> versions =
+                rule.isTyped() && rule.hasOneSubject() ? lookup.catalog.versions(rule.subject()) : List.of();
+        if (versions.isEmpty() || !JsonText.isJson(json, 0, json.length, ParsedSchema.MAX_DEPTH)) {
             return NO_SCHEMA;
+        } else if (!mayDescribe.test(rule.subject())) {
+            throw new InvalidValue("Its defaults require the right to describe subject '" + rule.subject() + "'.");
         }
-        for (Version version : lookup.catalog.versions(rule.subject())) {
-            Optional<byte[]> encoded = lookup.catalog
-                    .parsed(version.id())
-                    .flatMap(schema -> encode(schema, json, view.reader().className()));
-            if (encoded.isPresent()) {
-                ByteBuffer value = WireFormat.withId(version.id(), encoded.get(), encoded.get().length);
-                return decode(topic, RecordPart.VALUE, new LogRecord(0, -1, null, value, List.of()), false, view, out);
-            }
-        }
-        throw new InvalidValue(
-                "The record is from before the topic became typed. It lacks a field of the class, and fits no version of the schema.");
-    }
-
-    private static Optional<byte[]> encode(ParsedSchema schema, byte[] json, String className) {
-        String message = schema.recordNames().stream()
-                .skip(1)
-                .filter(name -> ("." + name).endsWith("." + className))
-                .findFirst()
-                .orElse(null);
-        try {
-            return Optional.of(schema.fromJson(json, 0, json.length, message, false));
-        } catch (InvalidValue doesNotFit) {
-            return Optional.empty();
-        }
+        ByteBuffer completed = untyped.computeIfAbsent(
+                        origin,
+                        _ -> ClassReading.forUntyped(
+                                versions.stream()
+                                        .flatMap(version -> lookup.catalog.parsed(version.id()).stream())
+                                        .toList(),
+                                view.reader()))
+                .apply(ByteBuffer.wrap(json));
+        out.raw(completed.array(), completed.position(), completed.limit());
+        isExact = Optional.empty();
+        return versions.getFirst().id();
     }
 
     private SchemaLookup.Subjects subjects(String topic, RecordPart part) {
@@ -129,6 +128,7 @@ final class PlainJsonDecoder implements RecordDecoder {
             recent.clear();
             rights.clear();
             readings.clear();
+            untyped.clear();
         }
         SchemaLookup.Subjects known = recent.get(part);
         if (known == null || !known.rule.topic().equals(topic)) {

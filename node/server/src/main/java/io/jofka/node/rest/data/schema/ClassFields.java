@@ -56,15 +56,21 @@ public record ClassFields(
         return version == 0 || version == number;
     }
 
-    /** With the alias of each field that a record has only under that alias. */
-    public ClassFields namedAsIn(Set<String> written) {
-        Map<String, String> renamed = new LinkedHashMap<>(types);
-        aliases.forEach((alias, field) -> types.forEach((path, type) -> {
-            if (written.contains(alias) && !written.contains(field) && (path + ".").startsWith(field + ".")) {
-                renamed.remove(path);
-                renamed.put(alias + path.substring(field.length()), type);
-            }
-        }));
-        return new ClassFields(renamed, names, className, version, aliases);
+    /** The other names of the fields with this name, at any depth. */
+    public Stream<String> aliasesOf(String name) {
+        return aliases.entrySet().stream()
+                .filter(alias -> lastName(alias.getValue()).equals(name))
+                .map(alias -> lastName(alias.getKey()));
+    }
+
+    /** Whether a field with this name, at any depth, cannot be null. */
+    public boolean hasPrimitive(String name) {
+        return types.entrySet().stream()
+                .anyMatch(field -> !field.getValue().endsWith("?")
+                        && lastName(field.getKey()).equals(name));
+    }
+
+    public static String lastName(String path) {
+        return path.substring(path.lastIndexOf('.') + 1);
     }
 }
