@@ -14,6 +14,7 @@ import io.jofka.api.model.Partition;
 import io.jofka.api.model.Replica;
 import io.jofka.sdk.admin.GroupAdmin;
 import io.jofka.sdk.admin.TopicAdmin;
+import io.jofka.sdk.error.JofkaException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.stream.Collectors;
 
 /** Gives partitions without a leader the replica with the most records. */
 record UncleanElections(Main main) {
+    private static final String OFFSETS_TOPIC = "__consumer_offsets";
     private static final ElectionSpec MOST_RECORDS = new ElectionSpec(null, true, null);
 
     /** Returns whether no partition was skipped. */
@@ -78,14 +80,9 @@ record UncleanElections(Main main) {
     private List<ElectionResult> electAll(List<ElectionResult> plans) {
         List<ElectionResult> done = new ArrayList<>();
         plans.stream().filter(UncleanElections::isInternal).forEach(plan -> done.add(elect(plan)));
+        int internal = done.size();
         GroupAdmin groups = main.admin().groups();
-        Map<String, Map<String, Long>> committed = new HashMap<>();
-        for (Group group : done.size() == plans.size() ? List.<Group>of() : groups.list()) {
-            groups.offsets(group.name())
-                    .forEach(one -> committed
-                            .computeIfAbsent(one.topic() + "-" + one.partition(), first -> new TreeMap<>())
-                            .put(group.name(), one.offset()));
-        }
+        Map<String, Map<String, Long>> committed = internal == plans.size() ? Map.of() : fenceGroups();
         for (ElectionResult plan :
                 plans.stream().filter(one -> !isInternal(one)).toList()) {
             String name = plan.topic() + "-" + plan.partition();
@@ -95,9 +92,8 @@ record UncleanElections(Main main) {
                     .map(Map.Entry::getKey)
                     .toList();
             if (ahead.stream().anyMatch(group -> !groups.members(group).isEmpty())) {
-                main.note(
-                        "skipped " + name + ", because the groups " + ahead
-                                + " have read beyond its new end. Stop their members, and repeat the command when their sessions have ended");
+                main.note("skipped " + name + ", because the groups " + ahead
+                        + " have read beyond its new end. Stop their members, and repeat the command");
                 continue;
             }
             done.add(elect(plan));
@@ -109,7 +105,46 @@ record UncleanElections(Main main) {
                                 null, null, null, List.of(new FetchPosition(plan.topic(), plan.partition(), end))));
             }
         }
+        done.forEach(one -> reportDamage(one.topic(), one.partition()));
         return done;
+    }
+
+    /**
+     * Removes all members: their positions may be beyond their commits, which they take when they join again.
+     *
+     * @return the committed offsets, by partition and group
+     */
+    private Map<String, Map<String, Long>> fenceGroups() {
+        GroupAdmin groups = main.admin().groups();
+        Map<String, Map<String, Long>> committed = new HashMap<>();
+        try {
+            for (Group group : groups.list()) {
+                groups.members(group.name()).forEach(member -> groups.removeMember(group.name(), member.member()));
+                groups.offsets(group.name())
+                        .forEach(one -> committed
+                                .computeIfAbsent(one.topic() + "-" + one.partition(), first -> new TreeMap<>())
+                                .put(group.name(), one.offset()));
+            }
+            return committed;
+        } catch (JofkaException e) {
+            main.admin()
+                    .topics()
+                    .partitions(OFFSETS_TOPIC)
+                    .forEach(one -> reportDamage(OFFSETS_TOPIC, one.partition()));
+            throw new StoppedException(
+                    ExitCode.PARTLY,
+                    "The groups cannot be read, so only internal topics have leaders. Repair any damage that is named above, and repeat the command. "
+                            + Main.sentence(e),
+                    e);
+        }
+    }
+
+    private void reportDamage(String topic, int partition) {
+        if (main.admin().topics().damage(topic, partition).replicas().stream()
+                .anyMatch(replica -> !replica.damaged().isEmpty())) {
+            main.note(topic + "-" + partition + " is damaged; 'jofka topic repair " + topic + " " + partition
+                    + " --accept-loss' keeps what any replica has");
+        }
     }
 
     private ElectionResult elect(ElectionResult plan) {

@@ -118,6 +118,13 @@ class GrowthIT {
         try (GrowingCluster cluster = new GrowingCluster("copy", TestNode::start)) {
             cluster.startSingleNode();
             String id = cluster.read(1, "/topics/jobs").path("id").asText();
+            String cursor = cluster.read(1, "/topics/jobs/records?from=latest")
+                    .path("cursor")
+                    .asText();
+            cluster.node(1)
+                    .api()
+                    .put("/groups/billing/members/old", "{\"topics\":[\"jobs\"]}")
+                    .orFail();
             cluster.node(1).stop();
             Path data = cluster.options(1).data();
             List.of("metadata", "log/checkpoint", "log/" + id + "-0")
@@ -136,6 +143,13 @@ class GrowthIT {
                             .findValue("offset")
                             .asInt(),
                     is(0));
+            assertThat(cluster.read(1, "/groups/billing/members").path("items").size(), is(0));
+            assertThat(
+                    cluster.node(1)
+                            .api()
+                            .get("/topics/jobs/records?cursor=" + cursor)
+                            .text(),
+                    containsString("before a recovery"));
             assertThat(cluster.read(1, "/queues/mail").path("topics").toString(), containsString("jobs"));
             assertThat(
                     cluster.node(1)

@@ -14,8 +14,9 @@ import java.util.UUID;
  * (format, CRC) but not signed, because a cursor gives no more access than plain offsets.
  *
  * @param rotation index of the position to read first; advances with every page, so that no partition starves
+ * @param recoveries of the cluster when the cursor was made; left out if there was none
  */
-record Cursor(int rotation, List<OfTopic> topics) {
+record Cursor(int rotation, List<OfTopic> topics, long recoveries) {
     private static final byte KIND = 1;
     private static final int WHOLE = 1;
     private static final int PACKED = 2;
@@ -40,7 +41,7 @@ record Cursor(int rotation, List<OfTopic> topics) {
 
     String encode() {
         int positions = topics.stream().mapToInt(t -> t.positions().size()).sum();
-        ByteBuffer out = ByteBuffer.allocate(16 + topics.size() * 64 + PackedPositions.maxBytes(positions));
+        ByteBuffer out = ByteBuffer.allocate(32 + topics.size() * 64 + PackedPositions.maxBytes(positions));
         out.put(KIND);
         TokenCodec.putNumber(out, rotation);
         TokenCodec.putNumber(out, topics.size());
@@ -60,6 +61,9 @@ record Cursor(int rotation, List<OfTopic> topics) {
                     TokenCodec.putNumber(out, at.offset());
                 }
             }
+        }
+        if (recoveries > 0) {
+            TokenCodec.putNumber(out, recoveries);
         }
         return TokenCodec.text(out);
     }
@@ -84,7 +88,7 @@ record Cursor(int rotation, List<OfTopic> topics) {
             left -= list.size();
             all.add(new OfTopic(id, (flags & WHOLE) != 0, list));
         }
-        return new Cursor(rotation, all);
+        return new Cursor(rotation, all, in.hasRemaining() ? TokenCodec.number(in) : 0);
     }
 
     private static List<At> plain(ByteBuffer in, int max) {
