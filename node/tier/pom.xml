@@ -9,6 +9,7 @@
   <description>Tiered storage in an S3-compatible bucket or a folder, and restoring a cluster from it.</description>
   <dependencies>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-queues</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-registry</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.jofka</groupId><artifactId>jofka-node-transactions</artifactId><version>${project.version}</version></dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><version>${version.awssdk}</version>

@@ -111,7 +111,8 @@ final class BackupCommand implements Callable<Integer> {
             main.out().json(backup);
         } else {
             main.out()
-                    .say(verb + " the backup of " + backup.createdAt() + " with "
+                    .say(verb + " the backup of " + backup.createdAt() + " in generation " + backup.generation()
+                            + " with "
                             + NumberFormat.of(backup.topics(), "topic") + " and "
                             + NumberFormat.of(backup.bytes(), "byte") + ". It is " + backup.state() + ".");
             Stream.concat(backup.damage().stream(), backup.notes().stream()).forEach(main.out()::say);

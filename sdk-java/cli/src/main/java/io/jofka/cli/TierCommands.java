@@ -78,6 +78,7 @@ final class TierCommands {
                 number("PARTITION", RestoredPartition::partition),
                 number("START", RestoredPartition::startOffset),
                 number("END", RestoredPartition::endOffset));
+        out.say("Records and changes after that time are not restored, even if tiering has uploaded them.");
         report.damage().forEach(sentence -> out.say("Damage: " + sentence));
         report.notes().forEach(out::say);
     }

@@ -230,4 +230,55 @@ class StoreBackupIT {
             cli(original, "backup");
         }
     }
+
+    @Test
+    void aTopicThatWasCreatedAgainComesBackWithItsDeletedSchemaAndPausesItsQueue() {
+        try (TestNode node = TestNode.start(options())) {
+            TestQueue.create(node.api(), "jobs", 1, "");
+            node.api()
+                    .post("//subjects/jobs-value/versions", "{\"schema\":\"\\\"string\\\"\"}")
+                    .orFail();
+            cli(node, "config set --topic jobs schema.value=full");
+            produce(node, "jobs", "first");
+            String at = "--at " + post(node, "/backups", "").path("createdAt").asText();
+            List.of("/topics/jobs", "//subjects/jobs-value", "//subjects/jobs-value?permanent=true")
+                    .forEach(path -> node.api().delete(path).orFail());
+            List.of("topic create jobs", "backup", "topic delete jobs").forEach(line -> cli(node, line));
+
+            assertThat(
+                    node.api()
+                            .post("/backups/restore", "{\"topics\":[\"jobs\"]}")
+                            .text(),
+                    containsString(at));
+            assertThat(
+                    cli(node, "restore file:DIR/store --topic jobs --no-groups " + at),
+                    containsString("Queue jobs is paused"));
+
+            produce(node, "jobs", "second");
+            assertThat(
+                    node.api().get("/topics/jobs/records?from=earliest").json().findValuesAsText("value"),
+                    contains("first", "second"));
+            assertThat(node.api().get("/queues/jobs").json().path("paused").asBoolean(), is(true));
+        }
+    }
+
+    @Test
+    void aDamagedTieredObjectShowsInLaterBackupsAndCanBeSkipped() throws IOException {
+        try (TestNode node = TestNode.start(options())) {
+            writeHistory(node);
+            cli(node, "backup");
+            Path first = files(store, ".*\\.data").getFirst();
+            Files.write(first, new byte[(int) Files.size(first)]);
+
+            assertThat(post(node, "/backups/verify", "{}").path("state").asText(), is("damaged"));
+            assertThat(
+                    post(node, "/backups/restore?dryRun=true", "{'topics':['history'],'newName':'rest'}")
+                            .path("damage")
+                            .toString(),
+                    containsString("Offsets 0 to 0"));
+            assertThat(post(node, "/backups", "").path("state").asText(), is("damaged"));
+            cli(node, "restore file:DIR/store --topic history --as rest --accept-loss");
+            assertThat(cli(node, "consume rest --end"), is("v2\n"));
+        }
+    }
 }

@@ -9,8 +9,10 @@ import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.TopicSettings;
 import io.jofka.node.rest.ProblemException;
+import io.jofka.node.tier.format.ObjectKey;
 import io.jofka.node.tier.proto.Backup;
 import io.jofka.node.tier.proto.Chunk;
+import io.jofka.node.tier.proto.DataObject;
 import io.jofka.node.tier.proto.Manifest;
 import io.jofka.node.tier.proto.SavedLog;
 import io.jofka.node.tier.store.VerifiedReads;
@@ -121,6 +123,10 @@ final class BackupRun {
                         .filter(chunk -> !isIntact(chunk))
                         .mapToLong(Chunk::getBytes)
                         .sum());
+        logs.forEach(log -> log.getTiered().getObjectsList().stream()
+                .filter(this::isDamaged)
+                .forEach(object -> backup.addDamage("The tiered object " + ObjectKey.of(log.getTiered(), object)
+                        + " of topic " + log.getTopic() + " was found damaged. Put it back, and verify again.")));
         Set<String> saved = logs.stream().map(SavedLog::getTopic).collect(Collectors.toSet());
         for (TopicImage topic : OwnCluster.topics(cut.image())) {
             if (!saved.contains(topic.name())) {
@@ -151,11 +157,26 @@ final class BackupRun {
         return saved;
     }
 
+    /** Ends before a damaged object whose records are still on disk, so that they are saved as chunks. */
     private Manifest remote(Cuts.Part part) {
-        return part.remote()
+        Manifest all = part.remote()
                 .filter(RemoteLog::hasRecords)
                 .map(log -> manifests.apply(log).join())
                 .orElse(Manifest.getDefaultInstance());
+        return all.toBuilder()
+                .clearObjects()
+                .addAllObjects(all.getObjectsList().stream()
+                        .takeWhile(object -> !isDamaged(object)
+                                || Math.max(
+                                                object.getBaseOffset(),
+                                                part.offsets().logStartOffset())
+                                        < part.localStart())
+                        .toList())
+                .build();
+    }
+
+    private boolean isDamaged(DataObject object) {
+        return chunkSizes.containsKey(target.damageMarker(object.getRandom()));
     }
 
     /** A compacted log is saved anew if a tombstone may have come and gone, or if most of the saved records are replaced. */
@@ -195,8 +216,9 @@ final class BackupRun {
             backup.get().getLogsList().stream()
                     .flatMap(log -> log.getChunksList().stream())
                     .map(target::key)
-                    .forEach(key -> List.of(key, key + BackupStore.DAMAGED).forEach(chunkSizes::remove));
+                    .forEach(chunkSizes::remove);
         }
+        chunkSizes.keySet().removeIf(key -> key.endsWith(BackupStore.DAMAGED));
         for (String key : chunkSizes.keySet()) {
             pin.renew();
             target.store().delete(key).join();

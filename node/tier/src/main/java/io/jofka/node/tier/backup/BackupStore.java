@@ -87,6 +87,11 @@ public record BackupStore(ObjectStore store, String generation) {
         return chunkFolder() + HexFormat.of().toHexDigits(chunk.getRandom());
     }
 
+    /** Exists if a verification has found the chunk or tiered object with this random part damaged. */
+    public String damageMarker(long random) {
+        return chunkFolder() + HexFormat.of().toHexDigits(random) + DAMAGED;
+    }
+
     public BackupInfo info(Listed listed, Backup backup, List<String> damage) {
         List<String> all =
                 Stream.concat(backup.getDamageList().stream(), damage.stream()).toList();

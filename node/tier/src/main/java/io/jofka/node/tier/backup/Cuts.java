@@ -49,6 +49,7 @@ public record Cuts(OwnCluster cluster, MarkerHolds holds) {
             TopicPartition id,
             PartitionOffsets offsets,
             long localBytes,
+            long localStart,
             Optional<RemoteLog> remote) {
         String name() {
             return topic.name() + "-" + id.partition();
@@ -152,7 +153,13 @@ public record Cuts(OwnCluster cluster, MarkerHolds holds) {
                         var led = answers.next()
                                 .filter(one -> one.offlineReason().isEmpty())
                                 .orElseThrow(() -> unreadable(topic, id, "Its leader does not answer."));
-                        parts.add(new Part(topic, id, led.offsets(), led.sizeBytes(), TierTables.log(image, id)));
+                        parts.add(new Part(
+                                topic,
+                                id,
+                                led.offsets(),
+                                led.sizeBytes(),
+                                led.localStartOffset(),
+                                TierTables.log(image, id)));
                     }
                 });
         return parts;

@@ -25,6 +25,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /** Restores the offsets of groups and the state of queues in the unfinished topics of a plan. Blocks, and throws problems. */
 final class ProgressRestore {
@@ -35,12 +36,18 @@ final class ProgressRestore {
     private final Map<String, TopicPlan> topics = new HashMap<>();
     private final Map<String, List<SavedProgress>> groups;
     private final List<QueueRef> queues;
+    /** Queues of this cluster that would read the topics from their start. */
+    private final List<QueueRef> affected;
 
     ProgressRestore(OwnCluster cluster, RestorePlan plan) {
         this.cluster = cluster;
         this.plan = plan;
         plan.unfinished().forEach(topic -> topics.put(topic.saved().name(), topic));
         this.groups = byName(plan.source.backup().getGroupsList());
+        this.affected = QueueBackups.in(plan.own).stream()
+                .filter(queue -> topics.values().stream()
+                        .anyMatch(topic -> queue.topics().contains(topic.name())))
+                .toList();
         this.queues = QueueBackups.in(plan.lost).stream()
                 .filter(queue -> plan.hasGroups()
                         && (plan.isWhole() || queue.topics().stream().anyMatch(topics::containsKey)))
@@ -84,9 +91,15 @@ final class ProgressRestore {
                 () -> new GroupCalls(cluster.groups()).list(new GroupRequest.ListGroups(Set.of(), Set.of())))) {
             if (groups.containsKey(group.group()) && group.state() != GroupState.EMPTY) {
                 throw OwnCluster.refusal("Group " + group.group()
-                        + " has members, so its offsets cannot be set. Stop them, or add --no-groups.");
+                        + " has members, so its offsets cannot be set. Stop them, and repeat the restore.");
             }
         }
+        affected.stream()
+                .filter(queue -> queues.stream().noneMatch(saved -> saved.name().equals(queue.name())))
+                .forEach(
+                        queue -> plan.notes.add(
+                                "Queue " + queue.name()
+                                        + " is paused, because it gets no saved state and would deliver all restored records. Reset it, and run 'jofka queue resume'."));
         queues.stream()
                 .filter(this::staysPaused)
                 .forEach(queue -> plan.notes.add(
@@ -101,7 +114,7 @@ final class ProgressRestore {
 
     /** To be committed before the topics exist. A queue that is new also gets its configuration. */
     List<List<MetadataRecord>> pauses() {
-        return queues.stream()
+        return Stream.concat(queues.stream(), affected.stream())
                 .map(queue -> {
                     String key = NamedConfigs.GROUP.key(queue.name());
                     Map<String, Optional<String>> configs = new HashMap<>();

@@ -3,8 +3,6 @@ package io.jofka.node.tier.restore;
 import com.google.protobuf.ByteString;
 import io.jofka.api.fault.Fault;
 import io.jofka.node.metadata.FeatureTable;
-import io.jofka.node.metadata.MetadataRecord;
-import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.NodeConfigKeys;
 import io.jofka.node.metadata.config.StartKeys;
@@ -20,13 +18,9 @@ import io.jofka.node.tier.proto.SavedProgress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** What stops a restore before it has changed anything, and what its operator should know about access. Throws problems. */
 record RestoreChecks(RestorePlan plan, List<PeerSettings> nodes) {
-    /** Prefix of the rows of the registry that have a schema, by id. */
-    private static final String SCHEMA_ROWS = "s";
-
     void reportAccess() {
         SavedMetadata before = plan.source.backup().getMetadata();
         nodes.stream()
@@ -141,32 +135,5 @@ record RestoreChecks(RestorePlan plan, List<PeerSettings> nodes) {
             throw OwnCluster.refusal("Restoring everything needs an empty cluster, but this one has the topic "
                     + topics.getFirst().name() + ". For single topics, add --topic.");
         }
-    }
-
-    /** For single topics, whose records name schemas by id. A cluster that never had a schema gets the whole registry. */
-    List<MetadataRecord> schemas() {
-        FeatureTable own = plan.own.table(FeatureTable.SCHEMAS);
-        Map<String, ByteString> saved = plan.lost.table(FeatureTable.SCHEMAS).rows();
-        if (own.rows().entrySet().stream().allMatch(row -> row.getValue().equals(saved.get(row.getKey())))
-                && !isOwnBackup()) {
-            return saved.entrySet().stream()
-                    .map(row -> TopicPlan.row(FeatureTable.SCHEMAS, row.getKey(), Optional.of(row.getValue())))
-                    .toList();
-        }
-        if (saved.entrySet().stream()
-                .anyMatch(row -> row.getKey().startsWith(SCHEMA_ROWS)
-                        && !row.getValue().equals(own.rows().get(row.getKey())))) {
-            if (!isOwnBackup()) {
-                throw OwnCluster.refusal(
-                        "The schema ids of the backup mean other schemas, or none, in this cluster. Restore into a new cluster.");
-            }
-            plan.notes.add("Schemas that were deleted permanently since the backup are not restored.");
-        }
-        return List.of();
-    }
-
-    private boolean isOwnBackup() {
-        return TierTables.generation(plan.own)
-                .equals(Optional.of(plan.source.folder().generation()));
     }
 }

@@ -16,6 +16,7 @@ import io.jofka.node.metadata.RecoveryMargins;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.ConfigKey;
+import io.jofka.node.registry.machine.RestoredSubjects;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.tier.backup.OwnCluster;
 import io.jofka.node.tier.backup.SavedImages;
@@ -94,7 +95,7 @@ final class RestorePlan {
         }
         byTopic.forEach(
                 (name, ofTopic) -> topics.put(name, plan(lost.topic(name).orElseThrow(), ofTopic)));
-        for (SourceBackup.Piece piece : source.missing(logs)) {
+        for (SourceBackup.Piece piece : source.missing(logs, Boolean.TRUE.equals(spec.acceptLoss()))) {
             missingKeys.add(piece.key());
             damage.add(piece.damage());
         }
@@ -150,11 +151,19 @@ final class RestorePlan {
             notes.add("All records of topic " + saved.name()
                     + " go to the disks, because this cluster has no jofka.tier.url.");
         }
-        if (spec.newName() != null && configs.keySet().removeIf(key -> key.startsWith("schema."))) {
-            notes.add("Topic " + spec.newName()
-                    + " is not typed, since its subjects have the old name. Read it with format=schema.");
-        }
         return configs;
+    }
+
+    /** For single topics: what the registry lacks of their subjects. */
+    List<MetadataRecord> schemas() {
+        var subjects =
+                new RestoredSubjects(cluster.image().table(FeatureTable.SCHEMAS), lost.table(FeatureTable.SCHEMAS));
+        unfinished()
+                .forEach(topic -> subjects.addTopic(
+                        topic.saved().name(), topic.name(), topic.configs().getOrDefault("schema.subjects", "topic")));
+        return subjects.rows().entrySet().stream()
+                .map(row -> TopicPlan.row(FeatureTable.SCHEMAS, row.getKey(), row.getValue()))
+                .toList();
     }
 
     /** The topics that no earlier attempt has finished. */

@@ -62,14 +62,15 @@ final class RestoreRun {
         ProgressRestore progress = new ProgressRestore(cluster, plan);
         if (wasRestored && !plan.unfinished().isEmpty()) {
             throw OwnCluster.refusal("This cluster was restored before. To restore a topic again, add --topic.");
-        } else if (wasRestored || (!plan.isWhole() && plan.unfinished().isEmpty())) {
+        } else if (!plan.isWhole() && plan.unfinished().isEmpty()) {
+            throw OwnCluster.refusal(
+                    "These topics were restored from this backup before. To restore one again, delete it, or add --as.");
+        } else if (wasRestored) {
             plan.notes.add("This backup was restored before; nothing has changed now.");
             return report(progress);
         }
         progress.check();
-        List<List<MetadataRecord>> settings = plan.isWhole()
-                ? settings(checks)
-                : checks.schemas().stream().map(List::of).toList();
+        List<List<MetadataRecord>> settings = plan.isWhole() ? settings(checks) : List.of(plan.schemas());
         if (plan.unfinished().stream().anyMatch(TopicPlan::isTiered)) {
             plan.notes.add(
                     "Tiered records are copied in the background. Keep the source until 'jofka tier adopt' says that it is not needed.");

@@ -13,6 +13,7 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.MetadataImage;
 import io.jofka.node.metadata.TierTables;
+import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.tier.backup.BackupStore;
@@ -24,6 +25,7 @@ import io.jofka.node.tier.proto.Lineage;
 import io.jofka.node.tier.proto.SavedMetadata;
 import io.jofka.node.tier.store.LeasedStore;
 import io.jofka.node.tier.store.ObjectStore;
+import io.jofka.node.tier.store.VerifiedReads;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -31,6 +33,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -153,9 +156,14 @@ public final class Restores {
         if (source.folder().generation().equals(ownGeneration())
                 && source.url().equals(sources.url(null))
                 && store.isReady()) {
-            damaged.stream()
-                    .filter(piece -> piece.object() == null)
-                    .forEach(chunk -> mark(chunk.key() + BackupStore.DAMAGED));
+            Set<String> marked = new VerifiedReads(store)
+                    .sizes(source.folder().chunkFolder())
+                    .keySet();
+            damaged.forEach(piece -> mark(source.damageMarker(piece)));
+            pieces.stream()
+                    .filter(piece -> marked.contains(source.damageMarker(piece)) && !damaged.contains(piece))
+                    .forEach(repaired ->
+                            store.delete(source.damageMarker(repaired)).join());
             mark(listed.key() + (damaged.isEmpty() ? BackupStore.VERIFIED : BackupStore.DAMAGED));
             store.delete(listed.key() + (damaged.isEmpty() ? BackupStore.DAMAGED : BackupStore.VERIFIED))
                     .join();
@@ -210,7 +218,11 @@ public final class Restores {
                 .allMatch(pattern -> backup.getLogsList().stream()
                         .anyMatch(log -> OwnCluster.matches(List.of(pattern), log.getTopic())));
         if (begun.isEmpty()) {
-            return sources.choose(choice, ownGeneration(), !patterns.isEmpty(), hasTopics);
+            SourceBackup chosen = sources.choose(choice, ownGeneration(), !patterns.isEmpty(), hasTopics);
+            if (!patterns.isEmpty() && choice.at() == null) {
+                requireSameTopics(chosen, patterns);
+            }
+            return chosen;
         }
         String key = begun.get();
         String url = sources.url(choice.url());
@@ -231,6 +243,33 @@ public final class Restores {
                                 + (patterns.isEmpty()
                                         ? "Another backup needs a new cluster."
                                         : "To use another, delete the unfinished topics.")));
+    }
+
+    /** A client may have created a deleted topic again, and the newest backup then has the empty one. */
+    private static void requireSameTopics(SourceBackup chosen, List<String> patterns) {
+        List<TopicImage> topics =
+                OwnCluster.topics(
+                                SavedImages.unpack(chosen.backup().getMetadata().getRecords()))
+                        .stream()
+                        .filter(topic -> OwnCluster.matches(patterns, topic.name()))
+                        .toList();
+        Sources.newest(
+                        chosen.url(),
+                        chosen.folder(),
+                        listed -> listed.timeMs() < chosen.listed().timeMs(),
+                        backup -> {
+                            MetadataImage earlier =
+                                    SavedImages.unpack(backup.getMetadata().getRecords());
+                            return topics.stream()
+                                    .anyMatch(
+                                            topic -> earlier.topic(topic.name()).isPresent()
+                                                    && earlier.topic(topic.id()).isEmpty());
+                        })
+                .ifPresent(earlier -> {
+                    throw OwnCluster.refusal("A topic was deleted and created again. For the earlier one, add --at "
+                            + Instant.ofEpochMilli(earlier.listed().timeMs()) + "; for the later one, --at "
+                            + Instant.ofEpochMilli(chosen.listed().timeMs()) + ".");
+                });
     }
 
     /** Waits a while for the tiered objects to be copied. */

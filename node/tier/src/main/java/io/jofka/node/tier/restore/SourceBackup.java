@@ -71,15 +71,21 @@ record SourceBackup(String url, BackupStore folder, BackupStore.Listed listed, B
         return (long) object.getBatchBytes() + object.getTrailerBytes() + Integer.BYTES;
     }
 
-    /** Reads only the objects that the listings lack, or show with another size or as damaged. */
-    List<Piece> missing(List<SavedLog> logs) {
+    String damageMarker(Piece piece) {
+        DataObject object = piece.object();
+        return object == null ? piece.key() + BackupStore.DAMAGED : folder.damageMarker(object.getRandom());
+    }
+
+    /** @param readsAll otherwise it reads only the objects that the listings lack, or show with another size or as damaged */
+    List<Piece> missing(List<SavedLog> logs, boolean readsAll) {
         VerifiedReads store = new VerifiedReads(folder.store());
         Map<String, Long> sizes = store.sizes(folder.chunkFolder());
         logs.forEach(log -> log.getTiered().getFoldersList().forEach(tiered -> sizes.putAll(store.sizes(tiered))));
         return logs.stream()
                 .flatMap(log -> pieces(log).stream())
-                .filter(piece -> sizes.getOrDefault(piece.key(), -1L) != piece.bytes()
-                        || sizes.containsKey(piece.key() + BackupStore.DAMAGED))
+                .filter(piece -> readsAll
+                        || sizes.getOrDefault(piece.key(), -1L) != piece.bytes()
+                        || sizes.containsKey(damageMarker(piece)))
                 .filter(piece -> !read(piece, _ -> {}))
                 .toList();
     }
