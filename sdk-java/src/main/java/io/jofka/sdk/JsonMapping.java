@@ -158,8 +158,23 @@ final class JsonMapping<T> implements Serde<T> {
         }
     }
 
+    private static void requireNoAlias(Class<?> type) {
+        if (new ClassShape(type).hasAnnotation("JsonAlias(")) {
+            throw new IllegalArgumentException("JSON-B ignores @JsonAlias in " + type.getName()
+                    + ". Keep the old name with @JsonbProperty, or use Jackson.");
+        }
+    }
+
+    Serde<T> requiringKnownAnnotations() {
+        if (isJsonb()) {
+            requireNoAlias(mapped);
+        }
+        return this;
+    }
+
     /** JSON-B would fail only at the first record, as if the record were at fault. */
     private static void requireFitForJsonb(Class<?> type) {
+        requireNoAlias(type);
         if (!type.isRecord() || new ClassShape(type).hasAnnotation(JSONB + "annotation.JsonbType")) {
             return;
         }

@@ -237,6 +237,7 @@ public class JsonMappingTest {
     @Test
     void subtypesAndAliasesAreCheckedWithTheJacksonOfTheirAnnotations() {
         Serde<Event> events = Serde.json(Event.class);
+        assertThrows(IllegalArgumentException.class, () -> Serde.json(JsonbBuilder.create(), Paid.class));
 
         assertThat(readAndWrite(events, json("{'type':'paid','cents':0}")), containsString(json("'total_cents':0")));
         for (String lacking : List.of("{'type':'paid','cents':null}", "{'type':'paid'}")) {

@@ -27,6 +27,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -295,5 +297,53 @@ public class FieldHistoryIT extends TypedTopicFixture {
                 .orFail();
 
         assertThat(read(Amount.class, 0), is(new Amount(123_456_789)));
+    }
+
+    public record Prepared(@JsonAlias("net") long amount) {}
+
+    @ParameterizedTest
+    @ValueSource(strings = {"avro", "protobuf", "json"})
+    void bothClassesOfARenameReadEachOtherWhileTheSchemaHasBothNames(String format) {
+        for (List<String> names : List.of(List.of("amount"), List.of("amount", "net"))) {
+            switch (format) {
+                case "avro" -> avro(join(names, ",", name -> "{'name':'" + name + "','type':'long','default':1}"));
+                case "protobuf" ->
+                    protobuf("message M { " + join(names, " ", name -> "int64 " + name + " = " + name.length() + ";")
+                            + " }");
+                default ->
+                    jsonSchema("{'additionalProperties':false,'properties':{"
+                            + join(names, ",", name -> "'" + name + "':{'default':1}") + "}}");
+            }
+        }
+
+        for (long value : List.of(0L, 1L, 7L)) {
+            for (int offset :
+                    List.of(send(Prepared.class, new Prepared(value)), send(Aliased.class, new Aliased(value)))) {
+                assertThat(read(Prepared.class, offset), is(new Prepared(value)));
+                assertThat(read(Aliased.class, offset), is(new Aliased(value)));
+            }
+        }
+        sendJson("{'amount':2,'net':3}");
+        assertUnreadable(Aliased.class, 6);
+    }
+
+    private static String join(List<String> names, String separator, UnaryOperator<String> declaration) {
+        return names.stream().map(declaration).collect(Collectors.joining(separator));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRenamedFieldKeepsItsFirstDefault(boolean isAvro) {
+        if (isAvro) {
+            avro(ID);
+            sendJson("{'id':1}");
+            avro(ID + ",{'name':'amount','type':'long','default':5}");
+            avro(ID + ",{'name':'net','type':'long','aliases':['amount'],'default':8}");
+        } else {
+            jsonSchema("{'properties':{'amount':{'default':5}}}");
+            sendJson("{}");
+        }
+
+        assertThat(read(Aliased.class, 0), is(new Aliased(5)));
     }
 }

@@ -1,8 +1,11 @@
 package io.jofka.node.registry.avro;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
@@ -38,12 +41,24 @@ record AvroFieldHistory(List<AvroType> versions, boolean isReaderOldest) {
 
     /** Oldest first. Beyond a version without the field, its name means another one. */
     private Stream<Declaration> declarations(String path) {
-        List<Declaration> fromReader = (isReaderOldest ? versions : versions.reversed())
-                .stream()
-                        .map(version -> find(version, path))
-                        .takeWhile(Optional::isPresent)
-                        .map(Optional::orElseThrow)
-                        .toList();
+        List<Declaration> fromReader = new ArrayList<>();
+        Set<String> paths = new LinkedHashSet<>(Set.of(path));
+        for (AvroType version : isReaderOldest ? versions : versions.reversed()) {
+            Declaration found = paths.stream()
+                    .flatMap(one -> find(version, one).stream())
+                    .findFirst()
+                    .orElse(null);
+            if (found == null) {
+                break;
+            }
+            fromReader.add(found);
+            found.record()
+                    .schema
+                    .getFields()
+                    .get(found.index())
+                    .aliases()
+                    .forEach(alias -> paths.add(path.replaceFirst("[^.]*$", "") + alias));
+        }
         return (isReaderOldest ? fromReader : fromReader.reversed()).stream();
     }
 

@@ -129,7 +129,8 @@ final class AvroProjection {
             }
         }
         for (Schema.Field field : reader.renamed.getFields()) {
-            if (!filled.get(field.pos())) {
+            if (!filled.get(field.pos())
+                    && !view.reader().aliases().containsKey(prefix + reader.type.names.get(field.pos()))) {
                 String name = reader.type.names.get(field.pos());
                 out.ascii(out.length() > start ? "," : "").string(name).raw(':');
                 defaultValue(reader.type.children[field.pos()], prefix + name, depth);

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 final class ClassReading {
     private final ParsedSchema written;
 
-    /** Of a JSON Schema, for the fields that a record lacks. */
+    /** For the fields that a record of a JSON Schema lacks, and for those with aliases. */
     private final Map<String, String> defaults = new HashMap<>();
 
     private final Map<String, Integer> mapDepths = new HashMap<>();
@@ -49,9 +49,7 @@ final class ClassReading {
                     readable.stream().map(version -> parsed(catalog, version)).toList();
             int own = readable.stream().map(Version::id).toList().indexOf(schema.id);
             if (own >= 0) {
-                fields.types()
-                        .keySet()
-                        .forEach(path -> forAbsent(all, own, path).ifPresent(json -> defaults.put(path, json)));
+                defaults.putAll(firstDefaults(all.subList(own, all.size()), fields, aliases, mapDepths));
             }
             isExact = false;
             conversion = Optional.empty();
@@ -62,6 +60,11 @@ final class ClassReading {
                 schema.id,
                 recordName,
                 schema.type == SchemaType.AVRO && written.recordNames().size() == 1);
+        mapDepths.putAll(fit.fields().mapDepths());
+        aliases.forEach((alias, field) -> List.of(alias, field)
+                .forEach(path -> written.property(path, mapDepths)
+                        .flatMap(ParsedSchema.Property::defaultJson)
+                        .ifPresent(json -> defaults.put(path, json))));
         isExact = fit.match().otherFields() == 0;
         boolean isAsWritten = fit.version().id() == schema.id
                 && (schema.type != SchemaType.AVRO || fit.match().notHeld() == 0);
@@ -72,7 +75,6 @@ final class ClassReading {
     static FieldRules forUntyped(List<ParsedSchema> versions, ClassFields fields) {
         Map<String, String> renames = new HashMap<>();
         Map<String, Integer> depths = new HashMap<>();
-        Map<String, String> firstDefaults = new HashMap<>();
         SchemaFields previous = new SchemaFields();
         for (ParsedSchema version : versions) {
             SchemaFields own = version.recordNames().stream()
@@ -84,28 +86,30 @@ final class ClassReading {
             renames.replaceAll((_, name) -> fields.types().containsKey(name) ? name : step.getOrDefault(name, name));
             step.forEach(renames::putIfAbsent);
             depths.putAll(own.mapDepths());
-            fields.types()
-                    .keySet()
-                    .forEach(path -> version.property(path, depths)
-                            .flatMap(ParsedSchema.Property::defaultJson)
-                            .ifPresent(json -> firstDefaults.putIfAbsent(path, json)));
             previous = own;
         }
         renames.values().retainAll(fields.types().keySet());
+        renames.entrySet().removeIf(rename -> rename.getKey().equals(rename.getValue()));
         renames.putAll(fields.aliases());
-        return new FieldRules(firstDefaults, Map.of(), FieldRules.KEEPS_NULLS, depths, renames);
+        return new FieldRules(
+                firstDefaults(versions, fields, renames, depths), Map.of(), FieldRules.KEEPS_NULLS, depths, renames);
     }
 
-    /** The JSON for a field that a record lacks. The first default counts, so that a later one does not change stored records. */
-    private Optional<String> forAbsent(List<ParsedSchema> versions, int own, String path) {
-        return properties(versions.subList(own, versions.size()), path)
-                .flatMap(property -> property.defaultJson().stream())
-                .filter(json -> !json.equals("null"))
-                .findFirst();
-    }
-
-    private Stream<ParsedSchema.Property> properties(List<ParsedSchema> versions, String path) {
-        return versions.stream().flatMap(version -> version.property(path, mapDepths).stream());
+    /**
+     * The JSON for the fields that a record lacks, and for their other names. The first default under any name counts, so that a
+     * later one does not change stored records.
+     */
+    private static Map<String, String> firstDefaults(
+            List<ParsedSchema> versions, ClassFields fields, Map<String, String> renames, Map<String, Integer> depths) {
+        Map<String, String> first = new HashMap<>();
+        for (ParsedSchema version : versions) {
+            Stream.concat(fields.types().keySet().stream(), renames.keySet().stream())
+                    .forEach(path -> version.property(path, depths)
+                            .flatMap(ParsedSchema.Property::defaultJson)
+                            .ifPresent(json -> List.of(path, renames.getOrDefault(path, path))
+                                    .forEach(name -> first.putIfAbsent(name, json))));
+        }
+        return first;
     }
 
     private static Conversion conversion(SchemaCatalog catalog, TopicSchema schema, ClassBinding.Fit fit) {
@@ -134,13 +138,13 @@ final class ClassReading {
     }
 
     void write(WireFormat data, JsonView view, JsonOut out) {
+        int start = out.length();
         if (conversion.isPresent()) {
             written.toJsonAs(
                     conversion.get().reader(), conversion.get().history(), data.array, data.from, data.to, view, out);
-            return;
+        } else {
+            written.toJson(data.array, data.from, data.to, view, out);
         }
-        int start = out.length();
-        written.toJson(data.array, data.from, data.to, view, out);
         ByteBuffer json = new FieldRules(defaults, Map.of(), FieldRules.KEEPS_NULLS, mapDepths, aliases)
                 .apply(ByteBuffer.wrap(out.array(), start, out.length() - start));
         out.length(start);

@@ -3,7 +3,6 @@ package io.jofka.node.registry.typed;
 import io.jofka.node.registry.format.ParsedSchema;
 import io.jofka.node.rest.data.json.JsonOut;
 import io.jofka.node.rest.data.json.JsonScanner;
-import io.jofka.node.rest.data.schema.ClassFields;
 import io.jofka.node.rest.data.schema.InvalidValue;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -80,6 +79,7 @@ record FieldRules(
             String prefix = path.isEmpty() ? "" : path + ".";
             Map<String, String> missing = new TreeMap<>(isMap ? Map.of() : rules.defaults);
             missing.keySet().removeIf(field -> !field.startsWith(prefix) || field.indexOf('.', prefix.length()) >= 0);
+            AliasedValues aliased = new AliasedValues();
             int first = out.raw('{').length();
             for (boolean hasMore = !json.take('}'); hasMore; hasMore = json.more('}')) {
                 int start = json.position();
@@ -94,14 +94,21 @@ record FieldRules(
                     json.value();
                     continue;
                 }
-                out.ascii(out.length() > first ? "," : "");
-                if (field.equals(written)) {
-                    out.raw(bytes, start, nameEnd);
+                int end = out.length();
+                if (!isMap && rules.aliases.containsValue(field)) {
+                    value(field, 0);
+                    aliased.add(
+                            field,
+                            new String(out.array(), end, out.length() - end, StandardCharsets.UTF_8).strip(),
+                            rules.defaults.get(written));
+                    out.length(end);
                 } else {
-                    out.string(ClassFields.lastName(field)).raw(':');
+                    out.ascii(end > first ? "," : "").raw(bytes, start, nameEnd);
+                    value(isMap ? path : field, isMap ? mapDepth + 1 : 0);
                 }
-                value(isMap ? path : field, isMap ? mapDepth + 1 : 0);
             }
+            missing.keySet().removeAll(rules.aliases.keySet());
+            missing.putAll(aliased.chosen());
             missing.forEach((field, value) -> {
                 byte[] text = value.getBytes(StandardCharsets.UTF_8);
                 out.ascii(out.length() > first ? "," : "")
