@@ -79,7 +79,10 @@ final class GrowingCluster implements AutoCloseable {
     void assertHasTheFirstData(int id) {
         assertThat(read(id, "/topics/jobs/records?from=earliest").toString(), containsString("first job"));
         assertThat(read(id, "/groups/billing/offsets").findValue("offset").asInt(), is(1));
-        assertThat(read(id, "/queues/mail").findValue("ready").asInt(), is(1));
+        Await.until(
+                DEADLINE,
+                "one job is ready",
+                () -> read(id, "/queues/mail").findValue("ready").asInt() == 1);
         assertThat(read(id, "//subjects").toString(), containsString("other-value"));
         assertThat(read(id, "/users").toString(), containsString("billing"));
     }

@@ -121,10 +121,6 @@ class GrowthIT {
             String cursor = cluster.read(1, "/topics/jobs/records?from=latest")
                     .path("cursor")
                     .asText();
-            cluster.node(1)
-                    .api()
-                    .put("/groups/billing/members/old", "{\"topics\":[\"jobs\"]}")
-                    .orFail();
             cluster.node(1).stop();
             Path data = cluster.options(1).data();
             List.of("metadata", "log/checkpoint", "log/" + id + "-0")
@@ -135,21 +131,16 @@ class GrowthIT {
                     containsString("in the copy beside its records"));
             cluster.start(List.of(1));
 
-            assertThat(
-                    cluster.run(1, "jofka node elect --accept-loss 2>&1"),
-                    containsString("group billing back to offset 0"));
-            assertThat(
-                    cluster.read(1, "/groups/billing/offsets")
-                            .findValue("offset")
-                            .asInt(),
-                    is(0));
-            assertThat(cluster.read(1, "/groups/billing/members").path("items").size(), is(0));
-            assertThat(
-                    cluster.node(1)
-                            .api()
-                            .get("/topics/jobs/records?cursor=" + cursor)
-                            .text(),
-                    containsString("before a recovery"));
+            cluster.run(1, "jofka node elect --accept-loss && seq 2 | jofka produce jobs");
+
+            for (String position : List.of("records?cursor=" + cursor, "partitions/0/records?offset=1")) {
+                assertThat(
+                        cluster.read(1, "/topics/jobs/" + position)
+                                .path("records")
+                                .findValuesAsText("offset"),
+                        is(List.of("1000000000", "1000000001")));
+            }
+            assertThat(cluster.run(1, "jofka consume jobs --group billing --end --format value"), is("1\n2\n"));
             assertThat(cluster.read(1, "/queues/mail").path("topics").toString(), containsString("jobs"));
             assertThat(
                     cluster.node(1)

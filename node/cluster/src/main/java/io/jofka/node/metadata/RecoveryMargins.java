@@ -1,6 +1,5 @@
 package io.jofka.node.metadata;
 
-import com.google.protobuf.ByteString;
 import io.jofka.node.metadata.config.NodeConfigKeys;
 import java.util.List;
 import java.util.Map;
@@ -13,14 +12,7 @@ public final class RecoveryMargins {
     public static final int EPOCHS = 10_000;
     public static final long PRODUCER_IDS = 1_000_000_000;
 
-    private static final String TABLE = "recoveries";
-
     private RecoveryMargins() {}
-
-    /** How often the quorum was recovered. Each time, offsets may have been given to other records. */
-    public static long recoveries(ClusterImage image) {
-        return image.table(TABLE).revision();
-    }
 
     /** The records of a snapshot of the image in recovery mode, with raised epochs and producer ids, and all nodes offline. */
     public static Stream<MetadataRecord> raised(MetadataImage image) {
@@ -37,8 +29,6 @@ public final class RecoveryMargins {
                         }),
                 Stream.of(
                         new MetadataRecord.ProducerIdBlock(-1, 0, image.nextProducerId() + PRODUCER_IDS),
-                        new MetadataRecord.TableChange(
-                                TABLE, recoveries(image) + 1, Map.of("count", Optional.of(ByteString.EMPTY))),
                         new MetadataRecord.NodeConfig("", Map.of(NodeConfigKeys.RECOVERY_MODE, Optional.of("true")))));
     }
 

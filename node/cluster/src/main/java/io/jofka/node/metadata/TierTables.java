@@ -17,6 +17,8 @@ public final class TierTables {
     /** The table with the progress of a restore from the store. */
     public static final String RESTORE = "tier.restore";
 
+    /** By the id of a topic whose restore is unfinished: the id of the only producer that may write to it. */
+    public static final String RESTORING = "tier.restoring";
     /** Row with the name of the cluster's folder in the store. It exists once a node has started with a store. */
     public static final String GENERATION = "generation";
 

@@ -104,7 +104,7 @@ public final class Broker {
                 (fault, detail) -> openers.execute(() -> failAll(fault, detail)));
         this.repairs = new Repairs(new ReplicaCopies(nodeId, store, images, net), clock);
         this.scrubber = new Scrubber(clock);
-        LeaderOpener opener = new LeaderOpener(nodeId, context, repairs);
+        LeaderOpener opener = new LeaderOpener(nodeId, context, repairs, new RecoveryGap(images, configs));
         this.followers = new FollowerReplicas(store, opener, openers, node.events(), bugs);
         this.fetchers =
                 new ReplicaFetchers(controller.incarnation(), followers, store, net, clock, config.replicaLagMs());

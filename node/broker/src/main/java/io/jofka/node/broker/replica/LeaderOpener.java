@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Creates a leader from a log on disk: rebuilds its state from snapshot and log. Thread-safe. */
-record LeaderOpener(int self, LeaderReplica.Context context, Repair repair) {
+record LeaderOpener(int self, LeaderReplica.Context context, Repair repair, Preparation preparation) {
     /** More than there can be between the high watermark and the end of a log. */
     private static final int MAX_ENDED = 10_000;
 
@@ -36,6 +36,16 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair) {
     interface Repair {
         /** Returns whether the log is free of known damage afterwards. May block. */
         boolean run(TopicPartition partition, Log log);
+    }
+
+    /** May append to a log before its leader serves it. */
+    @FunctionalInterface
+    interface Preparation {
+        void run(TopicPartition partition, Log log, int leaderEpoch);
+    }
+
+    LeaderOpener(int self, LeaderReplica.Context context, Repair repair) {
+        this(self, context, repair, (_, _, _) -> {});
     }
 
     long nowNanos() {
@@ -67,8 +77,9 @@ record LeaderOpener(int self, LeaderReplica.Context context, Repair repair) {
             log.writeBaseSnapshot(BaseSnapshots.unknown(settings.remoteEnd()));
             BaseSnapshots.restart(log, settings.remoteEnd());
         }
-        long end = log.logEndOffset();
         State state = repairedState(partition, log);
+        preparation.run(partition, log, image.leaderEpoch());
+        long end = log.logEndOffset();
         List<EndedTransaction> ended = restarts
                 ? List.of()
                 : Stream.concat(state.ended().stream(), previous.ended().stream())

@@ -34,6 +34,11 @@ public final class NodeConfigKeys {
     /** Whether the logs may be newer than the metadata, after {@code jofka raft recover}. */
     public static final String RECOVERY_MODE = "recovery.mode";
 
+    public static final ConfigKey RECOVERY_GAP = row(
+                    "recovery.offset.gap", ValueType.LONG, "1000000000", new Whole(0, 1_000_000_000_000L))
+            .honoured(
+                    "Offsets that a partition skips when it is elected in recovery mode, so that new records do not get those of lost ones.");
+
     private static final ConfigTable TABLE = new ConfigTable(rows());
 
     private NodeConfigKeys() {}
@@ -79,6 +84,7 @@ public final class NodeConfigKeys {
                 flag(RECOVERY_MODE, "false")
                         .honoured(
                                 "Set by 'jofka raft recover'. No record expires or is compacted, and a node that starts adds the logs that the metadata lacks."));
+        rows.add(RECOVERY_GAP);
         rows.addAll(withoutEffect());
         rows.addAll(defaultsOf("topic", TopicConfigKeys.table()));
         rows.addAll(defaultsOf("group", GroupConfigs.table()));

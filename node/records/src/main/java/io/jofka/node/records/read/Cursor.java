@@ -14,9 +14,8 @@ import java.util.UUID;
  * (format, CRC) but not signed, because a cursor gives no more access than plain offsets.
  *
  * @param rotation index of the position to read first; advances with every page, so that no partition starves
- * @param recoveries of the cluster when the cursor was made; left out if there was none
  */
-record Cursor(int rotation, List<OfTopic> topics, long recoveries) {
+record Cursor(int rotation, List<OfTopic> topics) {
     private static final byte KIND = 1;
     private static final int WHOLE = 1;
     private static final int PACKED = 2;
@@ -41,7 +40,7 @@ record Cursor(int rotation, List<OfTopic> topics, long recoveries) {
 
     String encode() {
         int positions = topics.stream().mapToInt(t -> t.positions().size()).sum();
-        ByteBuffer out = ByteBuffer.allocate(32 + topics.size() * 64 + PackedPositions.maxBytes(positions));
+        ByteBuffer out = ByteBuffer.allocate(16 + topics.size() * 64 + PackedPositions.maxBytes(positions));
         out.put(KIND);
         TokenCodec.putNumber(out, rotation);
         TokenCodec.putNumber(out, topics.size());
@@ -61,9 +60,6 @@ record Cursor(int rotation, List<OfTopic> topics, long recoveries) {
                     TokenCodec.putNumber(out, at.offset());
                 }
             }
-        }
-        if (recoveries > 0) {
-            TokenCodec.putNumber(out, recoveries);
         }
         return TokenCodec.text(out);
     }
@@ -88,7 +84,7 @@ record Cursor(int rotation, List<OfTopic> topics, long recoveries) {
             left -= list.size();
             all.add(new OfTopic(id, (flags & WHOLE) != 0, list));
         }
-        return new Cursor(rotation, all, in.hasRemaining() ? TokenCodec.number(in) : 0);
+        return new Cursor(rotation, all);
     }
 
     private static List<At> plain(ByteBuffer in, int max) {

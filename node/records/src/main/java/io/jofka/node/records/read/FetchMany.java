@@ -64,7 +64,7 @@ record FetchMany(
     }
 
     private Positions positions(List<OffsetAt> starts, String cursor) {
-        Positions positions = new Positions(offsets, images.current());
+        Positions positions = new Positions(offsets);
         if (!cursor.isEmpty()) {
             positions.resume(cursor, "/cursor", images.current());
             return positions;

@@ -6,7 +6,6 @@ import io.jofka.node.broker.OffsetService;
 import io.jofka.node.broker.ParallelLookups;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.ClusterImage;
-import io.jofka.node.metadata.RecoveryMargins;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.rest.ProblemException;
 import java.util.ArrayList;
@@ -17,13 +16,11 @@ import java.util.UUID;
 public final class Positions {
     private final OffsetService offsets;
     private final List<OfTopic> topics = new ArrayList<>();
-    private final long recoveries;
     private int rotation;
 
     private record OfTopic(UUID id, String name, boolean whole, List<Position> positions) {}
 
-    Positions(OffsetService offsets, ClusterImage image) {
-        this.recoveries = RecoveryMargins.recoveries(image);
+    Positions(OffsetService offsets) {
         this.offsets = offsets;
     }
 
@@ -61,12 +58,6 @@ public final class Positions {
         Cursor cursor = Cursor.decode(text)
                 .orElseThrow(() -> ProblemException.at(
                         Fault.INVALID_PARAMETER, pointer, "The value is not a cursor, or is incomplete."));
-        if (cursor.recoveries() != recoveries) {
-            throw ProblemException.at(
-                    Fault.INVALID_PARAMETER,
-                    pointer,
-                    "The cursor is from before a recovery of the cluster, so its offsets may name other records. Continue from the time of your last record.");
-        }
         rotation = cursor.rotation();
         for (Cursor.OfTopic of : cursor.topics()) {
             TopicImage topic = image.topic(of.topicId())
@@ -140,6 +131,6 @@ public final class Positions {
             }
             list.add(new Cursor.OfTopic(of.id(), of.whole(), at));
         }
-        return new Cursor(rotation, list, recoveries).encode();
+        return new Cursor(rotation, list).encode();
     }
 }

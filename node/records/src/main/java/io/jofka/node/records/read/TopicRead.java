@@ -82,7 +82,7 @@ record TopicRead(
 
     /** By default, a tail without an end starts after the newest record, and any other read at the earliest. */
     private Positions begin(Searches.Request read, boolean tail) {
-        Positions positions = new Positions(offsets, images.current());
+        Positions positions = new Positions(offsets);
         OffsetSpec absent = tail && !read.params().has("to") ? new OffsetSpec.FromEnd(0) : new OffsetSpec.Earliest();
         positions.addTopic(
                 read.topic(),
@@ -92,7 +92,7 @@ record TopicRead(
     }
 
     private Positions resume(TopicImage topic, String cursor, String pointer) {
-        Positions positions = new Positions(offsets, images.current());
+        Positions positions = new Positions(offsets);
         positions.resume(cursor, pointer, images.current());
         if (!positions.isOnly(topic.id())) {
             throw ProblemException.at(

@@ -103,7 +103,7 @@ final class BackupRun {
 
     private boolean isBeingRestored(TopicImage topic) {
         ClusterImage image = cluster.current();
-        return image.table(OwnCluster.RESTORING).rows().containsKey(topic.id().toString())
+        return image.table(TierTables.RESTORING).rows().containsKey(topic.id().toString())
                 || TierTables.folder(image, topic.id())
                         .filter(folder -> !image.table(OwnCluster.SOURCES)
                                 .rows()

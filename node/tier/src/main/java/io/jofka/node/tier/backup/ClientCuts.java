@@ -9,6 +9,7 @@ import io.jofka.api.model.CutPosition;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.ResourceType;
 import io.jofka.node.metadata.BackupPins;
+import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.queues.coordinator.QueueBackups;
 import io.jofka.node.rest.CallerAccess;
@@ -90,7 +91,7 @@ public record ClientCuts(Cuts cuts) {
             if (topic.internal()
                     || OwnCluster.text(
                                     cuts.cluster().current(),
-                                    OwnCluster.RESTORING,
+                                    TierTables.RESTORING,
                                     topic.id().toString())
                             .isPresent()) {
                 throw OwnCluster.refusal(

@@ -31,8 +31,6 @@ import java.util.stream.Stream;
 /** This cluster, as backups and restores use it. Blocks, and throws problems. */
 public record OwnCluster(Platform platform, ConsumerGroups groups, QueueBackups queues) {
     public static final int TIMEOUT_MS = 30_000;
-    /** By the id of a topic whose restore is unfinished: the id of the only producer that may write to it. */
-    public static final String RESTORING = "tier.restoring";
     /** By the folder of a restored partition, until its objects are copied: the URL and the folders of their source. */
     public static final String SOURCES = "tier.sources";
 

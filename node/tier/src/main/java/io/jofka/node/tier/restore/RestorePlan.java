@@ -16,6 +16,7 @@ import io.jofka.node.metadata.RecoveryMargins;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.ConfigKey;
+import io.jofka.node.metadata.config.NodeConfigKeys;
 import io.jofka.node.registry.machine.RestoredSubjects;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.tier.backup.OwnCluster;
@@ -170,7 +171,7 @@ final class RestorePlan {
     List<TopicPlan> unfinished() {
         return topics.values().stream()
                 .filter(topic -> own.topic(topic.id()).isEmpty()
-                        || own.table(OwnCluster.RESTORING)
+                        || own.table(TierTables.RESTORING)
                                 .rows()
                                 .containsKey(topic.id().toString()))
                 .toList();
@@ -210,6 +211,7 @@ final class RestorePlan {
     /** What is set in this cluster stays, such as its security mode. */
     private MetadataRecord withoutOwnKeys(MetadataRecord.NodeConfig config) {
         Map<String, Optional<String>> entries = new HashMap<>(config.entries());
+        entries.remove(NodeConfigKeys.RECOVERY_MODE);
         entries.keySet().removeAll(own.nodeConfigs(config.node()).keySet());
         return new MetadataRecord.NodeConfig(config.node(), entries);
     }

@@ -60,10 +60,10 @@ public final class Restores {
     /** Rejects the records of clients until a topic is whole. */
     public Optional<ProduceOutcome.Refused> refusal(TopicPartition partition, ByteBuffer batches) {
         ClusterImage image = cluster.current();
-        if (image.table(OwnCluster.RESTORING).rows().isEmpty()) {
+        if (image.table(TierTables.RESTORING).rows().isEmpty()) {
             return Optional.empty();
         }
-        return OwnCluster.text(image, OwnCluster.RESTORING, partition.topicId().toString())
+        return OwnCluster.text(image, TierTables.RESTORING, partition.topicId().toString())
                 .filter(producer -> Long.parseLong(producer)
                         != BatchHeader.read(batches, batches.position()).producerId())
                 .map(_ -> new ProduceOutcome.Refused(
@@ -86,7 +86,7 @@ public final class Restores {
 
     /** For each topic whose restore is unfinished, the key of its backup and its name there. */
     private static Stream<String[]> unfinishedOrigins(ClusterImage image) {
-        return image.table(OwnCluster.RESTORING).rows().keySet().stream()
+        return image.table(TierTables.RESTORING).rows().keySet().stream()
                 .filter(id -> image.topic(UUID.fromString(id)).isPresent())
                 .flatMap(id -> OwnCluster.text(image, TierTables.RESTORE, RestorePlan.ORIGIN + id).stream())
                 .map(origin -> origin.split(" ", 2));

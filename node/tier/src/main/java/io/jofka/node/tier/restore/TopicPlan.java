@@ -131,7 +131,7 @@ record TopicPlan(
 
     /** Keeps clients and earlier attempts from writing. */
     MetadataRecord reservation(long producer) {
-        return row(OwnCluster.RESTORING, id.toString(), OwnCluster.value(Long.toString(producer)));
+        return row(TierTables.RESTORING, id.toString(), OwnCluster.value(Long.toString(producer)));
     }
 
     List<MetadataRecord> completion() {
@@ -141,7 +141,7 @@ record TopicPlan(
                 .forEach(key -> changes.put(key, Optional.ofNullable(configs.get(key))));
         return List.of(
                 new MetadataRecord.TopicConfig(id, changes),
-                row(OwnCluster.RESTORING, id.toString(), Optional.empty()));
+                row(TierTables.RESTORING, id.toString(), Optional.empty()));
     }
 
     static MetadataRecord row(String table, String key, Optional<ByteString> value) {

@@ -1,0 +1,45 @@
+package io.jofka.node.broker.replica;
+
+import io.jofka.api.batch.BatchBuilder;
+import io.jofka.api.batch.BatchHeader;
+import io.jofka.api.batch.Compression;
+import io.jofka.node.common.TopicPartition;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.RecoveryMargins;
+import io.jofka.node.metadata.TierTables;
+import io.jofka.node.metadata.TopicImage;
+import io.jofka.node.metadata.config.NodeConfigKeys;
+import io.jofka.node.storage.Log;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/**
+ * After a recovery of the quorum, clients may have positions among records that are lost. The first leader fills those offsets
+ * with empty batches, so that every reader continues with the first new record.
+ */
+record RecoveryGap(MetadataImages images, EffectiveConfigs configs) implements LeaderOpener.Preparation {
+    private static final int BATCH_OFFSETS = 1 << 28;
+
+    @Override
+    public void run(TopicPartition partition, Log log, int leaderEpoch) {
+        ClusterImage image = images.current();
+        if (leaderEpoch - log.latestEpoch() < RecoveryMargins.EPOCHS / 2
+                || !configs.isRecovering(image)
+                || image.topic(partition.topicId()).filter(TopicImage::internal).isPresent()
+                || image.table(TierTables.RESTORING)
+                        .rows()
+                        .containsKey(partition.topicId().toString())) {
+            return;
+        }
+        long end = log.logEndOffset() + Long.parseLong(configs.nodeValue(image, NodeConfigKeys.RECOVERY_GAP));
+        while (log.logEndOffset() < end) {
+            BatchBuilder builder = new BatchBuilder(Compression.NONE, -1);
+            builder.skip((int) Math.min(BATCH_OFFSETS, end - log.logEndOffset()));
+            ByteBuffer batch = builder.build(log.logEndOffset(), leaderEpoch);
+            log.append(new ByteBuffer[] {batch}, List.of(BatchHeader.read(batch, batch.position())));
+        }
+        log.force();
+    }
+}
