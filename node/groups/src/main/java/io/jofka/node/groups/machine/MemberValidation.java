@@ -34,8 +34,10 @@ final class MemberValidation {
             return refusal(Fault.UNKNOWN_MEMBER_ID, "The group has members, and only they can commit offsets");
         }
         boolean classic = group.get().head().orElse(null) instanceof ClassicGroup;
-        Optional<GroupRefusal> fenced =
-                instance(group.get(), request.member(), request.instance().filter(_ -> classic));
+        // a static member that is joining again has no member id yet, and being fenced would end it
+        Optional<String> instance =
+                request.instance().filter(_ -> classic && !request.member().isEmpty());
+        Optional<GroupRefusal> fenced = instance(group.get(), request.member(), instance);
         if (fenced.isPresent()) {
             return fenced;
         }

@@ -7,6 +7,7 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.groups.message.GroupAnswer;
 import io.jofka.node.groups.message.GroupAnswer.Beat;
 import io.jofka.node.groups.message.GroupAnswer.Joined;
+import io.jofka.node.groups.message.GroupRequest.CommitOffsets;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
 import io.jofka.node.groups.message.GroupRequest.LeaveGroup;
 import io.jofka.node.groups.message.GroupRequest.Leaver;
@@ -52,6 +53,17 @@ final class StaticMembersTest {
         assertThat(coordinator.ask(two.beat()), is(new Beat()));
         assertThat(coordinator.refusal(one.beat()), is(Fault.FENCED_INSTANCE_ID));
         assertThat(coordinator.refusal(one.joinRequest()), is(Fault.FENCED_INSTANCE_ID));
+    }
+
+    @Test
+    void aCommitWithoutAMemberIdIsRejectedButDoesNotFenceTheInstance() {
+        start();
+        assertThat(
+                coordinator.refusal(new CommitOffsets("g", "", 1, Optional.of("one"), List.of(), false)),
+                is(Fault.UNKNOWN_MEMBER_ID));
+        assertThat(
+                coordinator.refusal(new CommitOffsets("g", "one-0", 1, Optional.of("one"), List.of(), false)),
+                is(Fault.FENCED_INSTANCE_ID));
     }
 
     /** A leader sees only the changes since it is back: nobody else would ever assign the new partitions. */
