@@ -321,10 +321,44 @@ public class FieldHistoryIT extends TypedTopicFixture {
                     List.of(send(Prepared.class, new Prepared(value)), send(Aliased.class, new Aliased(value)))) {
                 assertThat(read(Prepared.class, offset), is(new Prepared(value)));
                 assertThat(read(Aliased.class, offset), is(new Aliased(value)));
+                assertThat(read(Amount.class, offset), is(new Amount(value)));
             }
         }
         sendJson("{'amount':2,'net':3}");
         assertUnreadable(Aliased.class, 6);
+    }
+
+    public record Renamed(@JsonAlias("currency") @Nullable String unit) {}
+
+    @Test
+    void noDefaultOfAnAliasReplacesAValue() {
+        avro("{'name':'currency','type':['string','null'],'default':'none'},"
+                + "{'name':'unit','type':['string','null'],'default':'EUR'}");
+        for (Renamed sent : List.of(new Renamed("EUR"), new Renamed("none"), new Renamed(null))) {
+            assertThat(read(Renamed.class, send(Renamed.class, sent)), is(sent));
+        }
+        sendJson("{'currency':null}");
+        assertThat(read(Renamed.class, 3), is(new Renamed(null)));
+        sendJson("{'unit':'EUR'}");
+        assertUnreadable(Renamed.class, 4);
+    }
+
+    public record Optionally(@JsonAlias("amount") @Nullable Long net) {}
+
+    @Test
+    void anUnsetProtobufAliasIsNoValue() {
+        protobuf(
+                "message M { enum C { OTHER = 0; EUR = 1; } C currency = 1; C unit = 2; int64 amount = 3; optional int64 net = 4; }");
+        assertThat(read(Renamed.class, send(Renamed.class, new Renamed("EUR"))), is(new Renamed("EUR")));
+        assertThat(read(Renamed.class, send(Priced.class, new Priced(Currency.EUR))), is(new Renamed("EUR")));
+        assertThat(
+                assertThrows(CompletionException.class, () -> send(Optionally.class, new Optionally(null)))
+                        .getMessage(),
+                containsString("'amount' cannot store"));
+        assertThat(
+                assertThrows(CompletionException.class, () -> send(Extended.class, new Extended(1, 2)))
+                        .getMessage(),
+                containsString("not their aliases"));
     }
 
     private static String join(List<String> names, String separator, UnaryOperator<String> declaration) {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /** The fields of a record or message at all depths, with the paths and types in which clients describe their classes. */
@@ -26,6 +27,17 @@ public final class SchemaFields {
     private final Map<String, Integer> mapDepths = new HashMap<>();
 
     private final Map<String, String> formerNames = new HashMap<>();
+    private final Map<String, String> unsetSymbols = new HashMap<>();
+
+    /** Notes the symbol that a Protobuf enum shows if nobody has set it. */
+    public void unsetSymbol(String path, String symbol) {
+        unsetSymbols.put(path, '"' + symbol + '"');
+    }
+
+    /** That symbol as JSON. */
+    public Optional<String> unsetSymbol(String path) {
+        return Optional.ofNullable(unsetSymbols.get(path));
+    }
 
     /** The paths that Avro fields have as aliases, each with the path of its field. */
     public Map<String, String> formerNames() {

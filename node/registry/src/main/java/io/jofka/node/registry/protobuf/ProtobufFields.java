@@ -36,6 +36,11 @@ final class ProtobufFields {
             String type = type(field.map ? field.messageType().fields[1] : field, path);
             type += field.repeated && !field.map ? SchemaFields.LIST : "";
             fields.number(path, field.number);
+            if (type.startsWith("enum=") && !field.repeated && !field.presence) {
+                fields.unsetSymbol(
+                        path,
+                        field.descriptor.getEnumType().getValues().getFirst().getName());
+            }
             if (field.map) {
                 fields.map(path);
             }

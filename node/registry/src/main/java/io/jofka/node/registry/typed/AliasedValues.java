@@ -14,6 +14,7 @@ final class AliasedValues {
 
     /** How sure it is that the writer has meant a value. */
     private enum Rank {
+        ABSENT,
         DEFAULT,
         ZERO,
         GIVEN
@@ -24,15 +25,16 @@ final class AliasedValues {
 
     /** @param defaultJson of the name under which the value was written */
     void add(String field, String json, @Nullable String defaultJson) {
-        Rank rank = json.equals("null") || json.equals(defaultJson)
-                ? Rank.DEFAULT
+        boolean isDefault = json.equals(defaultJson == null ? "null" : defaultJson);
+        Rank rank = isDefault
+                ? (json.equals("null") ? Rank.ABSENT : Rank.DEFAULT)
                 : ZEROS.contains(json) ? Rank.ZERO : Rank.GIVEN;
         Rank before = ranks.get(field);
-        if (rank == Rank.GIVEN && before == rank && !json.equals(values.get(field))) {
+        if (rank != Rank.ZERO && before == rank && !json.equals(values.get(field))) {
             throw new InvalidValue(
                     "The record has different values for '" + Parameters.shown(field) + "' and its alias.");
         }
-        if (before == null || rank.compareTo(before) > 0 || "null".equals(values.get(field))) {
+        if (before == null || rank.compareTo(before) > 0) {
             values.put(field, json);
             ranks.put(field, rank);
         }

@@ -100,7 +100,11 @@ final class ClassBinding {
         Map<String, String> types = target.fields().types();
         Map<String, String> nulls = new HashMap<>();
         Map<String, Consumer<String>> checks = new HashMap<>();
-        fields.types().forEach((path, ofClass) -> {
+        Map<String, String> copies = fields.aliasesIf((alias, field) -> types.containsKey(alias)
+                && FieldMatch.notNull(types.get(alias)).equals(FieldMatch.notNull(types.getOrDefault(field, ""))));
+        Map<String, String> written = new HashMap<>(fields.types());
+        copies.forEach((alias, field) -> written.put(alias, written.getOrDefault(field, SchemaFields.ANY)));
+        written.forEach((path, ofClass) -> {
             String declared = types.get(path);
             if (declared == null || !isInObjects(path, types)) {
                 return;
@@ -130,7 +134,8 @@ final class ClassBinding {
             }
         });
         return new FieldRules(
-                nulls, checks, FieldRules.KEEPS_NULLS, target.fields().mapDepths());
+                        nulls, checks, FieldRules.KEEPS_NULLS, target.fields().mapDepths())
+                .withCopies(copies);
     }
 
     private static void requireStorableTime(String path, String json) {
@@ -222,7 +227,10 @@ final class ClassBinding {
                     "Subject '" + nearest.version().subject() + "' does not have all fields of the class. Version "
                             + nearest.version().number() + " lacks '"
                             + Parameters.shown(nearest.match().missing().getFirst())
-                            + "'. Register the schema of the class, or have its mapper rename or ignore the field.");
+                            + "'. Register the schema of the class, or have its mapper rename or ignore the field."
+                            + (fields.aliases().isEmpty()
+                                    ? ""
+                                    : " One version must have all fields under their own names, not their aliases. Add and rename fields in separate deployments."));
         }
         return allowed.stream().filter(Fit::isComplete);
     }

@@ -65,6 +65,13 @@ final class ClassReading {
                 .forEach(path -> written.property(path, mapDepths)
                         .flatMap(ParsedSchema.Property::defaultJson)
                         .ifPresent(json -> defaults.put(path, json))));
+        written.fields(recordName, fields.names())
+                .ifPresent(own -> aliases.forEach((alias, field) -> {
+                    if (own.types().containsKey(alias) && own.types().containsKey(field)) {
+                        List.of(alias, field)
+                                .forEach(path -> own.unsetSymbol(path).ifPresent(json -> defaults.put(path, json)));
+                    }
+                }));
         isExact = fit.match().otherFields() == 0;
         boolean isAsWritten = fit.version().id() == schema.id
                 && (schema.type != SchemaType.AVRO || fit.match().notHeld() == 0);
@@ -92,7 +99,12 @@ final class ClassReading {
         renames.entrySet().removeIf(rename -> rename.getKey().equals(rename.getValue()));
         renames.putAll(fields.aliases());
         return new FieldRules(
-                firstDefaults(versions, fields, renames, depths), Map.of(), FieldRules.KEEPS_NULLS, depths, renames);
+                firstDefaults(versions, fields, renames, depths),
+                Map.of(),
+                FieldRules.KEEPS_NULLS,
+                depths,
+                renames,
+                Map.of());
     }
 
     /**
@@ -145,7 +157,7 @@ final class ClassReading {
         } else {
             written.toJson(data.array, data.from, data.to, view, out);
         }
-        ByteBuffer json = new FieldRules(defaults, Map.of(), FieldRules.KEEPS_NULLS, mapDepths, aliases)
+        ByteBuffer json = new FieldRules(defaults, Map.of(), FieldRules.KEEPS_NULLS, mapDepths, aliases, Map.of())
                 .apply(ByteBuffer.wrap(out.array(), start, out.length() - start));
         out.length(start);
         out.raw(json.array(), json.position(), json.limit());

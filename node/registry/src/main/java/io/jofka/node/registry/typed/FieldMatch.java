@@ -86,7 +86,7 @@ record FieldMatch(List<String> missing, int notHeld, int otherTypes, int otherFi
         return false;
     }
 
-    private static String notNull(String type) {
+    static String notNull(String type) {
         return type.endsWith(SchemaFields.NULLABLE) ? type.substring(0, type.length() - 1) : type;
     }
 

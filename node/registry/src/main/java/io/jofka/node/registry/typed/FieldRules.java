@@ -18,6 +18,7 @@ import java.util.function.Predicate;
  * @param checks take the JSON of each single value of a field, and may throw {@link InvalidValue}
  * @param omitsNull whether a field that is null is left out
  * @param aliases the field to which a path is renamed
+ * @param copies the field whose value is also written under a path
  * @param mapDepths how many maps are nested in each field
  */
 record FieldRules(
@@ -25,7 +26,8 @@ record FieldRules(
         Map<String, Consumer<String>> checks,
         Predicate<String> omitsNull,
         Map<String, Integer> mapDepths,
-        Map<String, String> aliases) {
+        Map<String, String> aliases,
+        Map<String, String> copies) {
     static final Predicate<String> KEEPS_NULLS = _ -> false;
     static final FieldRules NONE = new FieldRules(Map.of(), Map.of(), KEEPS_NULLS, Map.of());
 
@@ -34,12 +36,21 @@ record FieldRules(
             Map<String, Consumer<String>> checks,
             Predicate<String> omitsNull,
             Map<String, Integer> mapDepths) {
-        this(defaults, checks, omitsNull, mapDepths, Map.of());
+        this(defaults, checks, omitsNull, mapDepths, Map.of(), Map.of());
+    }
+
+    /** Writes each value under all its names, so that no reader has to choose between it and a default. */
+    FieldRules withCopies(Map<String, String> names) {
+        return new FieldRules(defaults, checks, omitsNull, mapDepths, aliases, names);
     }
 
     /** @param valid JSON of limited depth, in an array */
     ByteBuffer apply(ByteBuffer valid) {
-        if (defaults.isEmpty() && aliases.isEmpty() && checks.isEmpty() && omitsNull.equals(KEEPS_NULLS)) {
+        if (defaults.isEmpty()
+                && aliases.isEmpty()
+                && copies.isEmpty()
+                && checks.isEmpty()
+                && omitsNull.equals(KEEPS_NULLS)) {
             return valid;
         }
         int from = valid.arrayOffset() + valid.position();
@@ -97,14 +108,15 @@ record FieldRules(
                 int end = out.length();
                 if (!isMap && rules.aliases.containsValue(field)) {
                     value(field, 0);
-                    aliased.add(
-                            field,
-                            new String(out.array(), end, out.length() - end, StandardCharsets.UTF_8).strip(),
-                            rules.defaults.get(written));
+                    aliased.add(field, outputFrom(end), rules.defaults.get(written));
                     out.length(end);
                 } else {
                     out.ascii(end > first ? "," : "").raw(bytes, start, nameEnd);
+                    int valueStart = out.length();
                     value(isMap ? path : field, isMap ? mapDepth + 1 : 0);
+                    if (!isMap && rules.copies.containsValue(field)) {
+                        copy(field, outputFrom(valueStart), missing);
+                    }
                 }
             }
             missing.keySet().removeAll(rules.aliases.keySet());
@@ -117,6 +129,21 @@ record FieldRules(
                         .raw(text, 0, text.length);
             });
             out.raw('}');
+        }
+
+        private void copy(String field, String value, Map<String, String> added) {
+            rules.copies.forEach((path, source) -> {
+                if (source.equals(field)) {
+                    if (value.equals("null") && rules.checks.containsKey(path)) {
+                        rules.checks.get(path).accept(value);
+                    }
+                    added.put(path, value);
+                }
+            });
+        }
+
+        private String outputFrom(int start) {
+            return new String(out.array(), start, out.length() - start, StandardCharsets.UTF_8).strip();
         }
 
         private String textFrom(int start) {

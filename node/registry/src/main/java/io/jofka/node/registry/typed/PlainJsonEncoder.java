@@ -150,12 +150,20 @@ final class PlainJsonEncoder implements RecordEncoder {
             ids = hasProperties ? withSameProperties(newest, ids.reversed(), fields) : List.of(newest.id);
         }
         return ids.stream()
-                .flatMap(id -> hasProperties
-                        ? Stream.of(
-                                new Target(id, null, nullRules(id, fields, false)),
-                                new Target(id, null, nullRules(id, fields, true)))
-                        : Stream.of(new Target(id, null)))
+                .flatMap(id -> hasProperties ? jsonTargets(id, fields) : Stream.of(new Target(id, null)))
                 .toList();
+    }
+
+    /** A value goes without its copies if an alias has another type. */
+    private Stream<Target> jsonTargets(int id, ClassFields fields) {
+        ParsedSchema schema = permitted.computeIfAbsent(id, this::readable).parsed();
+        Map<String, String> copies = fields.aliasesIf(
+                (alias, _) -> schema.property(alias, new HashMap<>()).isPresent());
+        return Stream.of(copies, Map.<String, String>of())
+                .distinct()
+                .flatMap(names -> Stream.of(false, true)
+                        .map(omits -> new Target(
+                                id, null, nullRules(id, fields, omits).withCopies(names))));
     }
 
     /** The versions of a JSON Schema that the class may have been written for: it has no property that was added later. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -54,6 +55,20 @@ public record ClassFields(
 
     public boolean allowsVersion(int number) {
         return version == 0 || version == number;
+    }
+
+    /** The aliases that pass a test with their field, and are in the same object. */
+    public Map<String, String> aliasesIf(BiPredicate<String, String> test) {
+        Map<String, String> chosen = new TreeMap<>(aliases);
+        chosen.entrySet()
+                .removeIf(alias -> types.containsKey(alias.getKey())
+                        || !parent(alias.getKey()).equals(parent(alias.getValue()))
+                        || !test.test(alias.getKey(), alias.getValue()));
+        return chosen;
+    }
+
+    private static String parent(String path) {
+        return path.substring(0, path.lastIndexOf('.') + 1);
     }
 
     /** The other names of the fields with this name, at any depth. */
