@@ -53,10 +53,14 @@ final class LogCompaction {
         if (!config.compact() || log.damage() != null || log.integrity.isDamaged()) {
             return 0;
         }
-        Segment[] all = log.segments();
-        long dirtyFrom = Math.max(log.compactedTo(), all[0].baseOffset());
-        int end = cleanable(all, nowMs, highWatermark);
         try {
+            Segment active = log.active();
+            if (isOverdue(firstTimestamp(active), nowMs)) {
+                LogRetention.rollIfActive(log, active);
+            }
+            Segment[] all = log.segments();
+            long dirtyFrom = Math.max(log.compactedTo(), all[0].baseOffset());
+            int end = cleanable(all, nowMs, highWatermark);
             return end > 0 && due(all, end, dirtyFrom, nowMs) ? clean(Arrays.copyOf(all, end), dirtyFrom, nowMs) : 0;
         } catch (RetiredSegment | CancellationException ended) {
             // the log was truncated or deleted, or compaction was stopped: the next call finds what remains to be done
@@ -108,16 +112,20 @@ final class LogCompaction {
                 oldest = Math.min(oldest, firstTimestamp(segment));
             }
         }
-        boolean waited = dirty > 0 && oldest >= 0 && nowMs - oldest > config.maxCompactionLagMs();
-        return dirty > 0 && (waited || dirty > config.minCleanableDirtyRatio() * (clean + dirty));
+        return dirty > 0 && (isOverdue(oldest, nowMs) || dirty > config.minCleanableDirtyRatio() * (clean + dirty));
+    }
+
+    private boolean isOverdue(long timestampMs, long nowMs) {
+        return timestampMs >= 0 && nowMs - timestampMs > config.maxCompactionLagMs();
     }
 
     private long firstTimestamp(Segment segment) throws IOException {
         long[] first = {Long.MAX_VALUE};
-        if (config.maxCompactionLagMs() < Long.MAX_VALUE) {
+        if (config.maxCompactionLagMs() < Long.MAX_VALUE && segment.extent().maxTimestampMs() >= 0) {
             each(segment, false, walk -> {
-                first[0] = walk.maxTimestampMs();
-                return false;
+                boolean hasTime = walk.maxTimestampMs() >= 0;
+                first[0] = hasTime ? walk.maxTimestampMs() : first[0];
+                return !hasTime;
             });
         }
         return first[0];

@@ -189,6 +189,19 @@ final class LogRetention {
         }
     }
 
+    /** Only closed segments can be replaced. The new active one gets its file at once, which records where it starts. */
+    @SuppressWarnings("ReferenceEquality")
+    static void rollIfActive(LogInternals log, Segment segment) {
+        synchronized (log.forceLock()) {
+            synchronized (log) {
+                log.requireWritable();
+                if (log.active() == segment && segment.endOffset() > segment.baseOffset()) {
+                    log.roll(emptyFile(log));
+                }
+            }
+        }
+    }
+
     /** Creates a new active segment together with its file, which takes no space while it is empty. Needs both locks. */
     static Segment emptyFile(LogInternals log) {
         Segment fresh =

@@ -112,7 +112,7 @@ final class SegmentRepair implements RangeCopy.Target {
     }
 
     private boolean rewrite() throws IOException {
-        rollIfActive();
+        LogRetention.rollIfActive(log, segment);
         long base = segment.baseOffset();
         boolean swapped = false;
         try (CleanedSegment cleaned =
@@ -131,18 +131,6 @@ final class SegmentRepair implements RangeCopy.Target {
             }
         }
         return swapped;
-    }
-
-    /** Only closed segments can be replaced. The new active one gets its file at once, which records where it starts. */
-    private void rollIfActive() {
-        synchronized (log.forceLock()) {
-            synchronized (log) {
-                log.requireWritable();
-                if (log.active() == segment) {
-                    log.roll(LogRetention.emptyFile(log));
-                }
-            }
-        }
     }
 
     private void copyAll() throws IOException {

@@ -107,6 +107,26 @@ class LogCompactionTest {
     }
 
     @Test
+    void theMaximumLagAlsoHoldsForTheActiveSegmentOfAnIdleLog() {
+        LogConfig config = new LogConfig(
+                2_000, 3_600_000, 256, -1, -1, false, true, 1_000, 0, 10_000, 0.9, 86_400_000, Optional.empty());
+        log.configure(config);
+        LogKit.append(log, LogKit.keyed(0, 1_000, "k", "personal"));
+        LogKit.append(log, LogKit.keyed(1, 2_000, "k", null));
+        log.compact(11_000, 2);
+        assertThat(offsetsOf("k"), contains(0L, 1L));
+
+        log.compact(11_001, 2);
+        assertThat(offsetsOf("k"), contains(1L));
+
+        directory.close();
+        directory = kit.open();
+        log = LogKit.log(directory, config);
+        LogKit.append(log, LogKit.keyed(2, 12_000, "k", "new"));
+        assertThat(offsetsOf("k"), contains(1L, 2L));
+    }
+
+    @Test
     void tombstoneStaysForItsRetentionAndThenGoes() {
         LogKit.append(log, LogKit.keyed(0, 1, "k", "v"));
         LogKit.append(log, LogKit.keyed(1, 1, "k", null));
