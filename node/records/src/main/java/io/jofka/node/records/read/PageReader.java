@@ -39,7 +39,11 @@ final class PageReader {
         this.budget = context.admission().readBytes();
         this.clock = context.clock();
         this.metrics = context.metrics();
-        this.inflation = new InflationLimits(
+        this.inflation = inflation(context);
+    }
+
+    static InflationLimits inflation(DataContext context) {
+        return new InflationLimits(
                 Math.max(context.limits().maxReadBytes(), 64 << 20),
                 InflationLimits.defaults().maxRatio());
     }

@@ -3,6 +3,7 @@ package io.jofka.node.records.read;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.jofka.api.fault.Fault;
+import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.FetchService.FetchOutcome.Refused;
 import io.jofka.node.broker.OffsetService;
 import io.jofka.node.broker.PartitionOffsets;
@@ -23,7 +24,8 @@ import java.util.Set;
  * Serves {@code GET /topics/{t}/partitions/{p}/records}: a page of one partition, from an offset or a time.
  * Thread-safe.
  */
-record PartitionRead(DataContext context, PageReader pages, OffsetService offsets, Searches searches) {
+record PartitionRead(
+        DataContext context, FetchService log, PageReader pages, OffsetService offsets, Searches searches) {
     private static final Set<String> PARAMETERS = ReadOptions.parametersAnd("offset", "at");
 
     void serve(ServerRequest request, ServerResponse response, TopicImage topic, TopicPartition partition) {
@@ -58,7 +60,7 @@ record PartitionRead(DataContext context, PageReader pages, OffsetService offset
 
     private void read(
             String topic, TopicPartition partition, Parameters params, ReadOptions options, JsonPageResponse answer) {
-        long start = OffsetSpec.of(params).resolve(offsets, partition, options.isolation());
+        long start = new ReadStart(context, log, partition, options.isolation()).find(OffsetSpec.of(params), offsets);
         Position position = new Position(topic, partition, start);
         PageReader.Page page = pages.read(List.of(position), options, answer);
         Refused refused = position.refused();

@@ -35,7 +35,7 @@ public final class ReadRoutes {
                 context, images, offsets, page, new RecordStream(context), new LiveTail(context), searches);
         this.many = new FetchMany(
                 context, images, offsets, page, new BinaryFetchResponse(images, log, answers, context.metrics()));
-        this.partitions = new PartitionRead(context, pages, offsets, searches);
+        this.partitions = new PartitionRead(context, log, pages, offsets, searches);
         this.stored = new StoredBatches(context, log, offsets);
         this.lookup = new OffsetLookup(offsets, answers);
         this.truncation = new RecordDeletion(context, offsets);

@@ -8,6 +8,7 @@ import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.records.read.OffsetSpec;
 import io.jofka.node.records.read.Position;
 import io.jofka.node.records.read.Positions;
+import io.jofka.node.records.read.ReadStart;
 import io.jofka.node.records.read.Reading;
 import io.jofka.node.records.read.RecordFormat;
 import io.jofka.node.records.read.RecordResponse;
@@ -117,8 +118,9 @@ public record SearchRoutes(SearchContext node) implements Searches {
                         .<OffsetSpec>map(at -> new OffsetSpec.AtTime(OffsetSpec.time("at", at)))
                         .orElseGet(OffsetSpec.Earliest::new)
                 : OffsetSpec.of(params);
+        ReadStart starts = new ReadStart(node.data(), node.log().fetch(), partition, isolation);
         Position position = new Position(
-                request.topic().name(), partition, from.resolve(node.log().offsets(), partition, isolation));
+                request.topic().name(), partition, starts.find(from, node.log().offsets()));
         List<Position> positions = List.of(position);
         TimeRange times = TimeRange.ALL;
         if (newest || params.has("to")) {
@@ -129,8 +131,9 @@ public record SearchRoutes(SearchContext node) implements Searches {
             if (newest && params.has("offset")) {
                 end = Math.min(
                         end,
-                        OffsetSpec.offset(params.text("offset").orElseThrow())
-                                .resolve(node.log().offsets(), partition, isolation));
+                        starts.find(
+                                OffsetSpec.offset(params.text("offset").orElseThrow()),
+                                node.log().offsets()));
             }
             limit(position, end, newest);
             // Forwards, later pages name an offset instead of the time.

@@ -69,12 +69,31 @@ class RandomSearchTest {
                         .sorted(Comparator.comparingInt(
                                 record -> record.path("partition").asInt()))
                         .toList();
+                readLast(all, isolation);
                 for (int i = 0; i < 6; i++) {
                     search(all, isolation);
                     if (isolation.equals("readCommitted")) {
                         lookUp(all);
                     }
                 }
+            }
+        }
+
+        private void readLast(List<JsonNode> all, String isolation) {
+            List<String> places = Searcher.places(all.stream()
+                    .filter(record -> record.path("partition").asInt() == 0)
+                    .toList());
+            for (int last : List.of(1, 2, 17, 100, 5_000)) {
+                JsonNode page = client.page("/topics/" + topic + "/partitions/0/records?maxRecords=1&isolation="
+                        + isolation + "&offset=-" + last);
+                assertThat(
+                        page.path("records").findValuesAsText("offset").stream()
+                                .map(offset -> "0@" + offset)
+                                .toList(),
+                        is(places.stream()
+                                .skip(Math.max(0, places.size() - last))
+                                .limit(1)
+                                .toList()));
             }
         }
 
