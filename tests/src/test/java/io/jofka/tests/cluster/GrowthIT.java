@@ -29,6 +29,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A single node becomes a cluster, by the steps of the manual. */
 @Tag("cluster")
@@ -82,7 +83,7 @@ class GrowthIT {
     }
 
     @Test
-    void logsThatAreNewerThanTheRecoveredMetadataKeepTheirRecords() {
+    void logsThatAreNewerThanTheRecoveredMetadataKeepTheirRecords(@TempDir Path saved) {
         try (GrowingCluster cluster = new GrowingCluster("newer", TestNode::start)) {
             cluster.startSingleNode();
             cluster.growToThree();
@@ -108,6 +109,21 @@ class GrowthIT {
                     cluster.read(1, "/topics/recovered-" + id + "/records?from=earliest")
                             .toString(),
                     containsString("nameless"));
+            assertThat(
+                    cluster.read(1, "/topics/audit/partitions/0/records?offset=-1")
+                            .toString(),
+                    containsString("kept"));
+            cluster.run(1, "jofka topic create newer -p 1 -r 3 && echo again | jofka produce newer");
+            assertThat(
+                    cluster.read(1, "/topics/newer/partitions/0/records?offset=1")
+                            .toString(),
+                    containsString("again"));
+            assertThat(
+                    cluster.run(
+                            1,
+                            "jofka backup " + saved + " --topic newer && ! jofka restore " + saved
+                                    + " --prefix old- 2>&1"),
+                    containsString("recovery mode"));
             cluster.run(1, cluster.read(1, "/resilience").findValue("command").asText());
             assertThat(cluster.run(1, "jofka node resilience"), not(containsString("recovery mode")));
         }

@@ -80,6 +80,10 @@ public final class ClusterRestore {
                 .map(queue -> QueueRestore.check(admin, queue, options.prefix(), written, obstacles))
                 .toList();
         Optional<SavedAccess> access = checkAccess(files, options, obstacles);
+        if (isInRecoveryMode()) {
+            obstacles.add(
+                    "The cluster is in recovery mode, in which new topics skip offsets. Finish the recovery first.");
+        }
         obstacles.throwIfAny();
         changed = !options.isDryRun();
         if (schemas.isPresent()) {
@@ -215,6 +219,19 @@ public final class ClusterRestore {
                 throw new IOException(
                         "Topic " + topic.name() + ": " + e.problem().detail(), e);
             }
+        }
+    }
+
+    /** False for a user who may not know. The first batch then fails, because it does not get its offset. */
+    private boolean isInRecoveryMode() {
+        try {
+            return admin.nodes().commonConfigs().stream()
+                    .anyMatch(config -> config.name().equals("recovery.mode") && Boolean.parseBoolean(config.value()));
+        } catch (ProblemException e) {
+            if (e.problem().status() >= 500) {
+                throw e;
+            }
+            return false;
         }
     }
 

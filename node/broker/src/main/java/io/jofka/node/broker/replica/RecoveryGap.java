@@ -25,7 +25,10 @@ record RecoveryGap(MetadataImages images, EffectiveConfigs configs) implements L
     @Override
     public void run(TopicPartition partition, Log log, int leaderEpoch) {
         ClusterImage image = images.current();
-        if (leaderEpoch - log.latestEpoch() < RecoveryMargins.EPOCHS / 2
+        // a new partition may replace one that the recovered metadata lacks
+        boolean isFirstLeader =
+                log.logEndOffset() == 0 || leaderEpoch - log.latestEpoch() >= RecoveryMargins.EPOCHS / 2;
+        if (!isFirstLeader
                 || !configs.isRecovering(image)
                 || image.topic(partition.topicId()).filter(TopicImage::internal).isPresent()
                 || image.table(TierTables.RESTORING)
