@@ -128,7 +128,8 @@ final class LogCompaction {
                 return !hasTime;
             });
         }
-        return first[0];
+        // a producer's clock may be ahead
+        return segment.sizeBytes() == 0 ? Long.MAX_VALUE : Math.min(first[0], segment.createdMs());
     }
 
     private void each(Segment segment, boolean whole, Step step) throws IOException {

@@ -127,6 +127,20 @@ class LogCompactionTest {
     }
 
     @Test
+    void aFutureTimestampDoesNotExtendTheMaximumLag() {
+        long nowMs = kit.clock.wallMs();
+        log.configure(new LogConfig(
+                2_000, 3_600_000, 256, -1, -1, false, true, 1_000, 0, 10_000, 0.9, 86_400_000, Optional.empty()));
+        LogKit.append(log, LogKit.keyed(0, nowMs + 3_000_000, "other", "early"));
+        LogKit.append(log, LogKit.keyed(1, nowMs, "k", "personal"));
+        LogKit.append(log, LogKit.keyed(2, nowMs, "k", null));
+
+        log.compact(nowMs + 10_001, 3);
+
+        assertThat(offsetsOf("k"), contains(2L));
+    }
+
+    @Test
     void tombstoneStaysForItsRetentionAndThenGoes() {
         LogKit.append(log, LogKit.keyed(0, 1, "k", "v"));
         LogKit.append(log, LogKit.keyed(1, 1, "k", null));
