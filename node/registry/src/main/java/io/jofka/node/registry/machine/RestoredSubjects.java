@@ -1,21 +1,23 @@
 package io.jofka.node.registry.machine;
 
 import com.google.protobuf.ByteString;
-import io.jofka.api.fault.Fault;
 import io.jofka.node.metadata.FeatureTable;
 import io.jofka.node.registry.proto.RetiredId;
 import io.jofka.node.registry.proto.StoredSchema;
 import io.jofka.node.registry.proto.StoredVersion;
-import io.jofka.node.rest.ProblemException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
-/** Adds the subjects of restored topics from a saved registry, with their ids. Pure; throws a problem if an id or version means something else. */
+/** Adds the subjects of restored topics from a saved registry, with their ids. Pure. */
 public final class RestoredSubjects {
     private final RegistryState saved;
     private final RowDraft draft;
+    private final Function<String, RuntimeException> conflict;
 
-    public RestoredSubjects(FeatureTable own, FeatureTable saved) {
+    /** @param conflict makes the exception for an id or version that means something else here */
+    public RestoredSubjects(FeatureTable own, FeatureTable saved, Function<String, RuntimeException> conflict) {
+        this.conflict = conflict;
         this.saved = new RegistryState(saved);
         this.draft = new RowDraft(new RegistryState(own));
     }
@@ -51,10 +53,8 @@ public final class RestoredSubjects {
                 .map(SchemaIdentity::retired)
                 .orElse(draft.state().retiredNear(id).getIdsOrDefault(id, meaning));
         if (present.orElse(version).getId() != id || here.getIdentityHash() != meaning.getIdentityHash()) {
-            throw new ProblemException(
-                    Fault.PRECONDITION_FAILED,
-                    "Version " + version.getNumber() + " of subject '" + subject + "', or its id " + id
-                            + ", means another schema in this cluster. Restore under another name, or into a new cluster.");
+            throw conflict.apply("Version " + version.getNumber() + " of subject '" + subject + "', or its id " + id
+                    + ", means another schema in this cluster. Restore under another name, or into a new cluster.");
         }
         if (!draft.state().hasSchema(id)) {
             schema.getReferencesList()

@@ -1,5 +1,6 @@
 package io.jofka.node.tier.restore;
 
+import io.jofka.api.fault.Fault;
 import io.jofka.api.model.BackupRestoreSpec;
 import io.jofka.node.access.AclRule;
 import io.jofka.node.access.Permission;
@@ -18,6 +19,7 @@ import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.NodeConfigKeys;
 import io.jofka.node.registry.machine.RestoredSubjects;
+import io.jofka.node.rest.ProblemException;
 import io.jofka.node.rest.body.BodyFields;
 import io.jofka.node.tier.backup.OwnCluster;
 import io.jofka.node.tier.backup.SavedImages;
@@ -157,8 +159,10 @@ final class RestorePlan {
 
     /** For single topics: what the registry lacks of their subjects. */
     List<MetadataRecord> schemas() {
-        var subjects =
-                new RestoredSubjects(cluster.image().table(FeatureTable.SCHEMAS), lost.table(FeatureTable.SCHEMAS));
+        var subjects = new RestoredSubjects(
+                cluster.image().table(FeatureTable.SCHEMAS),
+                lost.table(FeatureTable.SCHEMAS),
+                why -> new ProblemException(Fault.PRECONDITION_FAILED, why));
         unfinished()
                 .forEach(topic -> subjects.addTopic(
                         topic.saved().name(), topic.name(), topic.configs().getOrDefault("schema.subjects", "topic")));
