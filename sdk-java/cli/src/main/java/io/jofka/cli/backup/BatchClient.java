@@ -88,6 +88,16 @@ final class BatchClient {
         }
     }
 
+    /** Waits for the partitions of a topic, and names one that stays unavailable. */
+    void awaitReadable(String topic) throws IOException {
+        try {
+            offsets(topic, "latest");
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("The backup was interrupted.");
+        }
+    }
+
     private static IOException unreadable(String topic, int partition, @Nullable Problem why) {
         return new IOException(
                 "Partition " + topic + "-" + partition + " cannot be read" + (why == null ? "." : ": " + why.detail()));

@@ -60,6 +60,9 @@ public final class ClusterBackup {
                 .filter(topic -> selection.test(topic.name()))
                 .map(topic -> new TopicBackup(admin, topic, files))
                 .toList();
+        for (TopicBackup topic : topics) {
+            batches.awaitReadable(topic.topic().name());
+        }
         BackupCut cut = copy(topics);
         List<Manifest.SavedQueue> queues = QueueRestore.save(admin, cut.queues(), notes);
         boolean hasOpenRecords = queues.stream().anyMatch(queue -> queue.open() != null);
