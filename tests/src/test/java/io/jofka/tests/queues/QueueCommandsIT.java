@@ -67,7 +67,11 @@ class QueueCommandsIT {
         TestQueue copy = new TestQueue(node.api(), "copy.jobs");
         assertThat(copy.describe().path("configs"), is(queue.describe().path("configs")));
         List<JsonNode> records = copy.receive(10);
-        assertThat(TestQueue.valuesOf(records), contains("exit 3", SLOW_JOB));
+        assertThat(TestQueue.valuesOf(records), contains("exit 3"));
+        assertThat(
+                "dead jobs stay dead",
+                shell.run("jofka queue peek copy.jobs --state dead").orFail(),
+                stringContainsInOrder("copy.jobs:0:1", "exited with 65", "copy.jobs:0:3", "longer than"));
         copy.acknowledge(records, "").orFail();
         shell.run("jofka restore saved --prefix copy.").orFail();
         assertThat("a second restore leaves the queue as it is", copy.receive(10, 0), empty());
