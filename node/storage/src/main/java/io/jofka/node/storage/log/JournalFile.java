@@ -1,11 +1,13 @@
 package io.jofka.node.storage.log;
 
+import io.jofka.node.common.Clock;
 import io.jofka.node.common.Disk;
 import io.jofka.node.common.DiskFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -18,6 +20,10 @@ import java.util.Set;
 final class JournalFile implements Closeable {
     static final List<String> NAMES = List.of("journal.0", "journal.1");
 
+    /** Frames of earlier laps may have records that were compacted or deleted since, so they stay only about this long. */
+    static final Duration ERASE_AFTER = Duration.ofMinutes(5);
+
+    private final Clock clock;
     private final Disk disk;
     private final Path path;
     private final DiskFile file;
@@ -32,10 +38,13 @@ final class JournalFile implements Closeable {
     private long lap;
     private long position;
     private long sizeBytes;
+    private long oldestFrameNanos;
+    private boolean hasFrames;
 
     /** The file must be empty or missing. */
     JournalFile(LogContext context, String name, long journalId, JournalSizes sizes) throws IOException {
         this.emptyFrame = new JournalFrame(sizes.blockBytes(), sizes.blockBytes());
+        this.clock = context.clock();
         this.disk = context.disk();
         this.path = context.root().resolve(name);
         this.file = sizes.blockBytes() == Disk.BLOCK_BYTES
@@ -54,6 +63,17 @@ final class JournalFile implements Closeable {
         position = sizes.blockBytes();
         sizeBytes = Math.max(sizeBytes, position);
         logs.clear();
+        if (isErasureDue()) {
+            file.truncate(position);
+            sizeBytes = position;
+            file.force();
+            hasFrames = false;
+        }
+    }
+
+    /** Whether {@link #begin} would also remove the bytes of all frames. */
+    boolean isErasureDue() {
+        return hasFrames && clock.nanos() - oldestFrameNanos >= ERASE_AFTER.toNanos();
     }
 
     Path path() {
@@ -80,6 +100,8 @@ final class JournalFile implements Closeable {
 
     /** Writes and flushes the frame. */
     void append(JournalFrame frame) throws IOException {
+        oldestFrameNanos = hasFrames ? oldestFrameNanos : clock.nanos();
+        hasFrames = true;
         boolean grows = position + frame.lengthBytes() > sizeBytes;
         int atLeast = grows ? (int) Math.min(sizes.growthBytes(), sizes.fileBytes() - position) : 0;
         ByteBuffer bytes = frame.seal(journalId, lap, atLeast);

@@ -106,7 +106,8 @@ final class JournalRing {
     private void turn() {
         if (freeing.isCompletedExceptionally()) {
             free(files.getLast());
-        } else if (freeing.isDone() && !files.getFirst().logs().isEmpty()) {
+        } else if (freeing.isDone()
+                && (!files.getFirst().logs().isEmpty() || files.stream().anyMatch(JournalFile::isErasureDue))) {
             Collections.reverse(files);
             free(files.getLast());
         }

@@ -143,7 +143,8 @@ final class JournalHistory {
             checkpoint();
         } else if (dice < 98) {
             trace.add("time passes");
-            kit.clock.advanceMs(random.nextInt(40_000));
+            int ms = random.nextInt(40_000);
+            kit.clock.advanceMs(ms < 35_000 ? ms : JournalFile.ERASE_AFTER.toMillis());
             directory.journal().endOldLap();
         } else {
             shortage();

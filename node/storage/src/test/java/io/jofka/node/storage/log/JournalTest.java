@@ -277,4 +277,27 @@ class JournalTest {
         assertThat(log.forcedOffset(), is(2L));
         assertThat(directory.offline().isPresent(), is(true));
     }
+
+    @Test
+    void anIdleJournalErasesItsOldFrames() {
+        for (int lap = 0; lap < 2; lap++) {
+            commit(log, "personal");
+            kit.clock.advanceMs(kit.config.flushMs());
+            directory.journal().endOldLap();
+        }
+        kit.clock.advanceMs(JournalFile.ERASE_AFTER.toMillis());
+        directory.journal().endOldLap();
+        directory.journal().endOldLap();
+
+        assertThat(
+                JournalFile.NAMES.stream()
+                        .map(LogKit.ROOT::resolve)
+                        .map(kit.disk::size)
+                        .toList(),
+                everyItem(is((long) JournalFrame.SECTOR_BYTES)));
+        commit(log, "later");
+        losePower();
+        start();
+        assertThat(LogKit.values(log), contains("first", "personal", "personal", "later"));
+    }
 }
