@@ -325,7 +325,8 @@ public class FieldHistoryIT extends TypedTopicFixture {
             }
         }
         sendJson("{'amount':2,'net':3}");
-        assertUnreadable(Aliased.class, 6);
+        assertThat(read(Aliased.class, 6), is(new Aliased(3)));
+        assertThat(read(Prepared.class, 6), is(new Prepared(2)));
     }
 
     public record Renamed(@JsonAlias("currency") @Nullable String unit) {}

@@ -17,6 +17,7 @@ final class AliasedValues {
         ABSENT,
         DEFAULT,
         ZERO,
+        GIVEN_UNDER_ALIAS,
         GIVEN
     }
 
@@ -24,11 +25,12 @@ final class AliasedValues {
     private final Map<String, Rank> ranks = new HashMap<>();
 
     /** @param defaultJson of the name under which the value was written */
-    void add(String field, String json, @Nullable String defaultJson) {
+    void add(String field, String writtenName, String json, @Nullable String defaultJson) {
+        Rank given = writtenName.equals(field) ? Rank.GIVEN : Rank.GIVEN_UNDER_ALIAS;
         boolean isDefault = json.equals(defaultJson == null ? "null" : defaultJson);
         Rank rank = isDefault
                 ? (json.equals("null") ? Rank.ABSENT : Rank.DEFAULT)
-                : ZEROS.contains(json) ? Rank.ZERO : Rank.GIVEN;
+                : ZEROS.contains(json) ? Rank.ZERO : given;
         Rank before = ranks.get(field);
         if (rank != Rank.ZERO && before == rank && !json.equals(values.get(field))) {
             throw new InvalidValue(

@@ -108,7 +108,7 @@ record FieldRules(
                 int end = out.length();
                 if (!isMap && rules.aliases.containsValue(field)) {
                     value(field, 0);
-                    aliased.add(field, outputFrom(end), rules.defaults.get(written));
+                    aliased.add(field, written, outputFrom(end), rules.defaults.get(written));
                     out.length(end);
                 } else {
                     out.ascii(end > first ? "," : "").raw(bytes, start, nameEnd);
