@@ -24,6 +24,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "backup",
         addMethodSubcommands = false,
+        commandListHeading = "Instead of a FOLDER, for the backups in an object store:%n",
         description =
                 "Save topics with their records, schemas, the offsets of groups and queues, and users, ACLs and quotas.")
 final class BackupCommand implements Callable<Integer> {

@@ -62,6 +62,9 @@ class BackupCommandTest {
                     {"createdAt":"2026-03-01T12:00:00Z","groups":[],"queues":[],
                     "partitions":[{"topic":"t","partition":0,"startOffset":0,"stableOffset":3,"endOffset":3}]}""";
         }
+        if (target.contains("/offsets")) {
+            return "{\"topic\":\"t\",\"offsets\":[{\"partition\":0,\"offset\":3}]}";
+        }
         return target.contains("/topics") ? TOPICS : "{\"items\":[]}";
     }
 
