@@ -1,7 +1,6 @@
 package io.jofka.sdk;
 
 import io.jofka.api.model.ConvertedRecord;
-import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.JofkaException;
 import io.jofka.sdk.error.UnreachableException;
 import io.jofka.sdk.produce.BufferSpace;
@@ -14,14 +13,12 @@ import io.jofka.sdk.runtime.Timeouts;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Records for topics that may be typed. They wait for a node to encode them, many in one request. They reach the accumulator in their order,
@@ -30,11 +27,9 @@ import org.jspecify.annotations.Nullable;
 final class EncodingQueue {
     private static final Duration DRAIN_TIME = Duration.ofMillis(5);
 
-    private final SchemaConversions schemas;
+    private final RecordEncoder encoder;
     private final RecordAccumulator accumulator;
     private final ProduceSettings settings;
-    private final Serde<?> keys;
-    private final Serde<?> values;
     private final BufferSpace space;
     private final CallbackQueue failures = new CallbackQueue();
     /** The number of records of each topic that have not reached the accumulator or failed. */
@@ -59,22 +54,16 @@ final class EncodingQueue {
         }
     }
 
-    EncodingQueue(
-            SchemaConversions schemas,
-            RecordAccumulator accumulator,
-            ProduceSettings settings,
-            Serde<?> keys,
-            Serde<?> values) {
-        this.keys = keys;
-        this.values = values;
-        this.schemas = schemas;
+    EncodingQueue(RecordEncoder encoder, RecordAccumulator accumulator, ProduceSettings settings) {
+        this.encoder = encoder;
         this.accumulator = accumulator;
         this.settings = settings;
         this.space = new BufferSpace(settings.bufferBytes());
     }
 
-    void add(String topic, int partition, PendingRecord record, Map<String, Object> members) {
-        Entry entry = new Entry(topic, partition, record, members, Timeouts.endNanos(settings.delivery()));
+    void add(String topic, int partition, PendingRecord record) {
+        Entry entry =
+                new Entry(topic, partition, record, encoder.members(record), Timeouts.endNanos(settings.delivery()));
         space.take(entry.heldBytes(), settings.maxBlock().toNanos());
         lock.lock();
         try {
@@ -149,28 +138,15 @@ final class EncodingQueue {
                 new Retries(Timeouts.left(entries.get(entries.size() - 1).endNanos()));
         return retries.call(() -> unsettled() == 0
                 ? List.of()
-                : schemas.encode(
+                : encoder.request(
                         entries.get(0).topic(),
-                        SchemaConversions.body(
-                                entries.stream().map(Entry::members).toList(), keys, values)));
+                        entries.stream().map(Entry::members).toList()));
     }
 
     private void append(Entry entry, ConvertedRecord result) {
-        PendingRecord plain = entry.record();
         try {
-            if (result.error() != null) {
-                throw new DataException(
-                        "The record does not fit the schema of topic '" + entry.topic() + "'. " + result.error(), null);
-            }
             accumulator.append(
-                    entry.topic(),
-                    entry.partition(),
-                    new PendingRecord(
-                            plain.timestampMs(),
-                            encoded(result.keyBase64(), plain.key()),
-                            encoded(result.valueBase64(), plain.value()),
-                            plain.headers(),
-                            plain.callback()));
+                    entry.topic(), entry.partition(), RecordEncoder.encoded(entry.topic(), entry.record(), result));
         } catch (RuntimeException | Error e) {
             fail(entry, notSent(e));
             return;
@@ -182,10 +158,6 @@ final class EncodingQueue {
     private void fail(Entry entry, JofkaException why) {
         release(entry);
         failures.add(1, only -> entry.record().callback().failed(why), this::settle);
-    }
-
-    private static byte @Nullable [] encoded(@Nullable String base64, byte @Nullable [] otherwise) {
-        return base64 == null ? otherwise : Base64.getDecoder().decode(base64);
     }
 
     private static JofkaException notSent(Throwable why) {

@@ -1,10 +1,8 @@
 package io.jofka.sdk;
 
 import io.jofka.api.batch.RecordHeader;
-import io.jofka.api.fault.Fault;
 import io.jofka.sdk.error.DataException;
 import io.jofka.sdk.error.JofkaException;
-import io.jofka.sdk.error.ProblemException;
 import io.jofka.sdk.error.UnknownOutcomeException;
 import io.jofka.sdk.metrics.ClientMetrics.Meter;
 import io.jofka.sdk.metrics.TaggedMeter;
@@ -17,10 +15,8 @@ import io.jofka.sdk.runtime.Timeouts;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -59,8 +55,10 @@ final class RecordProducer<K, V> implements Producer<K, V> {
         this.values = values;
         this.interceptors = config.interceptors();
         this.propagatesTraces = config.traceContext();
-        this.accumulator = new RecordAccumulator(context.nodes(), context.topics(), settings, context.metrics());
-        this.encoding = new EncodingQueue(context.schemas(), accumulator, settings, keys, values);
+        RecordEncoder encoder = new RecordEncoder(context, keys, values);
+        this.accumulator =
+                new RecordAccumulator(context.nodes(), context.topics(), settings, context.metrics(), encoder);
+        this.encoding = new EncodingQueue(encoder, accumulator, settings);
         this.onClose = onClose;
     }
 
@@ -88,7 +86,7 @@ final class RecordProducer<K, V> implements Producer<K, V> {
 
         @Override
         public void failed(JofkaException why) {
-            noteFailure(topic, why);
+            countFailure(topic);
             // nobody may ever look at the future
             failures.add(topic, why);
             notifyInterceptors(null, why);
@@ -118,7 +116,7 @@ final class RecordProducer<K, V> implements Producer<K, V> {
 
         @Override
         public void failed(JofkaException why) {
-            noteFailure(topic, why);
+            countFailure(topic);
             ended(null, why);
         }
 
@@ -133,12 +131,9 @@ final class RecordProducer<K, V> implements Producer<K, V> {
         }
     }
 
-    private void noteFailure(String topic, JofkaException why) {
+    private void countFailure(String topic) {
         context.metrics().count(Meter.RECORDS_FAILED, 1);
         context.metrics().count(TaggedMeter.TOPIC_RECORDS_FAILED, Map.of("topic", topic), 1);
-        if (why instanceof ProblemException problem && problem.is(Fault.INVALID_RECORD)) {
-            context.schemas().suspect(topic);
-        }
     }
 
     private void notifyInterceptors(@Nullable RecordMetadata metadata, @Nullable JofkaException why) {
@@ -214,15 +209,7 @@ final class RecordProducer<K, V> implements Producer<K, V> {
             accumulator.append(topic, partition, pending);
             return;
         }
-        Map<String, Object> members = new HashMap<>();
-        if (key != null && keys.form().isPlain() && !TypedRequest.namesSchema("key", key, headers)) {
-            members.put(
-                    keys.form() == Serde.Form.TEXT ? "keyText" : "keyJson", new String(key, StandardCharsets.UTF_8));
-        }
-        if (value != null && values.form().isPlain() && !TypedRequest.namesSchema("value", value, headers)) {
-            members.put("valueJson", new String(value, StandardCharsets.UTF_8));
-        }
-        encoding.add(topic, partition, pending, members);
+        encoding.add(topic, partition, pending);
     }
 
     /** Waits for a node if the topic is new to the client, or the delay is. */

@@ -131,7 +131,24 @@ final class PartitionQueue {
             backoff.reset();
             return new RetryDecision.Done(stored.baseOffset(), stored.appendTimeMs());
         }
+        if (outcome instanceof SendOutcome.Replaced replaced) {
+            return replace(batch, replaced.batches());
+        }
         return failed(batch, ((SendOutcome.Failed) outcome).why(), nowNanos);
+    }
+
+    private RetryDecision replace(PendingBatch unstored, List<PendingBatch> parts) {
+        SequenceNumbers.Pin pin = unstored.pin();
+        if (pin != null && settings.transaction() != null) {
+            sequences.takeBack(pin);
+            unstored.pin(null);
+        }
+        unpin(unstored);
+        isLastOpen &= !waiting.isEmpty();
+        for (int i = parts.size() - 1; i >= 0; i--) {
+            waiting.addFirst(parts.get(i));
+        }
+        return new RetryDecision.Again();
     }
 
     private RetryDecision failed(PendingBatch batch, JofkaException why, long nowNanos) {
@@ -146,17 +163,7 @@ final class PartitionQueue {
                 return again(batch, nowNanos);
             }
             if (isTooLarge(problem) && batch.records() > 1 && !batch.isMaybeStored()) {
-                SequenceNumbers.Pin pin = batch.pin();
-                if (pin != null && settings.transaction() != null) {
-                    sequences.takeBack(pin);
-                    batch.pin(null);
-                }
-                unpin(batch);
-                List<PendingBatch> halves = batch.halves();
-                isLastOpen &= !waiting.isEmpty();
-                waiting.addFirst(halves.get(1));
-                waiting.addFirst(halves.get(0));
-                return new RetryDecision.Again();
+                return replace(batch, batch.halves());
             }
         }
         boolean isSafe = settings.idempotent() || !why.isOutcomeUnknown();

@@ -26,6 +26,8 @@ final class PendingBatch {
     private SequenceNumbers.@Nullable Pin pin;
     private boolean isMaybeStored;
     private @Nullable JofkaException failure;
+    private @Nullable JofkaException rejection;
+    private boolean isEncoded;
     private boolean isUnknownTopic;
     private long unknownTopicSince;
 
@@ -115,24 +117,75 @@ final class PendingBatch {
      * first.
      */
     List<PendingBatch> halves() {
+        List<PendingBatch> halves = List.of(part(), part());
+        List<PendingRecord> records = unpack();
+        for (int i = 0; i < records.size(); i++) {
+            halves.get(i < records.size() / 2 ? 0 : 1).append(records.get(i));
+        }
+        return sharingHeldBytes(halves);
+    }
+
+    /** The batches for the encoded records, in order. A record that has failed gets one of its own, which is never sent. */
+    List<PendingBatch> encodedAs(List<BatchEncoder.Result> results) {
+        List<PendingBatch> parts = new ArrayList<>();
+        PendingBatch last = null;
+        for (BatchEncoder.Result result : results) {
+            if (last == null || last.rejection != null || result.failure() != null) {
+                last = part();
+                last.isEncoded = true;
+                last.rejection = result.failure();
+                parts.add(last);
+            }
+            last.append(result.record());
+        }
+        return sharingHeldBytes(parts);
+    }
+
+    /** Whether the records come from a {@link BatchEncoder}. */
+    boolean isEncoded() {
+        return isEncoded;
+    }
+
+    /** Why the batch must not be sent. */
+    @Nullable
+    JofkaException rejection() {
+        return rejection;
+    }
+
+    private PendingBatch part() {
+        PendingBatch part = new PendingBatch(compression, level, createdNanos);
+        part.isEncoded = isEncoded;
+        return part;
+    }
+
+    /** Together, the parts give back exactly what this batch has taken of the buffer. */
+    private List<PendingBatch> sharingHeldBytes(List<PendingBatch> parts) {
+        long left = heldBytes;
+        for (PendingBatch part : parts) {
+            part.heldBytes = Math.min(part.heldBytes, left);
+            left -= part.heldBytes;
+        }
+        parts.get(parts.size() - 1).heldBytes += left;
+        return parts;
+    }
+
+    /** Call {@link #bytes} first. */
+    List<PendingRecord> unpack() {
         ByteBuffer built = bytes;
         if (built == null) {
             throw new IllegalStateException("the batch was never sent");
         }
-        PendingBatch first = new PendingBatch(compression, level, createdNanos);
-        PendingBatch second = new PendingBatch(compression, level, createdNanos);
-        int at = 0;
+        List<PendingRecord> records = new ArrayList<>();
         for (LogRecord record :
                 BatchReader.of(built, 0, new InflationLimits(Integer.MAX_VALUE - 8, Integer.MAX_VALUE))) {
-            PendingBatch half = at < callbacks.size() / 2 ? first : second;
-            half.append(new PendingRecord(
+            records.add(new PendingRecord(
                     record.timestampMs(),
                     bytes(record.key()),
                     bytes(record.value()),
                     record.headers(),
-                    callbacks.get(at++)));
+                    callbacks.get(records.size())));
         }
-        return List.of(first, second);
+        return records;
     }
 
     private static byte @Nullable [] bytes(@Nullable ByteBuffer part) {

@@ -27,10 +27,11 @@ public final class RecordAccumulator {
     private final Map<String, TopicSenders> topicSenders = new ConcurrentHashMap<>();
     private volatile boolean isClosed;
 
-    public RecordAccumulator(Nodes nodes, TopicLeaders topics, ProduceSettings settings, ClientMetrics metrics) {
+    public RecordAccumulator(
+            Nodes nodes, TopicLeaders topics, ProduceSettings settings, ClientMetrics metrics, BatchEncoder encoder) {
         this.topics = topics;
         this.settings = settings;
-        this.sender = new Sender(nodes, topics, settings, metrics);
+        this.sender = new Sender(nodes, topics, settings, metrics, encoder);
         this.space = new BufferSpace(settings.bufferBytes());
     }
 

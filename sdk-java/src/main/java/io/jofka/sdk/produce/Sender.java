@@ -16,6 +16,7 @@ import io.jofka.sdk.metrics.ClientMetrics;
 import io.jofka.sdk.metrics.ClientMetrics.Meter;
 import io.jofka.sdk.metrics.TaggedMeter;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
@@ -31,10 +32,12 @@ final class Sender {
     private final ProducerIds identities;
     private final ProduceSettings settings;
     private final ClientMetrics metrics;
+    private final BatchEncoder encoder;
     private final Semaphore permits;
     private final String parameters;
 
-    Sender(Nodes nodes, TopicLeaders topics, ProduceSettings settings, ClientMetrics metrics) {
+    Sender(Nodes nodes, TopicLeaders topics, ProduceSettings settings, ClientMetrics metrics, BatchEncoder encoder) {
+        this.encoder = encoder;
         this.metrics = metrics;
         this.nodes = nodes;
         this.topics = topics;
@@ -56,6 +59,10 @@ final class Sender {
 
     /** Sends one request with this batch. */
     SendOutcome send(String topic, int partition, PendingBatch batch) {
+        JofkaException rejection = batch.rejection();
+        if (rejection != null) {
+            return new SendOutcome.Failed(rejection);
+        }
         int leader;
         HttpRequest request;
         try {
@@ -74,13 +81,32 @@ final class Sender {
             }
             leader = topics.of(topic).of(partition);
         } catch (JofkaException e) {
-            // a request before the actual one failed: the batch was not sent
-            return new SendOutcome.Failed(
-                    e.isOutcomeUnknown() ? new UnreachableException(String.valueOf(e.getMessage()), e) : e);
+            return notSent(e);
         } catch (RuntimeException | Error e) {
             return new SendOutcome.Failed(new DataException("Cannot send the record: " + e, e));
         }
-        return exchange(topic, partition, leader, request, batch.records());
+        SendOutcome outcome = exchange(topic, partition, leader, request, batch.records());
+        boolean isInvalid = outcome instanceof SendOutcome.Failed failed
+                && failed.why() instanceof ProblemException problem
+                && problem.is(Fault.INVALID_RECORD);
+        return isInvalid && !batch.isEncoded() && !batch.isMaybeStored()
+                ? encode(topic, partition, batch, outcome)
+                : outcome;
+    }
+
+    private SendOutcome encode(String topic, int partition, PendingBatch batch, SendOutcome otherwise) {
+        try {
+            List<BatchEncoder.Result> results = encoder.encode(topic, partition, batch.unpack());
+            return results.isEmpty() ? otherwise : new SendOutcome.Replaced(batch.encodedAs(results));
+        } catch (JofkaException e) {
+            return notSent(e);
+        }
+    }
+
+    /** Another request than that with the batch has failed. */
+    private static SendOutcome notSent(JofkaException why) {
+        return new SendOutcome.Failed(
+                why.isOutcomeUnknown() ? new UnreachableException(String.valueOf(why.getMessage()), why) : why);
     }
 
     private SendOutcome exchange(String topic, int partition, int leader, HttpRequest request, int records) {

@@ -85,7 +85,12 @@ class PartitionQueueSim {
                     1);
             queue = new PartitionQueue(settings, now);
             Nodes nodes = new Nodes(this, List.of(URI.create("http://n")), Duration.ofSeconds(5));
-            sender = new Sender(nodes, new TopicLeaders(nodes), settings, ClientMetrics.NONE);
+            sender = new Sender(
+                    nodes,
+                    new TopicLeaders(nodes),
+                    settings,
+                    ClientMetrics.NONE,
+                    (topic, partition, records) -> List.of());
         }
 
         void run() {

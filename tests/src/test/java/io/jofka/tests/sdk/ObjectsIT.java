@@ -32,7 +32,6 @@ import io.jofka.tests.harness.TestNode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -228,19 +227,20 @@ public class ObjectsIT {
     }
 
     @Test
-    void anIdleProducerNoticesThatItsTopicHasBecomeTyped() {
+    void aRunningProducerKeepsItsRecordsAndTheirOrderWhenItsTopicBecomesTyped() {
         client.admin().topics().create("later", 1);
         try (Producer<String, Order> producer = client.producer(Serde.text(), ORDERS)) {
             producer.send("later", new Order(0, "tea")).join();
             client.admin().schemas().register("later-value", Objects.requireNonNull(SCHEMAS.get("avro")));
             client.admin().topics().updateConfigs("later", Map.of("schema.value", "full"));
-            // the time for which the producer relies on what it knows
-            Instant expired = Instant.now().plusSeconds(5);
-            Await.until(DEADLINE, "five seconds", () -> Instant.now().isAfter(expired));
-            LongStream.range(1, 100)
-                    .mapToObj(id -> producer.send("later", new Order(id, "tea")))
-                    .toList()
-                    .forEach(CompletableFuture::join);
+            List<CompletableFuture<RecordMetadata>> sent = new ArrayList<>();
+            LongStream.range(1, 50).forEach(id -> sent.add(producer.send("later", new Order(id, "tea"))));
+            CompletableFuture<RecordMetadata> unfit = producer.send("later", new Order(-1, null));
+            LongStream.range(50, 100).forEach(id -> sent.add(producer.send("later", new Order(id, "tea"))));
+
+            sent.forEach(CompletableFuture::join);
+            assertThat(
+                    assertThrows(CompletionException.class, unfit::join).getMessage(), containsString("does not fit"));
         }
         assertThat(
                 sdk.read("later", ORDERS, 100).stream()
