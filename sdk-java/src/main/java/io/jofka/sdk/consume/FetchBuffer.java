@@ -6,11 +6,13 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,7 @@ final class FetchBuffer {
         private final Deque<FetchedBatches> chunks = new ArrayDeque<>();
         private long next;
         private long fetchFrom;
+        private long restartOffset;
         private long bytes;
         private boolean isPaused;
         private boolean isFetching;
@@ -49,6 +52,12 @@ final class FetchBuffer {
         private boolean awaitsSeek;
         /** Incremented by every change that makes a fetch in progress obsolete. */
         private int version;
+
+        /** The topic to which the position belongs; null until a fetch has told it. */
+        private @Nullable UUID topicId;
+
+        /** Whether the topic was created again, and the assignment has yet to learn that. */
+        private boolean isRestarted;
 
         private long end = -1;
         private long highWatermark = Long.MAX_VALUE;
@@ -131,7 +140,10 @@ final class FetchBuffer {
     }
 
     void seek(PartitionName partition, long offset) {
-        spot(partition).moveTo(offset);
+        Spot spot = spot(partition);
+        // a step back to records that were just returned stays in their topic
+        spot.topicId = offset <= spot.next && spot.failure == null ? spot.topicId : null;
+        spot.moveTo(offset);
     }
 
     /** The partition is not fetched until a seek, and has no position to commit. */
@@ -177,7 +189,7 @@ final class FetchBuffer {
     Map<PartitionName, Long> positions() {
         Map<PartitionName, Long> positions = new LinkedHashMap<>();
         spots.values().stream()
-                .filter(spot -> !spot.awaitsOffset && !spot.awaitsSeek)
+                .filter(spot -> !spot.awaitsOffset && !spot.awaitsSeek && !spot.isRestarted)
                 .forEach(spot -> positions.put(spot.partition, spot.next));
         return positions;
     }
@@ -199,6 +211,7 @@ final class FetchBuffer {
         for (Spot spot : spots.values()) {
             if (!spot.isFetching
                     && !spot.isPaused
+                    && !spot.isRestarted
                     && !spot.awaitsOffset
                     && spot.failure == null
                     && spot.bytes < aheadBytes
@@ -252,6 +265,36 @@ final class FetchBuffer {
     Optional<Instant> caughtUpAt(PartitionName partition) {
         Spot spot = spot(partition);
         return spot.next >= spot.highWatermark ? Optional.of(spot.observed) : Optional.empty();
+    }
+
+    /** Notes the topic that a fetch has found. Returns whether the position belongs to an earlier topic of that name. */
+    boolean changesTopic(Order order, UUID topicId) {
+        if (!isCurrent(order)) {
+            return false;
+        }
+        UUID before = order.spot().topicId;
+        order.spot().topicId = topicId;
+        return before != null && !before.equals(topicId);
+    }
+
+    /** Ends a fetch that has found another topic. Nothing is fetched or committed until {@link #takeRestarted}. */
+    void restart(Order order, long offset) {
+        order.spot().moveTo(offset);
+        order.spot().isRestarted = true;
+        order.spot().restartOffset = offset;
+    }
+
+    /** Lets the partitions of topics that were created again continue at their start, and returns them. */
+    Set<PartitionName> takeRestarted() {
+        Set<PartitionName> restarted = new HashSet<>();
+        for (Spot spot : spots.values()) {
+            if (spot.isRestarted) {
+                spot.isRestarted = false;
+                spot.moveTo(spot.restartOffset);
+                restarted.add(spot.partition);
+            }
+        }
+        return restarted;
     }
 
     /** Ends a fetch without a result. */

@@ -9,11 +9,13 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * The part of a fetch response for one partition, in the format {@code application/vnd.jofka.partition-batches}.
  *
  * @param problem present if there are no batches because of an error
+ * @param topicId absent unless it was requested, and from nodes of earlier versions
  */
 public record FetchedPartition(
         long nextOffset,
@@ -21,12 +23,14 @@ public record FetchedPartition(
         long lastStable,
         long highWatermark,
         ByteBuffer bytes,
-        Optional<Problem> problem) {
+        Optional<Problem> problem,
+        Optional<UUID> topicId) {
     private static final byte PROBLEM = 1;
+    private static final byte HAS_TOPIC_ID = 2;
 
     /** A partition that cannot be read for this reason. */
     static FetchedPartition without(Problem problem) {
-        return new FetchedPartition(-1, -1, -1, -1, ByteBuffer.allocate(0), Optional.of(problem));
+        return new FetchedPartition(-1, -1, -1, -1, ByteBuffer.allocate(0), Optional.of(problem), Optional.empty());
     }
 
     /** Reads all parts of a response, in order. */
@@ -36,6 +40,9 @@ public record FetchedPartition(
         try {
             while (in.hasRemaining()) {
                 byte kind = in.get();
+                Optional<UUID> topicId = (kind & HAS_TOPIC_ID) == 0
+                        ? Optional.empty()
+                        : Optional.of(new UUID(in.getLong(), in.getLong()));
                 long next = in.getLong();
                 long start = in.getLong();
                 long stable = in.getLong();
@@ -48,7 +55,8 @@ public record FetchedPartition(
                         stable,
                         high,
                         bytes,
-                        kind == PROBLEM ? Optional.of(problem(bytes)) : Optional.empty()));
+                        (kind & PROBLEM) != 0 ? Optional.of(problem(bytes)) : Optional.empty(),
+                        topicId));
             }
         } catch (BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException e) {
             throw new DataException("A fetch response is truncated.", e);

@@ -11,6 +11,7 @@ import io.jofka.sdk.http.HttpResponse;
 import io.jofka.sdk.http.Nodes;
 import io.jofka.sdk.http.NotSent;
 import io.jofka.sdk.http.TopicLeaders;
+import io.jofka.sdk.json.Problems;
 import io.jofka.sdk.metrics.ClientMetrics;
 import io.jofka.sdk.metrics.ClientMetrics.Meter;
 import io.jofka.sdk.runtime.RateLimitedLog;
@@ -357,6 +358,7 @@ public final class Fetcher implements AutoCloseable {
                         "isolation",
                         settings.committedOnly() ? "readCommitted" : "readUncommitted"))
                 .header("Accept", TYPE)
+                .header("Jofka-Topic-Ids", "true")
                 .timeout(settings.hold().plus(GRACE));
         HttpResponse answer = exchange(node, request).orThrow();
         metrics.count(Meter.BYTES_READ, answer.body().length);
@@ -379,6 +381,11 @@ public final class Fetcher implements AutoCloseable {
 
     /** Returns whether a waiting {@code poll} has something to return or throw. */
     private boolean take(Order order, FetchedPartition part, Instant sent) {
+        if (part.logStart() >= 0
+                && part.topicId().filter(id -> buffer.changesTopic(order, id)).isPresent()) {
+            restart(order, part.logStart());
+            return true;
+        }
         if (part.problem().isEmpty()) {
             buffer.observe(order, part.highWatermark(), sent);
             long end = settings.committedOnly() ? part.lastStable() : part.highWatermark();
@@ -405,17 +412,30 @@ public final class Fetcher implements AutoCloseable {
         }
         long to = settings.reset() == Reset.EARLIEST ? part.logStart() : part.highWatermark();
         if (to >= 0) {
-            if (buffer.isCurrent(order) && to > order.offset()) {
+            if (buffer.isCurrent(order)) {
+                String why =
+                        order.offset() < part.logStart() ? " was deleted before it was read." : " is beyond its end.";
                 LOG.log(
                         Level.WARNING,
-                        "Offset " + order.offset() + " of " + order.partition()
-                                + " was deleted before it was read. Reading continues at offset " + to + ".");
+                        "Offset " + order.offset() + " of " + order.partition() + why + " Reading continues at offset "
+                                + to + ".");
             }
             buffer.moveTo(order, to);
         } else {
             buffer.giveUp(order);
         }
         return false;
+    }
+
+    private void restart(Order order, long logStart) {
+        String what = "The topic of " + order.partition() + " was deleted and created again.";
+        if (settings.reset() == Reset.NONE) {
+            buffer.fail(order, new ProblemException(Problems.of(Fault.OFFSET_OUT_OF_RANGE, what + " Seek first.")));
+        } else {
+            LOG.log(Level.WARNING, what + " Reading continues at its first record.");
+            buffer.restart(order, logStart);
+            isWokenUp = true;
+        }
     }
 
     @Override

@@ -82,6 +82,12 @@ public final class GroupAssignment implements PartitionAssignment {
             assign(membership);
             applied = membership;
         }
+        Set<PartitionName> restarted = fetcher.with(FetchBuffer::takeRestarted);
+        if (!restarted.isEmpty()) {
+            // no offset of the earlier topic may be committed or sought in the new one
+            listener.lost(restarted);
+            listener.assigned(restarted);
+        }
         return true;
     }
 

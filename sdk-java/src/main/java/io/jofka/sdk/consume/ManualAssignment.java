@@ -47,6 +47,7 @@ public final class ManualAssignment implements PartitionAssignment {
 
     @Override
     public boolean prepare() {
+        fetcher.run(FetchBuffer::takeRestarted);
         Set<PartitionName> open = isAdded ? fetcher.with(FetchBuffer::awaitingOffsets) : partitions;
         if (open.isEmpty() || (isAdded && System.nanoTime() - askedNanos < RETRY_NANOS)) {
             return true;

@@ -1,6 +1,7 @@
 package io.jofka.node.records.read;
 
 import io.helidon.http.Header;
+import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
 import io.helidon.webserver.http.ServerRequest;
@@ -35,6 +36,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.function.IntFunction;
 
 /**
  * The binary response of {@code POST /records/fetch}, for clients that decode record batches themselves. It has one
@@ -49,6 +52,12 @@ record BinaryFetchResponse(MetadataImages images, FetchService log, ResponseSend
     private static final int HEAD_BYTES = 1 + 4 * 8 + 4;
     private static final byte BATCHES = 0;
     private static final byte PROBLEM = 1;
+
+    /** With this request header, the kind of a known partition has the bit {@link #HAS_TOPIC_ID}, and the id follows it. */
+    private static final HeaderName TOPIC_IDS = HeaderNames.create("Jofka-Topic-Ids");
+
+    private static final byte HAS_TOPIC_ID = 2;
+    private static final int ID_BYTES = 16;
     /** Minimum share of each partition, so that reads of many partitions still use large blocks. */
     private static final int MIN_SHARE_BYTES = 256 << 10;
 
@@ -106,7 +115,9 @@ record BinaryFetchResponse(MetadataImages images, FetchService log, ResponseSend
                                 ? framed(request, offset, outcomes.get(next++), options.isolation())
                                 : problem(request, offset, PartitionOffsets.UNKNOWN, unknown(wanted.get(i))));
             }
-            send(response, parts);
+            boolean withIds =
+                    request.headers().first(TOPIC_IDS).filter("true"::equals).isPresent();
+            send(response, parts, i -> partitions.get(i).filter(_ -> withIds).map(TopicPartition::topicId));
         } finally {
             for (FetchOutcome outcome : outcomes) {
                 if (outcome instanceof FetchOutcome.Data data) {
@@ -176,18 +187,20 @@ record BinaryFetchResponse(MetadataImages images, FetchService log, ResponseSend
         return kept.flip();
     }
 
-    private void send(ServerResponse response, List<Framed> parts) {
+    private void send(ServerResponse response, List<Framed> parts, IntFunction<Optional<UUID>> topicIds) {
         long size = 0;
-        for (Framed part : parts) {
-            size += HEAD_BYTES + part.part().sizeBytes();
+        byte[][] heads = new byte[parts.size()][];
+        for (int i = 0; i < heads.length; i++) {
+            heads[i] = head(parts.get(i), topicIds.apply(i));
+            size += heads[i].length + parts.get(i).part().sizeBytes();
         }
         response.header(TYPE);
         response.contentLength(size);
         try (OutputStream out = response.outputStream()) {
             ResponseChannel channel = new ResponseChannel(out);
-            for (Framed framed : parts) {
-                out.write(head(framed));
-                switch (framed.part()) {
+            for (int i = 0; i < heads.length; i++) {
+                out.write(heads[i]);
+                switch (parts.get(i).part()) {
                     case Part.Copied(ByteBuffer bytes) -> channel.write(bytes);
                     case Part.Stored(LogSlice slice) -> channel.write(slice);
                 }
@@ -198,11 +211,12 @@ record BinaryFetchResponse(MetadataImages images, FetchService log, ResponseSend
         metrics.read(0, size);
     }
 
-    private static byte[] head(Framed framed) {
+    private static byte[] head(Framed framed, Optional<UUID> topicId) {
         PartitionOffsets now = framed.offsets();
-        return ByteBuffer.allocate(HEAD_BYTES)
-                .put(framed.kind())
-                .putLong(framed.nextOffset())
+        ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES + (topicId.isPresent() ? ID_BYTES : 0));
+        head.put((byte) (framed.kind() | (topicId.isPresent() ? HAS_TOPIC_ID : 0)));
+        topicId.ifPresent(id -> head.putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits()));
+        return head.putLong(framed.nextOffset())
                 .putLong(now.logStartOffset())
                 .putLong(now.lastStableOffset())
                 .putLong(now.highWatermark())
