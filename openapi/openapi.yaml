@@ -574,7 +574,8 @@ paths:
         With `application/vnd.jofka.partition-batches`, the response contains Kafka v2 record batches, for clients that
         decode them themselves. It has one part for each position, in request order. All integers are big-endian:
 
-        * kind (1 byte): 0 for batches, 1 for a problem
+        * kind (1 byte): 0 for batches, 1 for a problem; 2 more if a topic id follows
+        * topic id (16 bytes), if the partition exists and the request has the header `Jofka-Topic-Ids: true`
         * next offset, log start offset, last stable offset and high watermark (8 bytes each), -1 if unknown
         * size of the payload (4 bytes)
         * payload: complete batches, or a Problem as JSON
@@ -2790,6 +2791,7 @@ components:
         localStartOffset: {type: integer, format: int64, description: First offset on the leader's disk. Absent unless the topic is tiered}
         remoteEndOffset: {type: integer, format: int64, description: Offset after the last record in the object store. Absent unless the topic is tiered}
         remoteBytes: {type: integer, format: int64, description: Size of the records in the object store. Absent unless the topic is tiered}
+        skippedOffsets: {type: integer, format: int64, description: Offsets below the high watermark that a recovery or restore has left unused. Absent if there are none}
     Replica:
       type: object
       required: [node, inSync]

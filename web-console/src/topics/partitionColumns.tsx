@@ -9,7 +9,7 @@ type Partition = Schema['Partition'];
 
 const lagOf = ({ replicas }: Partition) => Math.max(0, ...replicas.map(({ lagRecords }) => lagRecords ?? 0));
 
-const records = ({ highWatermark = 0, logStartOffset = 0 }: Partition) => highWatermark - logStartOffset;
+const records = ({ highWatermark = 0, logStartOffset = 0, skippedOffsets = 0 }: Partition) => highWatermark - logStartOffset - skippedOffsets;
 
 const recordsColumn: Column<Partition> = { id: 'records', title: 'Records', width: '96px', number: true, wideOnly: true, order: records, cell: (row) => grouped(records(row)) };
 

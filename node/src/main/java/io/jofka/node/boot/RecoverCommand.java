@@ -89,6 +89,8 @@ public final class RecoverCommand {
         System.out.println(
                 "Start it. On all other nodes, move the folder 'metadata' away, keep 'log', and start them.");
         System.out.println("Then run 'jofka node elect': until then, no partition has a leader.");
+        System.out.println(
+                "If you have recovered from a copy of these files before, first double recovery.offset.gap for all nodes, or new records get the offsets of that recovery again.");
         System.out.println("No record expires until you end the recovery mode, as 'jofka node resilience' describes.");
     }
 

@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -156,6 +157,11 @@ class GrowthIT {
                                 .findValuesAsText("offset"),
                         is(List.of("1000000000", "1000000001")));
             }
+            Await.until(
+                    Duration.ofSeconds(90),
+                    "the gap is recorded",
+                    () -> cluster.read(1, "/topics/jobs/partitions/0").has("skippedOffsets"));
+            assertThat(cluster.read(1, "/groups/billing/lag").path("lagRecords").asLong(), is(2L));
             assertThat(cluster.run(1, "jofka consume jobs --group billing --end --format value"), is("1\n2\n"));
             assertThat(cluster.read(1, "/queues/mail").path("topics").toString(), containsString("jobs"));
             assertThat(

@@ -110,6 +110,13 @@ class StoreBackupIT {
             assertThat(records.findValuesAsText("value"), contains("old", "later"));
             assertThat(records.findValuesAsText("offset"), contains("0", "1001"));
             assertThat(
+                    node.api()
+                            .delete("/topics/earlier?dryRun=true")
+                            .json()
+                            .path("records")
+                            .asInt(),
+                    is(2));
+            assertThat(
                     cli(
                             node,
                             "backup verify --generation "

@@ -32,6 +32,7 @@ public final class Admin implements NodeFeature {
     public static final FeatureType TYPE = new FeatureType(BalanceConfig.SETTINGS, node -> {
         BalanceConfig balance = BalanceConfig.of(node.settings());
         node.broker().defaultMoveRate(new MoveRate(node.platform().nodeId(), balance));
+        node.broker().onOffsetGap(new GapRecorder(node.platform())::record);
         return new Admin(node.platform(), node.extensions(), node.broker().damage(), balance);
     });
 

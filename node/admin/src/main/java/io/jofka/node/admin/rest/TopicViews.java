@@ -10,7 +10,10 @@ import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.broker.ReplicaDescriptions.Follower;
 import io.jofka.node.broker.ReplicaDescriptions.Led;
 import io.jofka.node.common.TopicPartition;
+import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfig;
+import io.jofka.node.metadata.MetadataImage;
+import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.RemoteLog;
 import io.jofka.node.metadata.TierTables;
@@ -96,7 +99,7 @@ record TopicViews(Platform platform) {
                     image,
                     holder,
                     leaders.orElseGet(() -> here(id, image.leader())),
-                    TierTables.log(platform.images().current(), id)));
+                    platform.images().current()));
         }
         return views;
     }
@@ -104,7 +107,7 @@ record TopicViews(Platform platform) {
     /** Replica placement as this node knows it, without a request to other nodes. */
     static List<Partition> placed(TopicImage topic, List<PartitionImage> images) {
         return images.stream()
-                .map(image -> view(topic, image, -1, NOTHING, Optional.empty()))
+                .map(image -> view(topic, image, -1, NOTHING, MetadataImage.empty()))
                 .toList();
     }
 
@@ -131,9 +134,11 @@ record TopicViews(Platform platform) {
     }
 
     /** @param holder the node whose replica {@code led} describes */
-    private static Partition view(
-            TopicImage topic, PartitionImage image, int holder, Led led, Optional<RemoteLog> remote) {
+    private static Partition view(TopicImage topic, PartitionImage image, int holder, Led led, ClusterImage cluster) {
         PartitionOffsets offsets = led.offsets();
+        TopicPartition id = new TopicPartition(topic.id(), image.partition());
+        Optional<RemoteLog> remote = TierTables.log(cluster, id);
+        long skipped = OffsetGaps.skipped(cluster, id, offsets.logStartOffset(), offsets.highWatermark());
         return new Partition(
                 topic.name(),
                 image.partition(),
@@ -155,7 +160,8 @@ record TopicViews(Platform platform) {
                 led.offlineReason().isEmpty() ? null : led.offlineReason(),
                 remote.isPresent() ? nullIfUnknown(led.localStartOffset()) : null,
                 remote.map(RemoteLog::remoteEnd).orElse(null),
-                remote.map(log -> log.manifest().dataBytes()).orElse(null));
+                remote.map(log -> log.manifest().dataBytes()).orElse(null),
+                skipped == 0 ? null : skipped);
     }
 
     static Replica replica(PartitionImage image, int node, int holder, Led led) {

@@ -10,10 +10,12 @@ import io.jofka.api.model.TopicSpec;
 import io.jofka.node.access.AclOperation;
 import io.jofka.node.access.QuotaKey;
 import io.jofka.node.access.ResourceType;
+import io.jofka.node.broker.PartitionOffsets;
 import io.jofka.node.broker.ReplicaDescriptions;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.TopicAdmin;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.TopicNames;
@@ -248,13 +250,13 @@ public final class TopicsResource {
         long records = 0;
         long bytes = 0;
         for (PartitionImage partition : topic.partitions()) {
+            TopicPartition id = new TopicPartition(topic.id(), partition.partition());
             Optional<ReplicaDescriptions.Replica> replica =
-                    platform.partitions().replicas().replica(new TopicPartition(topic.id(), partition.partition()));
+                    platform.partitions().replicas().replica(id);
             if (replica.isPresent()) {
-                records += Math.max(
-                        0,
-                        replica.get().offsets().highWatermark()
-                                - replica.get().offsets().logStartOffset());
+                PartitionOffsets offsets = replica.get().offsets();
+                records += OffsetGaps.used(
+                        platform.images().current(), id, offsets.logStartOffset(), offsets.highWatermark());
                 bytes += replica.get().sizeBytes();
             }
         }

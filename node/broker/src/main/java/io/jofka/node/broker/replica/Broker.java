@@ -27,6 +27,7 @@ import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.controller.RemoteCommits;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.metadata.config.ConfigKey;
 import io.jofka.node.metadata.config.NodeConfigKeys;
@@ -62,6 +63,7 @@ public final class Broker {
     private final PartitionDamage damage;
     private final ReplicaFetchers fetchers;
     private ToLongBiFunction<ClusterImage, ClusterImage> defaultMoveRate = (_, _) -> ReplicaThrottle.UNLIMITED;
+    private volatile Consumer<OffsetGaps.Gap> gapListener = _ -> {};
     private final FollowerFetchHandler service;
     private final LeaderReplicas leaders;
     private final FollowerReplicas followers;
@@ -104,7 +106,8 @@ public final class Broker {
                 (fault, detail) -> openers.execute(() -> failAll(fault, detail)));
         this.repairs = new Repairs(new ReplicaCopies(nodeId, store, images, net), clock);
         this.scrubber = new Scrubber(clock);
-        LeaderOpener opener = new LeaderOpener(nodeId, context, repairs, new RecoveryGap(images, configs));
+        LeaderOpener opener =
+                new LeaderOpener(nodeId, context, repairs, new RecoveryGap(images, configs, this::reportGap));
         this.followers = new FollowerReplicas(store, opener, openers, node.events(), bugs);
         this.fetchers =
                 new ReplicaFetchers(controller.incarnation(), followers, store, net, clock, config.replicaLagMs());
@@ -161,6 +164,15 @@ public final class Broker {
     /** Sets the bytes per second that this node fetches for moves without a throttle, after each change of the image. Call it before the start. */
     public void defaultMoveRate(ToLongBiFunction<ClusterImage, ClusterImage> rate) {
         defaultMoveRate = rate;
+    }
+
+    /** The listener is told of the offsets that a leader skips in recovery mode. It may block. */
+    public void onOffsetGap(Consumer<OffsetGaps.Gap> listener) {
+        gapListener = listener;
+    }
+
+    private void reportGap(OffsetGaps.Gap gap) {
+        drainers.execute(() -> gapListener.accept(gap));
     }
 
     /** Sets the listener for replication traffic from this node to its followers. */

@@ -7,6 +7,7 @@ import io.jofka.node.common.TopicPartition;
 import io.jofka.node.controller.MetadataImages;
 import io.jofka.node.metadata.ClusterImage;
 import io.jofka.node.metadata.EffectiveConfigs;
+import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.RecoveryMargins;
 import io.jofka.node.metadata.TierTables;
 import io.jofka.node.metadata.TopicImage;
@@ -14,12 +15,14 @@ import io.jofka.node.metadata.config.NodeConfigKeys;
 import io.jofka.node.storage.Log;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * After a recovery of the quorum, clients may have positions among records that are lost. The first leader fills those offsets
  * with empty batches, so that every reader continues with the first new record.
  */
-record RecoveryGap(MetadataImages images, EffectiveConfigs configs) implements LeaderOpener.Preparation {
+record RecoveryGap(MetadataImages images, EffectiveConfigs configs, Consumer<OffsetGaps.Gap> written)
+        implements LeaderOpener.Preparation {
     private static final int BATCH_OFFSETS = 1 << 28;
 
     @Override
@@ -36,7 +39,8 @@ record RecoveryGap(MetadataImages images, EffectiveConfigs configs) implements L
                         .containsKey(partition.topicId().toString())) {
             return;
         }
-        long end = log.logEndOffset() + Long.parseLong(configs.nodeValue(image, NodeConfigKeys.RECOVERY_GAP));
+        long start = log.logEndOffset();
+        long end = start + Long.parseLong(configs.nodeValue(image, NodeConfigKeys.RECOVERY_GAP));
         while (log.logEndOffset() < end) {
             BatchBuilder builder = new BatchBuilder(Compression.NONE, -1);
             builder.skip((int) Math.min(BATCH_OFFSETS, end - log.logEndOffset()));
@@ -44,5 +48,8 @@ record RecoveryGap(MetadataImages images, EffectiveConfigs configs) implements L
             log.append(new ByteBuffer[] {batch}, List.of(BatchHeader.read(batch, batch.position())));
         }
         log.force();
+        if (end > start) {
+            written.accept(new OffsetGaps.Gap(partition, start, end));
+        }
     }
 }

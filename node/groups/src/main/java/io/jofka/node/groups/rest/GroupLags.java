@@ -6,6 +6,7 @@ import io.jofka.node.broker.ReplicaDescriptions.Led;
 import io.jofka.node.common.TopicPartition;
 import io.jofka.node.groups.message.GroupAnswer.MemberDescription;
 import io.jofka.node.groups.message.GroupRequest.DescribeGroup;
+import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.TopicImage;
 import io.jofka.node.records.read.RecordTimes;
 import io.jofka.node.server.Platform;
@@ -39,11 +40,8 @@ record GroupLags(Platform platform, GroupCalls groups, GroupOffsets offsets) {
             String topic,
             long committed,
             long end,
-            @Nullable String member) {
-        long records() {
-            return committed < 0 || end < 0 ? -1 : Math.max(0, end - committed);
-        }
-    }
+            long records,
+            @Nullable String member) {}
 
     GroupLag of(String group) {
         Map<TopicPartition, String> members = new HashMap<>();
@@ -75,13 +73,17 @@ record GroupLags(Platform platform, GroupCalls groups, GroupOffsets offsets) {
             long end = led.get(i)
                     .map(description -> description.offsets().highWatermark())
                     .orElse(-1L);
+            long position = committed.getOrDefault(partition, -1L);
+            long records = position < 0 || end < 0
+                    ? -1
+                    : OffsetGaps.used(platform.images().current(), partition, position, end);
             platform.images()
                     .current()
                     .topic(partition.topicId())
                     .map(TopicImage::name)
                     .filter(GroupViews::isVisible)
-                    .ifPresent(topic -> rows.add(new Row(
-                            partition, topic, committed.getOrDefault(partition, -1L), end, members.get(partition))));
+                    .ifPresent(topic ->
+                            rows.add(new Row(partition, topic, position, end, records, members.get(partition))));
         }
         rows.sort(Comparator.comparing(Row::topic)
                 .thenComparingInt(row -> row.partition().partition()));

@@ -18,6 +18,7 @@ import io.jofka.node.live.proto.GroupLag;
 import io.jofka.node.live.proto.NodeStats;
 import io.jofka.node.live.proto.TopicGroups;
 import io.jofka.node.metadata.ClusterImage;
+import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.shard.PartitionSet;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -84,7 +85,7 @@ public final class LagMeter {
         Map<UUID, TopicGroups.Builder> readers = new HashMap<>();
         List<TopicLag> all = new ArrayList<>();
         committed.forEach((group, offsets) -> {
-            Map<UUID, Long> lags = lags(offsets, ends);
+            Map<UUID, Long> lags = lags(image, offsets, ends);
             lags.forEach((topic, lag) -> image.topic(topic)
                     .filter(_ -> lag != UNKNOWN)
                     .ifPresent(of -> all.add(new TopicLag(group, of.name(), lag))));
@@ -162,11 +163,12 @@ public final class LagMeter {
     }
 
     /** Lag by topic; unknown if the end of one of its partitions is unknown. */
-    private static Map<UUID, Long> lags(Map<TopicPartition, Long> committed, Map<TopicPartition, Long> ends) {
+    private static Map<UUID, Long> lags(
+            ClusterImage image, Map<TopicPartition, Long> committed, Map<TopicPartition, Long> ends) {
         Map<UUID, Long> lags = new HashMap<>();
         committed.forEach((partition, offset) -> {
             long end = ends.getOrDefault(partition, UNKNOWN);
-            long lag = end < 0 ? UNKNOWN : Math.max(0, end - offset);
+            long lag = end < 0 ? UNKNOWN : OffsetGaps.used(image, partition, offset, end);
             lags.merge(partition.topicId(), lag, (one, other) -> one < 0 || other < 0 ? UNKNOWN : one + other);
         });
         return lags;

@@ -10,6 +10,8 @@ import io.jofka.api.fault.Fault;
 import io.jofka.node.broker.FetchService;
 import io.jofka.node.broker.FetchService.FetchOutcome;
 import io.jofka.node.broker.PartitionOffsets;
+import io.jofka.node.controller.MetadataImages;
+import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.proto.PartitionScan;
 import io.jofka.node.queues.proto.Scan;
@@ -24,7 +26,7 @@ import java.util.Collections;
 import java.util.List;
 
 /** Finds the next records of partitions that this node leads. Only their offsets leave the node. Thread-safe; blocks. */
-record LogScanner(FetchService log) {
+record LogScanner(FetchService log, MetadataImages images) {
     private static final int MAX_PARTITION_BYTES = 1 << 20;
     private static final int MAX_BYTES = 16 << 20;
     private static final int BYTES_PER_SPAN = 16 << 10;
@@ -51,7 +53,10 @@ record LogScanner(FetchService log) {
         try {
             ScanResult.Builder result = ScanResult.newBuilder();
             for (int i = 0; i < asked.size(); i++) {
-                result.addPartitions(partition(scan, asked.get(i), outcomes.get(i)));
+                PartitionScan.Builder one = partition(scan, asked.get(i), outcomes.get(i));
+                long from = Math.max(one.getNext(), one.getLogStart());
+                result.addPartitions(one.setSkipped(
+                        OffsetGaps.skipped(images.current(), positions.get(i).partition(), from, one.getEnd())));
             }
             return result.build();
         } finally {

@@ -10,6 +10,7 @@ import io.jofka.node.coordinator.ShardKind;
 import io.jofka.node.coordinator.ShardLocation;
 import io.jofka.node.coordinator.ShardRouter;
 import io.jofka.node.coordinator.ShardedTopic;
+import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.queues.machine.Ids;
 import io.jofka.node.queues.machine.QueueAction;
 import io.jofka.node.queues.machine.QueueRecord;
@@ -211,7 +212,11 @@ public final class QueueCoordination implements AutoCloseable {
         return hasLeader
                         && platform.partitions().offsets().offsets(partition, -1)
                                 instanceof Outcome.Ok<PartitionOffsets>(PartitionOffsets now)
-                ? Math.max(0, (readCommitted ? now.lastStableOffset() : now.highWatermark()) - progress.getEnd())
+                ? OffsetGaps.used(
+                        platform.images().current(),
+                        partition,
+                        progress.getEnd(),
+                        readCommitted ? now.lastStableOffset() : now.highWatermark())
                 : 0;
     }
 

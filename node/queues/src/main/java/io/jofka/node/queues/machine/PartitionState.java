@@ -44,6 +44,10 @@ final class PartitionState {
     final ArrayDeque<Span> spans = new ArrayDeque<>();
 
     long spanRecords;
+
+    /** Offsets that were not scanned yet, and are known to have no records. */
+    long skipped;
+
     long scanOffset;
     int scanEpoch = -1;
 
@@ -123,7 +127,7 @@ final class PartitionState {
 
     /** Records that were never taken. Those that were not scanned count by their offsets. */
     long backlog() {
-        return spanRecords + Math.max(0, end - scanOffset);
+        return spanRecords + Math.max(0, end - scanOffset - skipped);
     }
 
     Position stored() {

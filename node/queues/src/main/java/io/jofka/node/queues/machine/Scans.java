@@ -62,6 +62,7 @@ final class Scans {
             return;
         }
         partition.end = result.getEnd();
+        partition.skipped = result.getSkipped();
         if (result.getDiverged()) {
             truncate(queue, partition, result, nowMs);
             return;

@@ -1,7 +1,9 @@
 package io.jofka.node.tier.restore;
 
 import com.google.protobuf.ByteString;
+import io.jofka.node.common.TopicPartition;
 import io.jofka.node.metadata.MetadataRecord;
+import io.jofka.node.metadata.OffsetGaps;
 import io.jofka.node.metadata.PartitionImage;
 import io.jofka.node.metadata.RecoveryMargins;
 import io.jofka.node.metadata.TierTables;
@@ -71,6 +73,7 @@ record TopicPlan(
             if (isTiered) {
                 records.addAll(pointer(plan, log, epoch, manifests));
             }
+            gaps(plan, log).forEach(gap -> records.add(new MetadataRecord.TableChange(OffsetGaps.TABLE, 0, gap.row())));
             records.add(new MetadataRecord.Partition(
                     id,
                     new PartitionImage(
@@ -83,6 +86,17 @@ record TopicPlan(
                             0)));
         }
         return records;
+    }
+
+    /** Those that the saved partition had, and the new one. */
+    private Stream<OffsetGaps.Gap> gaps(RestorePlan plan, SavedLog log) {
+        TopicPartition partition = new TopicPartition(id, log.getPartition());
+        return Stream.concat(
+                        OffsetGaps.of(plan.lost, new TopicPartition(saved.id(), log.getPartition())).stream()
+                                .map(old -> new OffsetGaps.Gap(
+                                        partition, old.start(), Math.min(old.end(), log.getEndOffset()))),
+                        Stream.of(new OffsetGaps.Gap(partition, log.getEndOffset(), log.getEndOffset() + plan.gap)))
+                .filter(gap -> gap.start() < gap.end());
     }
 
     /** Differs from all that this cluster assigns, which never begin with a zero. */

@@ -1,0 +1,58 @@
+package io.jofka.node.metadata;
+
+import com.google.protobuf.ByteString;
+import io.jofka.node.common.TopicPartition;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The offsets that a recovery or restore has left unused. Lag and counts of records leave them out. */
+public final class OffsetGaps {
+    /** By topic id, partition and first offset: the offset after the gap. */
+    public static final String TABLE = "offset.gaps";
+
+    private OffsetGaps() {}
+
+    /** From {@code start} to before {@code end}. */
+    public record Gap(TopicPartition partition, long start, long end) {
+        public Map<String, Optional<ByteString>> row() {
+            return Map.of(prefix(partition) + start, Optional.of(ByteString.copyFromUtf8(Long.toString(end))));
+        }
+    }
+
+    /** In the order of their first offsets. Those of leaders that have replaced each other may overlap. */
+    public static List<Gap> of(ClusterImage image, TopicPartition partition) {
+        if (image.table(TABLE).rows().isEmpty()) {
+            return List.of();
+        }
+        String prefix = prefix(partition);
+        return image.table(TABLE).rows().subMap(prefix, prefix + Character.MAX_VALUE).entrySet().stream()
+                .map(row -> new Gap(
+                        partition,
+                        Long.parseLong(row.getKey().substring(prefix.length())),
+                        Long.parseLong(row.getValue().toStringUtf8())))
+                .sorted(Comparator.comparingLong(Gap::start))
+                .toList();
+    }
+
+    /** The number of offsets from {@code from} to before {@code to} that lie in a gap. */
+    public static long skipped(ClusterImage image, TopicPartition partition, long from, long to) {
+        long skipped = 0;
+        long next = from;
+        for (Gap gap : of(image, partition)) {
+            skipped += Math.max(0, Math.min(to, gap.end()) - Math.max(next, gap.start()));
+            next = Math.max(next, gap.end());
+        }
+        return skipped;
+    }
+
+    /** The number of the other offsets in that range. */
+    public static long used(ClusterImage image, TopicPartition partition, long from, long to) {
+        return Math.max(0, to - from) - skipped(image, partition, from, to);
+    }
+
+    private static String prefix(TopicPartition partition) {
+        return partition.topicId() + "/" + partition.partition() + "/";
+    }
+}
