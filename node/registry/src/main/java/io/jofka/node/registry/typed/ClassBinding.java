@@ -117,7 +117,7 @@ final class ClassBinding {
             }
             boolean zeroesNull = isProtobuf
                     && ofClass.endsWith(SchemaFields.NULLABLE)
-                    && declared.matches("int|long|float|double|boolean|enum=[^?\\[]*")
+                    && declared.matches("text|bytes|int|long|float|double|boolean|enum=[^?\\[]*")
                     && !target.fields().mapDepths().containsKey(path);
             boolean mayRound = declared.matches("(float|double).*")
                     && ofClass.matches(
@@ -128,7 +128,8 @@ final class ClassBinding {
                             ? zeroesNull
                             : (mayRound && isRounded(json, declared.startsWith("float")))) {
                         throw new InvalidValue("The " + declared.replaceAll("\\W.*", "") + " field '"
-                                + Parameters.shown(path) + "' cannot store " + Parameters.shown(json) + " unchanged.");
+                                + Parameters.shown(path) + "' cannot store " + Parameters.shown(json) + " unchanged."
+                                + (json.equals("null") ? " Declare it as optional." : ""));
                     }
                 });
             }
