@@ -21,8 +21,10 @@ record RecordEncoder(ClientContext context, Serde<?> keys, Serde<?> values) impl
         List<Header> names = record.headers().stream()
                 .map(header -> new Header(header.name(), null))
                 .toList();
-        byte[] key = record.key();
-        byte[] value = record.value();
+        return members(record.key(), record.value(), names);
+    }
+
+    private Map<String, Object> members(byte @Nullable [] key, byte @Nullable [] value, List<Header> names) {
         Map<String, Object> members = new HashMap<>();
         if (key != null && keys.form().isPlain() && !TypedRequest.namesSchema("key", key, names)) {
             members.put(
@@ -41,10 +43,7 @@ record RecordEncoder(ClientContext context, Serde<?> keys, Serde<?> values) impl
 
     /** @throws DataException if the record does not fit */
     static PendingRecord encoded(String topic, PendingRecord plain, ConvertedRecord result) {
-        if (result.error() != null) {
-            throw new DataException(
-                    "The record does not fit the schema of topic '" + topic + "'. " + result.error(), null);
-        }
+        requireFit(topic, result);
         return new PendingRecord(
                 plain.timestampMs(),
                 bytes(result.keyBase64(), plain.key()),
@@ -53,8 +52,29 @@ record RecordEncoder(ClientContext context, Serde<?> keys, Serde<?> values) impl
                 plain.callback());
     }
 
+    private static void requireFit(String topic, ConvertedRecord result) {
+        if (result.error() != null) {
+            throw new DataException(
+                    "The record does not fit the schema of topic '" + topic + "'. " + result.error(), null);
+        }
+    }
+
     private static byte @Nullable [] bytes(@Nullable String base64, byte @Nullable [] otherwise) {
         return base64 == null ? otherwise : Base64.getDecoder().decode(base64);
+    }
+
+    /** @throws DataException if the record does not fit */
+    ProducerRecord<byte[], byte[]> encode(ProducerRecord<byte[], byte[]> plain) {
+        ConvertedRecord result = request(plain.topic(), List.of(members(plain.key(), plain.value(), plain.headers())))
+                .get(0);
+        requireFit(plain.topic(), result);
+        return new ProducerRecord<>(
+                plain.topic(),
+                plain.partition(),
+                plain.timestamp(),
+                bytes(result.keyBase64(), plain.key()),
+                bytes(result.valueBase64(), plain.value()),
+                plain.headers());
     }
 
     @Override

@@ -379,4 +379,31 @@ public class ObjectsIT {
             assertThat(answer.text(), answer.status() / 100, is(4));
         }
     }
+
+    @Test
+    void aTypedDeadLetterTopicTakesAPlainRecord() {
+        client.admin().topics().create("untyped", 1);
+        sdk.send("untyped", 0, "{\"id\":1,\"item\":\"tea\"}");
+        typed("typed-dead", Objects.requireNonNull(SCHEMAS.get("avro")));
+        try (Listener _ = client.listener("untyped", Serde.text(), ORDERS)
+                .topics("untyped")
+                .maxAttempts(1)
+                .deadLetterTopic("typed-dead")
+                .start(_ -> {
+                    throw new IllegalStateException("out of stock");
+                })) {
+            assertThat(sdk.read("typed-dead", ORDERS, 1).getFirst().value(), is(new Order(1, "tea")));
+        }
+    }
+
+    @Test
+    void protobufDoesNotTurnNullIntoAnEmptyText() {
+        typed("nulls", Objects.requireNonNull(SCHEMAS.get("protobuf")));
+        try (Producer<String, Order> producer = client.producer(Serde.text(), ORDERS)) {
+            assertThat(
+                    assertThrows(CompletionException.class, producer.send("nulls", new Order(1, null))::join)
+                            .getMessage(),
+                    containsString("Declare it as optional"));
+        }
+    }
 }
