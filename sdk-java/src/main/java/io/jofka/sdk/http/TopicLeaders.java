@@ -11,16 +11,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
- * Caches the partition leaders of the topics in use. Only the first lookup of a topic blocks; later ones run in the
+ * Caches the partition leaders of the topics in use. Only the first lookup of a topic must succeed; later ones run in the
  * background. Thread-safe.
  */
 public final class TopicLeaders {
     /** Maximum age of an entry. Until then, nodes forward requests for leaders that have moved without a failure. */
-    private static final long AGE_NANOS = Duration.ofSeconds(20).toNanos();
+    private static final long AGE_NANOS = Duration.ofSeconds(10).toNanos();
+
+    /** How long a producer that was idle waits for the current number of partitions. */
+    private static final long REFRESH_WAIT_MS = 10_000;
     /**
      * Minimum age of an entry before it is looked up again, so that many failures at the same time cause one lookup.
      */
@@ -28,10 +33,19 @@ public final class TopicLeaders {
 
     private final Nodes nodes;
     private final Map<String, Entry> topics = new ConcurrentHashMap<>();
-    private final Set<String> lookingUp = ConcurrentHashMap.newKeySet();
+
+    /** Each completes with its lookup, or when that is no longer worth waiting for. */
+    private final Map<String, CompletableFuture<Boolean>> lookingUp = new ConcurrentHashMap<>();
+
+    private final LongSupplier nanos;
 
     public TopicLeaders(Nodes nodes) {
+        this(nodes, System::nanoTime);
+    }
+
+    TopicLeaders(Nodes nodes, LongSupplier nanos) {
         this.nodes = nodes;
+        this.nanos = nanos;
     }
 
     private record Entry(PartitionLeaders leaders, long atNanos) {}
@@ -46,10 +60,24 @@ public final class TopicLeaders {
         if (entry == null) {
             return lookUp(topic).leaders();
         }
-        if (System.nanoTime() - entry.atNanos() > AGE_NANOS) {
+        if (nanos.getAsLong() - entry.atNanos() > AGE_NANOS) {
             lookUpInBackground(topic);
         }
         return entry.leaders();
+    }
+
+    /** Like {@link #of}, but waits for the lookup of an entry that has not been used for long, unless no node responds. */
+    public PartitionLeaders recent(String topic) {
+        Entry entry = topics.get(topic);
+        long age = entry == null ? 0 : nanos.getAsLong() - entry.atNanos();
+        if (entry != null && age <= AGE_NANOS) {
+            return entry.leaders();
+        }
+        if (age > 2 * AGE_NANOS && nodes.outage().isEmpty()) {
+            lookUpInBackground(topic);
+            Optional.ofNullable(lookingUp.get(topic)).ifPresent(CompletableFuture::join);
+        }
+        return of(topic);
     }
 
     /** Whether {@link #of} returns without a request. */
@@ -66,7 +94,7 @@ public final class TopicLeaders {
     /** Returns the last known leaders without blocking. If there are none, a lookup starts in the background. */
     public Optional<PartitionLeaders> last(String topic) {
         Entry entry = topics.get(topic);
-        if (entry == null || System.nanoTime() - entry.atNanos() > AGE_NANOS) {
+        if (entry == null || nanos.getAsLong() - entry.atNanos() > AGE_NANOS) {
             lookUpInBackground(topic);
         }
         return entry == null ? Optional.empty() : Optional.of(entry.leaders());
@@ -75,13 +103,16 @@ public final class TopicLeaders {
     /** Reports that the cached leaders may be outdated, which starts a lookup in the background. */
     public void suspect(String topic) {
         Entry entry = topics.get(topic);
-        if (entry == null || System.nanoTime() - entry.atNanos() > FRESH_NANOS) {
+        if (entry == null || nanos.getAsLong() - entry.atNanos() > FRESH_NANOS) {
             lookUpInBackground(topic);
         }
     }
 
     private void lookUpInBackground(String topic) {
-        if (lookingUp.add(topic)) {
+        CompletableFuture<Boolean> done = new CompletableFuture<>();
+        if (lookingUp.putIfAbsent(topic, done) == null) {
+            CompletableFuture.delayedExecutor(REFRESH_WAIT_MS, TimeUnit.MILLISECONDS, Runnable::run)
+                    .execute(() -> done.complete(false));
             Threads.virtualExecutor("jofka-topics").execute(() -> {
                 try {
                     lookUp(topic);
@@ -93,6 +124,7 @@ public final class TopicLeaders {
                     // keep the cached leaders; the next call of suspect tries again, unless the client is closed
                 } finally {
                     lookingUp.remove(topic);
+                    done.complete(true);
                 }
             });
         }
@@ -100,7 +132,7 @@ public final class TopicLeaders {
 
     private Entry lookUp(String topic) {
         nodes.learn();
-        Entry entry = new Entry(new PartitionLeaders(topic, leaders(topic)), System.nanoTime());
+        Entry entry = new Entry(new PartitionLeaders(topic, leaders(topic)), nanos.getAsLong());
         topics.put(topic, entry);
         return entry;
     }

@@ -57,7 +57,8 @@ public final class RecordAccumulator {
         if (isClosed) {
             throw new IllegalStateException("The producer is closed.");
         }
-        PartitionLeaders leaders = topics.including(topic, partition);
+        PartitionLeaders leaders =
+                partition < 0 && record.key() != null ? topics.recent(topic) : topics.including(topic, partition);
         TopicSenders senders = senders(leaders, partition);
         space.take(record.heldBytes(), settings.maxBlock().toNanos());
         try {
